@@ -98,6 +98,8 @@ def _add_reading(act):
         help='of a LIF file with several layouts; the id of a level takes all of its layouts')
     add('--vehicle-type', default='', metavar='ID', help='of a LIF file: take what this type may '
         'use (default: what every type may use)')
+    add('--straight', action='store_true', help='of a LIF or GeoJSON file: leave the curves of '
+        'streets out')
 
 
 def _reader(parse):

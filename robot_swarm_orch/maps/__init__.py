@@ -9,6 +9,7 @@ Roadmaps from what people have: each reader turns one format into a `Drawing`, a
     nav2_route.py   GeoJSON graphs of nav2_route
     lif.py          Layout Interchange Format of VDMA (LIF), as VDA 5050 fleets exchange it
     json_files.py   what the two JSON formats share; unheld.py counts what a site cannot hold
+    curves.py       their NURBS and line strings as curved streets
     mending.py      what graphs of others have and a site cannot have, mended
     strangers.py    what maps of other programs are, and what to do with them
     importer.py     which format a file has, and the way from it to the text of a site file

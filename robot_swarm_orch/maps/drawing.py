@@ -10,10 +10,12 @@ from typing import Dict, List, Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.site.curves import to_line_m
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import connected_components
 
 KINDS = tuple(kind.name.lower() for kind in PlaceKind)
+SAME_WAY_M = 0.05  # lines that are nowhere further apart are one way
 
 
 @dataclass(frozen=True)
@@ -63,6 +65,7 @@ class Drawing:
     nodes: name -> (x, y) [m]. streets: each direction that may be driven, as (from, to). places:
     name -> (kind, node). racks: (x min, y min, x max, y max) [m]. remarks: what the reader left
     out or decided, for people. walls: of the floor that the streets were laid on, if there is one.
+    curves: (from, to) -> the points that a street leads through, where it is not straight [m].
     """
 
     nodes: Dict[str, Tuple[float, float]] = field(default_factory=dict)
@@ -71,16 +74,32 @@ class Drawing:
     racks: List[Tuple[float, float, float, float]] = field(default_factory=list)
     remarks: List[str] = field(default_factory=list)
     walls: Optional[Walls] = None
+    curves: Dict[Tuple[str, str], Tuple[Tuple[float, float], ...]] = field(default_factory=dict)
 
-    def edges(self) -> List[List[str]]:
+    def edges(self) -> List[list]:
         """Return the streets as a site file has them: both ways once, or one way."""
         result = []
         for a, b in sorted(self.streets):
-            if (b, a) not in self.streets:
-                result.append([a, b, 'oneway'])
+            via = [[round(x, 3), round(y, 3)] for x, y in self.curves.get((a, b), ())]
+            curve = [{'via': via}] if via else []
+            if not self._leads_back(a, b):
+                result.append([a, b, 'oneway', *curve])
             elif a < b:
-                result.append([a, b])
+                result.append([a, b, *curve])
         return result
+
+    def line(self, a: str, b: str) -> np.ndarray:
+        """Return the points of a street, (N, 2) with its ends [m]."""
+        return np.asarray([self.nodes[a], *self.curves.get((a, b), ()), self.nodes[b]])
+
+    def _leads_back(self, a: str, b: str) -> bool:
+        """Return whether a street leads from b to a by the same way as from a to b."""
+        if (b, a) not in self.streets:
+            return False
+        if (a, b) not in self.curves and (b, a) not in self.curves:
+            return True
+        forth, back = self.line(a, b), self.line(b, a)
+        return max(to_line_m(forth, back).max(), to_line_m(back, forth).max()) <= SAME_WAY_M
 
     def largest_part(self, both_ways: bool = False) -> 'Drawing':
         """
@@ -119,7 +138,9 @@ class Drawing:
             transform.apply(*corner) for corner in self.walls.corners))
         return replace(
             self, nodes={name: transform.apply(*point) for name, point in self.nodes.items()},
-            racks=[] if turned else racks, remarks=remarks, walls=walls)
+            racks=[] if turned else racks, remarks=remarks, walls=walls,
+            curves={ends: tuple(transform.apply(*point) for point in via)
+                    for ends, via in self.curves.items()})
 
     def named(self, rules: Sequence[Tuple[str, str]]) -> 'Drawing':
         """

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.curves import allow_tight_curves
 from robot_swarm_orch.maps.drawing import Drawing, Transform, Walls
 from robot_swarm_orch.maps.json_files import read_json
 from robot_swarm_orch.maps.lif import read_layout
@@ -27,7 +28,7 @@ _GRIDS, _GRAPHS = (MOVINGAI, NAV2_MAP), (NAV2_ROUTE, LIF)
 # Which formats have a use for an option; it is refused elsewhere, not forgotten.
 _USED_BY = {'name': (*_GRIDS, *_GRAPHS), 'spacing': _GRIDS, 'transform': (*_GRIDS, *_GRAPHS),
             'kind': (*_GRIDS, *_GRAPHS), 'inside': (NAV2_MAP,), 'scenario': (MOVINGAI,),
-            'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': (LIF,)}
+            'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': (LIF,), 'straight': _GRAPHS}
 
 
 @dataclass(frozen=True)
@@ -46,6 +47,7 @@ class ImportOptions:
     robots: int = 0     # how many of its robots; 0: all
     layout: str = ''    # id of a LIF layout, or of a level of them
     vehicle_type: str = ''  # of a LIF file: whose streets to take; '': what every type may use
+    straight: bool = False  # the curves of a graph are left out
 
     @property
     def chosen_spacing_m(self) -> float:
@@ -104,14 +106,18 @@ def read_any(path, options: ImportOptions) -> Found:
         raise SiteError(f'{path}: a scale is for graphs only: it would change how far streets '
                         'keep from walls; use --spacing, or the resolution of the map')
     drawing = _read_drawing(path, kind, options)
+    if options.straight and drawing.curves:
+        drawing.remarks.append(f'{len(drawing.curves)} streets are curves and are driven '
+                               'straight: put nodes there, if the way is not free')
+        drawing.curves = {}
     if options.transform is not None:
         drawing = drawing.moved(options.transform)
     drawing = drawing.named(options.kind)
     if kind in _GRAPHS:
         drawing = mended(drawing)
     name = options.name or _site_name(path)
-    return Found(drawing.mapping(name, options.footprint_radius, options.pose_error),
-                 drawing.remarks, drawing.walls)
+    mapping = drawing.mapping(name, options.footprint_radius, options.pose_error)
+    return Found(mapping, drawing.remarks + allow_tight_curves(mapping), drawing.walls)
 
 
 def _read_drawing(path, kind, options) -> Drawing:

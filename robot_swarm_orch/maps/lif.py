@@ -8,12 +8,15 @@ vehicle type or, where none is chosen, of every type in the file; and both with 
 since a site has one roadmap for both. A station becomes a place at the first of its interaction
 nodes. LIF has no kinds of stations, so the actions that vehicles may carry out there decide
 (startCharging: charger; pick and drop: station, pick alone: storage), and people's own rules
-before them (`Drawing.named`).
+before them (`Drawing.named`). The trajectory of an edge becomes the curve of its street.
 """
 
 from math import pi
 from pathlib import Path
+from typing import Dict, List, Tuple
 
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.unheld import Unheld
@@ -49,6 +52,7 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
     drawing.remarks += _not_held(drawing, edges, types)
     if len(drawing.nodes) < len(nodes) or len(drawing.streets) < len(edges):
         drawing = _without_closed(path, drawing, nodes, edges)
+    _add_curves(drawing, edges, types)
     _add_stations(drawing, path, chosen, nodes)
     return drawing
 
@@ -138,7 +142,7 @@ def _without_closed(path, drawing, nodes, edges):
 
 def _not_held(drawing, edges, types):
     """Return the remark on what the streets that are taken tell vehicles beyond a site file."""
-    unheld, curved = Unheld(), 0
+    unheld = Unheld()
     for told in (one for ends in sorted(drawing.streets) for one in edges[ends]):
         if types and _type(told) not in types:
             continue
@@ -150,11 +154,22 @@ def _not_held(drawing, edges, types):
         heading = told.get('vehicleOrientation')
         if isinstance(heading, (int, float)) and heading % (2.0 * pi) > 1e-3:
             unheld.add('streets to be driven backwards or sideways')
-        trajectory = told.get('trajectory')
-        curved += len((trajectory if isinstance(trajectory, dict) else {}).get('controlPoints')
-                      or ()) > 2
-    return unheld.remarks() + ([f'{curved} streets are curves and are driven straight: put nodes '
-                                'there, if the way is not free'] if curved else [])
+    return unheld.remarks()
+
+
+def _add_curves(drawing: Drawing, edges: Dict[Tuple[str, str], List[dict]],
+                types: List[str]) -> None:
+    """Give the streets the trajectories that these vehicle types are told."""
+    curves = Curves(drawing)
+    for ends in sorted(drawing.streets):
+        for trajectory in (told.get('trajectory') for told in edges[ends] if _type(told) in types):
+            points = trajectory.get('controlPoints') if isinstance(trajectory, dict) else None
+            if trajectory and isinstance(points, list) and len(points) > 2:
+                try:
+                    curves.add(ends, nurbs_line(trajectory))
+                except SiteError as error:
+                    curves.leave_out(ends, error)
+    drawing.remarks += curves.remarks()
 
 
 def _add_stations(drawing, path, layouts, nodes):

@@ -3,8 +3,8 @@
 """
 Mends what graphs of other programs have and a site cannot have, and says so.
 
-Nodes on one point become one, streets from a node to itself go, and a street that leads straight
-through other nodes is cut there.
+Nodes on one point become one, streets from a node to itself go, and a street that leads through
+other nodes is cut there. A curve keeps the points that make its shape.
 """
 
 from dataclasses import replace
@@ -13,8 +13,9 @@ from statistics import median
 from typing import Dict, List, Set, Tuple
 
 import numpy as np
-from robot_swarm_orch.maps.drawing import Drawing
-from robot_swarm_orch.site.lock_sets import touched
+from robot_swarm_orch.maps.drawing import Drawing, SAME_WAY_M
+from robot_swarm_orch.site.curves import thinned, to_line_m
+from robot_swarm_orch.site.lock_sets import point_segment_m, touched
 from scipy.spatial import cKDTree
 
 _SAME_M = 0.01  # nodes this near to each other are one place
@@ -24,7 +25,7 @@ _LONG_M = 300.0  # no hall has such streets
 
 def mended(drawing: Drawing) -> Drawing:
     """Return a drawing, in metres, without what can be mended; the remarks tell what was."""
-    drawing = _cut_at_nodes(_without_loops(_joined(drawing)))
+    drawing = _cut_at_nodes(_with_plain_curves(_without_loops(_joined(drawing))))
     lengths = [dist(drawing.nodes[a], drawing.nodes[b]) for a, b in drawing.streets]
     if lengths and median(lengths) > _LONG_M:
         drawing.remarks.append(f'half of the streets are longer than {median(lengths):.0f} m: if '
@@ -54,6 +55,7 @@ def _joined(drawing: Drawing) -> Drawing:
     return replace(
         drawing, nodes={name: point for name, point in drawing.nodes.items() if now[name] == name},
         streets={(now[a], now[b]) for a, b in drawing.streets if now[a] != now[b] or a == b},
+        curves={(now[a], now[b]): via for (a, b), via in drawing.curves.items()},
         places=places, remarks=drawing.remarks + remarks)
 
 
@@ -67,12 +69,38 @@ def _without_loops(drawing: Drawing) -> Drawing:
                             f'itself are left out (at {", ".join(loops[:5])})'])
 
 
+def _with_plain_curves(drawing: Drawing) -> Drawing:
+    """Return the drawing with curves of few points, cut at the nodes that they lead through."""
+    names, xy = list(drawing.nodes), np.asarray(list(drawing.nodes.values()))
+    streets, curves, cut = drawing.streets - drawing.curves.keys(), {}, []
+    left = [(a, b, thinned(drawing.line(a, b)), {a, b})
+            for a, b in sorted(drawing.streets & drawing.curves.keys())]
+    for a, b, line, passed in left:  # it grows on the way
+        near = np.flatnonzero(((xy > line.min(axis=0) - _THROUGH_M)
+                               & (xy < line.max(axis=0) + _THROUGH_M)).all(axis=1))
+        on = [node for node in near[to_line_m(xy[near], line) < _THROUGH_M]
+              if names[node] not in passed]
+        if on:
+            name, point = names[on[0]], xy[on[0]]
+            after = 1 + int(point_segment_m(point, line[:-1], line[1:]).argmin())
+            left += [(a, name, thinned(np.vstack([line[:after], point])), {*passed, name}),
+                     (name, b, thinned(np.vstack([point, line[after:]])), {*passed, name})]
+            cut.append(f'{a} - {b} at {name}')
+        elif (a, b) not in streets:
+            streets.add((a, b))
+            if to_line_m(line, line[[0, -1]]).max() > SAME_WAY_M:
+                curves[a, b] = tuple((x, y) for x, y in line[1:-1].tolist())
+    return replace(drawing, streets=streets, curves=curves, remarks=drawing.remarks + [
+        f'curves lead through other nodes and are cut there (such as {one})' for one in cut[:1]])
+
+
 def _cut_at_nodes(drawing: Drawing) -> Drawing:
-    """Return the drawing with streets cut at the nodes that they lead through."""
+    """Return the drawing with straight streets cut at the nodes that they lead through."""
     names = list(drawing.nodes)
     number = {name: index for index, name in enumerate(names)}
+    straight = drawing.streets - drawing.curves.keys()
     pairs = np.asarray(sorted({tuple(sorted((number[a], number[b])))
-                               for a, b in drawing.streets})).reshape(-1, 2)
+                               for a, b in straight})).reshape(-1, 2)
     if not len(pairs):
         return drawing
     xy = np.asarray([drawing.nodes[name] for name in names])
@@ -82,8 +110,8 @@ def _cut_at_nodes(drawing: Drawing) -> Drawing:
             on.setdefault(tuple(pairs[street].tolist()), []).append(node)
     if not on:
         return drawing
-    streets: Set[Tuple[str, str]] = set()
-    for a, b in drawing.streets:
+    streets: Set[Tuple[str, str]] = set(drawing.curves)
+    for a, b in straight:
         one, two = number[a], number[b]
         stops = sorted(on.get((min(one, two), max(one, two)), ()),
                        key=lambda node: np.hypot(*(xy[node] - xy[one])))

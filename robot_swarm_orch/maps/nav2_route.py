@@ -6,12 +6,16 @@ Reads route graphs of Nav2 (nav2_route, `GeoJsonGraphFileLoader`).
 A FeatureCollection: a Point feature with an `id` is a node, a MultiLineString (or LineString) with
 `startid` and `endid` is a street in one direction. A node's `metadata` may say `name` and `kind`
 (storage, station, charger, parking), which makes it a place. Nodes must be in the map frame, or
-the transform to it be given.
+the transform to it be given. A line of more than two points is the curve of its street.
 """
 
 from math import atanh, radians, sin
 from pathlib import Path
+from typing import Tuple
 
+import numpy as np
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.unheld import Unheld
@@ -42,8 +46,7 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
         else:
             drawing.remarks.append(f'features[{number}] is left out: a {shape.get("type")} is '
                                    'neither a node nor a street')
-    _turn_into_metres(drawing, path, told.get('crs'))
-    bent = 0
+    curves = Curves(drawing)
     for where, shape, facts in edges:
         ends = [name_in(where, facts, key) for key in ('startid', 'endid')]
         for end in ends:
@@ -51,13 +54,11 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
                  f'no node {end}')
         drawing.streets.add((ends[0], ends[1]))
         _note(unheld, facts, 'on streets')
-        bent += _is_bent(shape)
+        _add_curve(curves, (ends[0], ends[1]), shape)
+    _turn_into_metres(drawing, path, told.get('crs'))
     need(not edges or any(a != b for a, b in drawing.streets),
          f'{path}: the only street leads from node {ends[0]} to itself' if edges else '')
-    drawing.remarks += unheld.remarks()
-    if bent:
-        drawing.remarks.append(f'{bent} streets have points between their ends and are driven '
-                               'straight: put nodes there, if the way is not free')
+    drawing.remarks += unheld.remarks() + curves.remarks()
     return drawing
 
 
@@ -124,13 +125,28 @@ def _turn_into_metres(drawing, path, crs):
          f'{path}: its coordinates are degrees of longitude and latitude{named}, where Nav2 has '
          'metres: project them, as QGIS does when it saves a layer with another coordinate '
          'system, and give --transform from there to the map frame')
-    drawing.nodes = {node: (_EARTH_M * radians(x), _EARTH_M * atanh(sin(radians(y))))
-                     for node, (x, y) in drawing.nodes.items()}
+    drawing.nodes = {node: _in_metres(*point) for node, point in drawing.nodes.items()}
+    need(all(np.abs(via).max() < 1.0 for via in drawing.curves.values()),
+         f'{path}: its nodes are in degrees{named} and its lines are not: save both alike')
+    drawing.curves = {ends: tuple(_in_metres(*point) for point in via)
+                      for ends, via in drawing.curves.items()}
     drawing.remarks.append(f'the coordinates were degrees{named} and are metres again, as in '
                            'EPSG:3857, with which Nav2 draws its graphs')
 
 
-def _is_bent(shape):
-    lines = shape.get('coordinates') or []
-    lines = lines if shape['type'] == 'MultiLineString' else [lines]
-    return sum(len(line) for line in lines if isinstance(line, list)) > 2
+def _in_metres(east: float, north: float) -> Tuple[float, float]:
+    return _EARTH_M * radians(east), _EARTH_M * atanh(sin(radians(north)))
+
+
+def _add_curve(curves: Curves, ends: Tuple[str, str], shape: dict) -> None:
+    """Take the line of a street, if it has points between its ends."""
+    lines = shape.get('coordinates')
+    lines = lines if shape['type'] == 'MultiLineString' and isinstance(lines, list) else [lines]
+    points = [point for line in lines if isinstance(line, list) for point in line]
+    if len(points) > 2:
+        try:
+            need(all(isinstance(point, list) and len(point) >= 2 for point in points),
+                 'its coordinates must be [x, y]')
+            curves.add(ends, np.asarray([point_of('coordinates', *at[:2]) for at in points]))
+        except SiteError as error:
+            curves.leave_out(ends, error)

@@ -3,13 +3,18 @@
 """A site on paper as an image: streets, places, racks, and red rings around what is wrong."""
 
 from pathlib import Path
-from typing import Iterable, Optional
+from typing import Iterable, List, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
 from robot_swarm_orch.plotting import pyplot
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
+from robot_swarm_orch.site.curve_nodes import laid_out
+from robot_swarm_orch.site.curves import is_curved, line_of
+from robot_swarm_orch.site.format import nodes_of
+from robot_swarm_orch.spelling import as_name
 
 _COLOURS = {'storage': '#2e7d32', 'station': '#1565c0', 'charger': '#f9a825', 'parking': '#8e24aa'}
 _SIDE_IN, _DPI = 14.0, 110
@@ -27,12 +32,13 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     plots = pyplot()
     from matplotlib.collections import LineCollection
     from matplotlib.patches import Rectangle
+    mapping, curves = _as_driven(mapping)
     nodes = {str(name): tuple(map(float, point)) for name, point in mapping['nodes'].items()}
     edges = [(*map(str, edge[:2]), len(edge) > 2 and edge[2] == 'oneway')
              for edge in mapping.get('edges', ())
              if str(edge[0]) in nodes and str(edge[1]) in nodes]
     xs, ys = zip(*nodes.values())
-    shown = np.asarray([*nodes.values(), *_corners(walls)])
+    shown = np.vstack([[*nodes.values(), *_corners(walls)], *curves])
     wide, high = np.ptp(shown, axis=0) + 4.0
     scale = _SIDE_IN / max(wide, high)
     figure, axes = plots.subplots(figsize=(max(4.0, wide * scale), max(3.0, high * scale)),
@@ -44,6 +50,9 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     for is_one_way, colour in ((False, '#90a4ae'), (True, '#455a64')):
         lines = [(nodes[a], nodes[b]) for a, b, one_way in edges if one_way == is_one_way]
         axes.add_collection(LineCollection(lines, colors=colour, linewidths=1.0, zorder=1))
+    if curves:
+        axes.add_collection(LineCollection(curves, colors='#ef6c00', linewidths=1.0, zorder=1,
+                                           linestyles='dotted', label='curves as drawn'))
     if len(edges) <= _ARROWS_MAX:
         for a, b, one_way in edges:
             if one_way:
@@ -70,6 +79,17 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
         axes.legend(loc='upper right')
     figure.savefig(Path(path))
     plots.close(figure)
+
+
+def _as_driven(mapping: dict) -> Tuple[dict, List[np.ndarray]]:
+    """Return a mapping with nodes along its curves, and the lines of these as they are drawn."""
+    try:
+        at = dict(zip(*nodes_of(mapping['nodes'])))
+        return laid_out(mapping).drawing, [
+            line_of(edge[-1], at[as_name(edge[0])], at[as_name(edge[1])])
+            for edge in mapping.get('edges', ()) if is_curved(edge)]
+    except SiteError:
+        return mapping, []
 
 
 def draw_changes(changes: Changes, path) -> None:

@@ -19,7 +19,17 @@ def facts(site: Site) -> List[str]:
         f'{site.node_count - site.real_count} conflict nodes where streets come closer than '
         f'{site.clearance_m:.2f} m, {site.zone_count} zones, '
         f'{sum(map(site.is_junction, range(site.real_count)))} junctions, '
-        f'{len(site.stubs)} dead ends']
+        f'{len(site.stubs)} dead ends', *_curves(site)]
+
+
+def _curves(site: Site) -> List[str]:
+    """Return the line about curved streets, if there are some."""
+    if not site.curves:
+        return []
+    worst = max(site.curves, key=lambda curve: curve.off_m)
+    laid = {name for curve in site.curves for name in curve.nodes[1:-1]}
+    return [f'{len(site.curves)} curves with {len(laid)} nodes laid on them: robots leave them by '
+            f'up to {worst.off_m:.2f} m ({worst.name})']
 
 
 def hints(site: Site, remedy: str = '') -> List[str]:

@@ -15,7 +15,7 @@ Reading order: `model.py` (the site, frozen), `loading.py` (from the file to it)
 each part of the file says), `checks.py` (what is refused). `lock_sets.py` has the geometry behind
 lock sets and release distances, `streets.py` derives the directions of streets that nobody drew,
 `areas.py` are parts of the hall that take only so many robots at once, `free_zones.py` parts of
-the floor without streets.
+the floor without streets, `curves.py` and `curve_nodes.py` curved streets.
 """
 
 from robot_swarm_orch.site.loading import load_site, read_site, written_out

@@ -5,7 +5,7 @@
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import rows_of, some, told_names_of
-from robot_swarm_orch.site.model import Area
+from robot_swarm_orch.site.model import Area, with_curves
 from robot_swarm_orch.spelling import as_name, did_you_mean, name_before
 
 _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}, '
@@ -15,7 +15,7 @@ _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a
 _KEYS = {'robots_max', 'nodes', 'polygon', 'only'}
 
 
-def areas_of(areas, names, xy):
+def areas_of(areas, names, xy, curves=()):
     """Return the areas in the order of the file; `xy` are the nodes (N, 2) [m; map frame]."""
     number = {name: index for index, name in enumerate(names)}
     result = []
@@ -31,7 +31,8 @@ def areas_of(areas, names, xy):
         if not nodes:
             raise SiteError(f'area {name} has no node in it: its limit would mean nothing')
         only = told.get('only', [])
-        result.append(Area(str(name), frozenset(nodes), most, name_before(name), tuple(
+        nodes = with_curves(frozenset(nodes), curves, names)
+        result.append(Area(str(name), nodes, most, name_before(name), tuple(
             map(as_name, only if isinstance(only, list) else [only]))))
     return tuple(result)
 

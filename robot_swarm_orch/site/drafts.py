@@ -13,6 +13,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site.areas import areas_of
 from robot_swarm_orch.site.checks import (
     check_apart, check_connected, check_locks, check_streets)
+from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
 from robot_swarm_orch.site.format import arcs_of, nodes_of, number_of, part, racks_of
 from robot_swarm_orch.site.loading import load_site, written_out
 from robot_swarm_orch.site.lock_sets import lock_sets
@@ -42,7 +43,18 @@ def judge(drawing: Mapping[str, Any]) -> Judged:
     except ConfigError as error:
         first = _flaw(error)
     found = _others(drawing)
-    return Judged(None, tuple(found if first in found else [first, *found]))
+    return Judged(None, _at_drawn_nodes(found if first in found else [first, *found], drawing))
+
+
+def _at_drawn_nodes(flaws: List[Flaw], drawing: Mapping[str, Any]) -> Tuple[Flaw, ...]:
+    """Return flaws with the ends of curves in the place of the nodes that were laid on them."""
+    try:
+        ends = {name: (curve.nodes[0], curve.nodes[-1])
+                for curve in laid_out(drawing).curves for name in curve.nodes[1:-1]}
+    except ConfigError:
+        ends = {}
+    return tuple(flaw._replace(nodes=tuple(sorted(
+        {end for name in flaw.nodes for end in ends.get(name, (name,))}))) for flaw in flaws)
 
 
 def _flaw(error: ConfigError) -> Flaw:
@@ -52,14 +64,14 @@ def _flaw(error: ConfigError) -> Flaw:
 def _others(drawing: Mapping[str, Any]) -> List[Flaw]:
     """Return what the checks of streets find, each by itself; none if they can't be made."""
     try:
-        drawing = written_out(drawing)
+        drawing, curves = laid_out(written_out(drawing))
         names, xy = nodes_of(part(drawing, 'nodes', dict))
         sizes = (number_of(drawing, 'footprint_radius_m', 0.75),
                  number_of(drawing, 'pose_error_m', 0.1))
         arcs = arcs_of(part(drawing, 'edges', list), names)
         racks = racks_of(part(drawing, 'racks', list))
         kinds = robot_kinds_of(part(drawing, 'robots', dict), sizes[0])
-        only = only_of(areas_of(part(drawing, 'areas', dict), names, xy), kinds)
+        only = only_of(areas_of(part(drawing, 'areas', dict), names, xy, curves), kinds)
     except ConfigError:
         return []
     segments = sorted({(min(arc), max(arc)) for arc in arcs})
@@ -72,6 +84,7 @@ def _others(drawing: Mapping[str, Any]) -> List[Flaw]:
         check_locks(names, segments, arcs, locks)  # which wants a way out of every node
     found = []
     for check in (lambda: check_apart(names, xy, clearance), check_ways,
+                  lambda: check_curves(curves),
                   lambda: check_streets(names, xy, segments, clearance, racks)):
         try:
             check()

@@ -61,16 +61,20 @@ def edited_text(text: str, drawing: Mapping[str, Any], head: Iterable[str] = (),
 
 
 def _with_speeds(drawing: Any) -> Any:
-    """Return a drawing whose streets have their limits as numbers: all else there is a name."""
+    """Return a drawing whose streets have limits and curves in numbers: the rest are names."""
     if not isinstance(drawing, dict) or not _is_table(drawing.get('edges')):
         return drawing
 
     def number(word: Any) -> Any:
+        if isinstance(word, dict):
+            return {key: number(value) for key, value in word.items()}
+        if isinstance(word, list):
+            return list(map(number, word))
         try:
             return as_number(word)
         except (TypeError, ValueError):
             return word
-    return {**drawing, 'edges': [[*row[:3], *map(number, row[3:])] for row in drawing['edges']]}
+    return {**drawing, 'edges': [[*row[:2], *map(number, row[2:])] for row in drawing['edges']]}
 
 
 def _told(drawing: Any) -> Any:

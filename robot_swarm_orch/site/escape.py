@@ -15,7 +15,7 @@ from typing import Any, Dict, FrozenSet, List, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import some
-from robot_swarm_orch.site.model import PlaceKind, Site
+from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
 from robot_swarm_orch.spelling import as_name, did_you_mean
 
 _FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}, both may be left out'
@@ -51,6 +51,7 @@ def with_escape(site: Site, drawn: Mapping[str, Any]) -> Site:
              **{name: frozenset({place.node}) for name, place in places.items()}}
     clear = _nodes_of('keep_clear', drawn, {
         **{area.name: area.nodes for area in site.areas}, **nodes})
+    clear = with_curves(clear, site.curves, names)
     refuges = _nodes_of('refuges', drawn, nodes)
     resting = [place for place in places.values() if place.node in clear
                and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)]

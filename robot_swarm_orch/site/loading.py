@@ -18,6 +18,7 @@ from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.site.areas import areas_of
 from robot_swarm_orch.site.checks import (
     check_apart, check_connected, check_locks, check_streets)
+from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
 from robot_swarm_orch.site.devices import (
     check_devices, check_rides, devices_of, origins_of)
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
@@ -29,7 +30,7 @@ from robot_swarm_orch.site.free_zones import (
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances
-from robot_swarm_orch.site.model import Place, PlaceKind, Site
+from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
 from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
 from robot_swarm_orch.site.streets import (
@@ -149,7 +150,7 @@ def _build(drawing, site_id) -> Site:
         raise SiteError(f'unknown keys in the site: {some(unknown)}'
                         + (did_you_mean(str(unknown[0]), _KEYS)
                            or f'; known are {sorted(_KEYS)}'))
-    drawing = written_out(drawing)
+    drawing, curves = laid_out(written_out(drawing))
     name = str(drawing.get('name') or 'site')
     if not is_ros_name(site_id or name):
         raise SiteError(f'the name of the site is {name[:80]!r}: its topics are named after it, '
@@ -164,10 +165,12 @@ def _build(drawing, site_id) -> Site:
     at_nodes, spots = split_places(part(drawing, 'places', dict), drawn_zones)
     places = places_of(at_nodes, names)
     racks = racks_of(part(drawing, 'racks', list))
-    areas = areas_of(part(drawing, 'areas', dict), names, xy)
+    areas = areas_of(part(drawing, 'areas', dict), names, xy, curves)
     panels, drawn_devices = panels_of(part(drawing, 'devices', dict))
     devices = devices_of({name: drawn for name, drawn in drawn_devices.items()
                           if not is_handover(drawn)}, names)
+    devices = tuple(replace(device, nodes=with_curves(device.nodes, curves, names))
+                    for device in devices)
     rides = rides_of(devices)
     check_rides(names, arcs, rides)
     ways = sorted({*arcs, *rides})
@@ -176,6 +179,7 @@ def _build(drawing, site_id) -> Site:
     only = only_of(areas, robots)
     clearance = clearance_of(robots, only, len(xy), segments, (radius, error))
     check_apart(names, xy, clearance)
+    check_curves(curves)
     check_connected(names, ways)
     check_kinds(names, ways, robots, only)
     check_streets(names, xy, segments, clearance, racks)
@@ -184,6 +188,8 @@ def _build(drawing, site_id) -> Site:
     check_locks(names, segments, arcs, locks, [place.node for place in places.values()])
     site = _assemble(drawing, (names, xy, arcs, places, racks, areas),
                      (segments, locks, conflicts), (radius, error), clearance, rides)
+    if curves:
+        site = replace(site, curves=curves)
     if robots:
         site = replace(site, robot_kinds=robots, only=only,
                        hash=_hash_with(site.hash, robots, only) if only else site.hash)

@@ -119,6 +119,35 @@ class Handover:
     opens_s: float
 
 
+@dataclass(frozen=True)
+class Curve:
+    """
+    A curved street as it is driven: the names of its ends, and of the nodes laid between them.
+
+    off_m: how far that way is from the drawn one at most. within_m: how far it may be.
+    """
+
+    nodes: Tuple[str, ...]
+    off_m: float
+    within_m: float
+
+    @property
+    def name(self) -> str:
+        """Return what people call it."""
+        return f'{self.nodes[0]} - {self.nodes[-1]}'
+
+
+def with_curves(nodes: FrozenSet[int], curves: Tuple[Curve, ...],
+                names: Tuple[str, ...]) -> FrozenSet[int]:
+    """Return some nodes, and those of all curves that have both ends among them."""
+    if not curves:
+        return nodes
+    named = {names[node] for node in nodes}
+    between = {name for curve in curves if {curve.nodes[0], curve.nodes[-1]} <= named
+               for name in curve.nodes}
+    return nodes.union(node for node, name in enumerate(names) if name in between)
+
+
 def largest_m(kinds: Tuple[RobotKind, ...], only: Mapping[int, FrozenSet[str]], radius_m: float,
               nodes: Iterable[int]) -> float:
     """
@@ -186,6 +215,7 @@ class Site:
     escape: FrozenSet[int] = frozenset()  # nodes of escape routes: no robot rests there
     named_refuges: FrozenSet[int] = frozenset()  # as the site file names them, if it does
     panels: Mapping[str, bool] = field(default_factory=dict)  # fire panel -> is silence an alarm?
+    curves: Tuple[Curve, ...] = field(default=(), repr=False)  # streets that are drawn curved
 
     @property
     def node_count(self) -> int:

@@ -16,7 +16,7 @@ _WHAT = {
     'pass_cost_s': "what a route pays to lead through somebody else's station [s]",
     'against_cost_s': 'what a route pays for each edge against the direction of its street [s]',
     'nodes': 'where robots stop and turn: [x, y] in the map frame [m]',
-    'edges': 'straight streets between two nodes; third word: both (default) or oneway',
+    'edges': 'streets between two nodes; third word: both (default) or oneway',
     'places': 'name: [kind, node]; kinds: storage, station, charger, parking',
     'areas': 'name: what lies in it, and how many robots may be there at once',
     'free_zones': 'parts of the floor without streets, and the nodes by which robots come in',

@@ -148,7 +148,7 @@ def test_a_layout_becomes_nodes_streets_and_places(tmp_path):
     assert drawing.edges() == [['n1', 'n2', 'oneway'], ['n2', 'n3', 'oneway'],
                                ['n3', 'n1', 'oneway']]
     assert drawing.places == {'s1': ('charger', 'n1'), 's2': ('station', 'n2')}
-    assert drawing.remarks[0].startswith('2 streets are curves')
+    assert drawing.remarks[0].startswith('2 streets have points between their ends')
     assert 'of the 2 nodes of station s1 the first is used, n1' in drawing.remarks
 
 

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { reversed, shifted } from './curves.js';
 import { between, rounded } from './drawing.js';
 
 /**
@@ -51,7 +52,7 @@ export function rename(drawing, part, old, name) {
   for (const key of drawing.streetsOf(old)) {
     const street = /** @type {import('./drawing.js').Street} */ (drawing.streets.get(key));
     drawing.put('streets', key, undefined);
-    drawing.put('streets', between(now(street.a), now(street.b)), { ...street, a: now(street.a), b: now(street.b) });
+    drawing.addStreet({ ...street, a: now(street.a), b: now(street.b) });
   }
   const place = drawing.placeAt(old);
   if (place) drawing.put('places', place[0], { ...place[1], node: name });
@@ -108,6 +109,11 @@ export function shift(drawing, choice, dx, dy) {
     const node = drawing.nodes.get(name);
     if (node) drawing.put('nodes', name, { ...node, x: rounded(node.x + dx), y: rounded(node.y + dy) });
   }
+  for (const [key, street] of drawing.streets) {
+    if (street.curve && nodes.has(street.a) && nodes.has(street.b)) {
+      drawing.put('streets', key, { ...street, curve: shifted(street.curve, dx, dy) });
+    }
+  }
   for (const key of choice.racks) {
     const [x0, y0, x1, y1] = drawing.racks.get(key) ?? [0, 0, 0, 0];
     drawing.put('racks', key, [rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]);
@@ -126,9 +132,9 @@ export function direct(drawing, keys, way) {
   for (const key of keys) {
     const street = drawing.streets.get(key);
     if (!street) continue;
-    const { a, b, both, speed } = street;
-    if (way !== 'turn') join(drawing, a, b, way === 'both', speed);
-    else if (!both) join(drawing, b, a, both, speed);
+    const { a, b, both, speed, curve } = street;
+    if (way !== 'turn') drawing.put('streets', key, { a, b, both: way === 'both', speed, curve });
+    else if (!both) drawing.put('streets', key, { a: b, b: a, both, speed, curve: curve && reversed(curve) });
   }
 }
 
@@ -137,7 +143,7 @@ export function direct(drawing, keys, way) {
 export function limit(drawing, keys, speed) {
   for (const key of keys) {
     const street = drawing.streets.get(key);
-    if (street) join(drawing, street.a, street.b, street.both, speed);
+    if (street) drawing.put('streets', key, { ...street, speed: speed || undefined, back: undefined });
   }
 }
 
@@ -149,7 +155,8 @@ export function merge(drawing, name, into) {
     drawing.put('streets', key, undefined);
     if (!street) continue;
     const [a, b] = [street.a === name ? into : street.a, street.b === name ? into : street.b];
-    if (a !== b && !drawing.streets.has(between(a, b))) join(drawing, a, b, street.both, street.speed);
+    if (a !== b && street.curve) drawing.addStreet({ ...street, a, b });
+    else if (a !== b && !drawing.streets.has(between(a, b))) join(drawing, a, b, street.both, street.speed);
   }
   const place = drawing.placeAt(name);
   if (place) drawing.put('places', place[0], drawing.placeAt(into) ? undefined : { ...place[1], node: into });

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { addNode, freeName, join } from './changes.js';
+import { shifted } from './curves.js';
 import { between, rounded } from './drawing.js';
 import { nodeNear, pointOf } from './laying.js';
 import { nothing } from './choosing.js';
@@ -53,9 +54,10 @@ export function paste(drawing, sheet, dx, dy) {
     now.set(name, under || addNode(drawing, x + dx, y + dy));
     if (!under) made.nodes.add(now.get(name) ?? '');
   }
-  for (const { a, b, both, speed } of sheet.streets) {
+  for (const { a, b, both, speed, curve } of sheet.streets) {
     const [from, to] = [now.get(a) ?? '', now.get(b) ?? ''];
-    if (drawing.streets.has(between(from, to))) continue;
+    if (curve) made.streets.add(drawing.addStreet({ a: from, b: to, both, speed, curve: shifted(curve, dx, dy) }));
+    if (curve || drawing.streets.has(between(from, to))) continue;
     join(drawing, from, to, both, speed);
     made.streets.add(between(from, to));
   }

@@ -7,8 +7,10 @@
  *
  * @typedef {[number, number]} Point  metres, x to the right and y upwards
  * @typedef {{x: number, y: number, was?: string}} Node  was: its name in the file
- * @typedef {{a: string, b: string, both: boolean, speed?: number, back?: {speed?: number}}} Street  from a to b, and
- *   back if both; speed: its limit [m/s]; back: the file has a row of its own for the way back, with that limit
+ * @typedef {import('./curves.js').Curve} Curve
+ * @typedef {{a: string, b: string, both: boolean, speed?: number, back?: {speed?: number}, curve?: Curve}} Street
+ *   from a to b, and back if both; speed: its limit [m/s]; back: the file has a row of its own for the way back, with
+ *   that limit
  * @typedef {'storage' | 'station' | 'charger' | 'parking'} Kind
  * @typedef {{kind: Kind, node: string, was?: string} | {kind: Kind, node: '', spot: any[], was?: string}} Place
  *   spot: of a place in a free zone, as the file has it
@@ -22,7 +24,7 @@
 
 const DRAWN = ['nodes', 'edges', 'places', 'racks', 'areas'];
 
-/** The key of the street between two nodes. @param {string} a @param {string} b */
+/** The key of the straight street between two nodes. @param {string} a @param {string} b */
 export function between(a, b) {
   return a < b ? `${a}\n${b}` : `${b}\n${a}`;
 }
@@ -50,8 +52,8 @@ export class Drawing extends EventTarget {
     this.done = [];
     /** @type {Change[][]} */
     this.undone = [];
-    /** How many nodes and racks got a number for a name, now and when the last step ended. */
-    this.counts = { nodes: 0, racks: 0 };
+    /** How many nodes, racks and curves got a number for a name, now and when the last step ended. */
+    this.counts = { nodes: 0, racks: 0, curves: 0 };
     this.countsBefore = { ...this.counts };
     /** Whether it began as an empty page. */
     this.isNew = true;
@@ -138,10 +140,16 @@ export class Drawing extends EventTarget {
     const { parts } = this;
     for (const part of Object.values(parts)) part.clear();
     for (const [name, [x, y]] of Object.entries(site.nodes ?? {})) parts.nodes.set(name, { x: +x, y: +y, was: name });
-    for (const [a, b, way, speed] of site.edges ?? []) {
+    for (const edge of site.edges ?? []) {
+      const curve = edge.at(-1)?.constructor === Object ? edge.at(-1) : undefined;
+      const [a, b, way, speed] = curve ? edge.slice(0, -1) : edge;
+      const limit = speed === undefined ? {} : { speed: Number(speed) };
+      if (curve) {
+        this.addStreet({ a: String(a), b: String(b), both: way !== 'oneway', ...limit, curve });
+        continue;
+      }
       const key = between(String(a), String(b));
       const known = parts.streets.get(key);
-      const limit = speed === undefined ? {} : { speed: Number(speed) };
       const isBack = known && !known.both && way === 'oneway' && known.a !== String(a);
       parts.streets.set(key, isBack ? { ...known, both: true, back: limit }
         : known ?? { a: String(a), b: String(b), both: way !== 'oneway', ...limit });
@@ -171,8 +179,9 @@ export class Drawing extends EventTarget {
     return {
       ...Object.fromEntries(facts),
       nodes: Object.fromEntries([...nodes].map(([name, { x, y }]) => [name, [x, y]])),
-      edges: [...streets.values()].flatMap(({ a, b, both, speed, back }) => (
-        back ? [row(a, b, false, speed), row(b, a, false, back.speed)] : [row(a, b, both, speed)])),
+      edges: [...streets.values()].flatMap(({ a, b, both, speed, back, curve }) => (
+        back ? [row(a, b, false, speed), row(b, a, false, back.speed)]
+          : [[...row(a, b, both, speed), ...(curve ? [curve] : [])]])),
       places: Object.fromEntries([...places].map(([name, place]) => [
         name, 'spot' in place ? place.spot : [place.kind, place.node]])),
       racks: [...racks.values()],
@@ -202,6 +211,14 @@ export class Drawing extends EventTarget {
     this.counts.racks += 1;
     const key = `rack ${this.counts.racks}`;
     this.put('racks', key, rack);
+    return key;
+  }
+
+  /** Two nodes have one straight street at most, and any number of curves. @param {Street} street */
+  addStreet(street) {
+    if (street.curve) this.counts.curves += 1;
+    const key = street.curve ? `curve ${this.counts.curves}` : between(street.a, street.b);
+    this.put('streets', key, street);
     return key;
   }
 

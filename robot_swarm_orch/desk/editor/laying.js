@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { addNode, join } from './changes.js';
+import { halves, pointsOn } from './curves.js';
 import { between } from './drawing.js';
 
 /**
@@ -30,6 +31,21 @@ export function pointOf(drawing, name) {
   return [x, y];
 }
 
+/** The points of a street, with its ends. @param {Drawing} drawing @param {import('./drawing.js').Street} street */
+export function lineOf(drawing, { a, b, curve }) {
+  const [from, to] = [pointOf(drawing, a), pointOf(drawing, b)];
+  return curve ? [from, ...pointsOn(curve, from, to), to] : [from, to];
+}
+
+/** The straight pieces of all streets: key, ends, and which piece of its street each is. @param {Drawing} drawing
+ * @returns {Generator<[string, Point, Point, number]>} */
+function* piecesOf(drawing) {
+  for (const [key, street] of drawing.streets) {
+    const line = lineOf(drawing, street);
+    for (let piece = 0; piece < line.length - 1; piece += 1) yield [key, line[piece], line[piece + 1], piece];
+  }
+}
+
 /** The node at a point, if there is one. @param {Drawing} drawing @param {Point} point @param {number} [reach] */
 export function nodeNear(drawing, [x, y], reach = NEAR_M) {
   let found = '';
@@ -42,33 +58,34 @@ export function nodeNear(drawing, [x, y], reach = NEAR_M) {
 }
 
 /** The street that leads nearest past a point, and the point on it. @param {Drawing} drawing @param {Point} point
- * @param {number} [reach] @returns {{key: string, at: Point} | null} */
+ * @param {number} [reach] @returns {{key: string, at: Point, piece: number} | null} */
 export function streetNear(drawing, point, reach = NEAR_M) {
   let found = null;
   let least = reach;
-  for (const [key, { a, b }] of drawing.streets) {
-    const [from, to] = [pointOf(drawing, a), pointOf(drawing, b)];
+  for (const [key, from, to, piece] of piecesOf(drawing)) {
     const [along, aside] = beside(from, to, point);
     const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-    if (aside > least || along < 0 || along > length) continue;
+    if (aside > least || along < -1e-6 || along > length + 1e-6 || !length) continue;
     const part = along / length;
     /** @type {Point} */
     const at = [from[0] + part * (to[0] - from[0]), from[1] + part * (to[1] - from[1])];
-    found = { key, at };
+    found = { key, at, piece };
     least = aside;
   }
   return found;
 }
 
 /** Put a node into a street; both halves lead as it did. @param {Drawing} drawing @param {string} key
- * @param {Point} at */
-export function split(drawing, key, [x, y]) {
+ * @param {Point} at @param {number} [piece] of a curve, on which that is */
+export function split(drawing, key, [x, y], piece = 0) {
   const street = drawing.streets.get(key);
   const name = addNode(drawing, x, y);
   if (!street) return name;
   drawing.put('streets', key, undefined);
-  join(drawing, street.a, name, street.both, street.speed);
-  join(drawing, name, street.b, street.both, street.speed);
+  const { a, b, both, speed, curve } = street;
+  const [first, second] = curve ? halves(curve, piece) : [];
+  drawing.addStreet({ a, b: name, both, speed, curve: first });
+  drawing.addStreet({ a: name, b, both, speed, curve: second });
   return name;
 }
 
@@ -78,7 +95,7 @@ export function nodeAt(drawing, point) {
   const known = nodeNear(drawing, point);
   if (known) return known;
   const street = streetNear(drawing, point);
-  return street ? split(drawing, street.key, point) : addNode(drawing, ...point);
+  return street ? split(drawing, street.key, point, street.piece) : addNode(drawing, ...point);
 }
 
 /** Where a line from a to b crosses streets, between their ends. @param {Drawing} drawing @param {Point} from
@@ -86,15 +103,15 @@ export function nodeAt(drawing, point) {
 function crossings(drawing, from, to, length) {
   const [ux, uy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
   const found = [];
-  for (const [street, { a, b }] of drawing.streets) {
-    const [[px, py], [qx, qy]] = [pointOf(drawing, a), pointOf(drawing, b)];
+  for (const [street, [px, py], [qx, qy]] of piecesOf(drawing)) {
     const [vx, vy] = [qx - px, qy - py];
     const turned = ux * vy - uy * vx;
     if (Math.abs(turned) < 1e-6) continue;
     const along = ((px - from[0]) * vy - (py - from[1]) * vx) / turned;
     const part = ((px - from[0]) * uy - (py - from[1]) * ux) / turned;
     const way = Math.hypot(vx, vy);
-    if (along < -NEAR_M || along > length + NEAR_M || part * way < NEAR_M || (1 - part) * way < NEAR_M) continue;
+    const end = drawing.streets.get(street)?.curve ? -1e-6 : NEAR_M;  // no node is between the pieces of a curve
+    if (along < -NEAR_M || along > length + NEAR_M || part * way < end || (1 - part) * way < end) continue;
     found.push({ along, street });
   }
   return found;

@@ -3,7 +3,7 @@
 
 import { Floor } from '../floor.js';
 import { Ground } from '../ground.js';
-import { pointOf } from './laying.js';
+import { lineOf, pointOf } from './laying.js';
 
 /**
  * Draws the map of the editor: the hall as the desk shows it, and over it what is chosen, wrong or warm.
@@ -34,14 +34,17 @@ export function floorOf(drawing, hall) {
     if ('spot' in told) places.push({ place, kind: told.kind, node: nodes.push([+told.spot[2], +told.spot[3]]) - 1 });
     else if (number.has(told.node)) places.push({ place, kind: told.kind, node: number.get(told.node) ?? 0 });
   }
+  const streets = [...drawing.streets.values()].flatMap((street) => {
+    if (!number.has(street.a) || !number.has(street.b)) return [];
+    const inner = lineOf(drawing, street).slice(1, -1).map((point) => nodes.push(point) - 1);
+    const way = [number.get(street.a), ...inner, number.get(street.b)];
+    const marked = street.both ? -1 : Math.floor(inner.length / 2);  // one piece shows the direction
+    return way.slice(1).map((to, at) => /** @type {[number, number, 0 | 1]} */ ([way[at], to, at === marked ? 0 : 1]));
+  });
   const zones = Object.entries(drawing.parts.facts.get('free_zones') ?? {});
   return new Floor({
     name: '', hash: '', bounds: hall, footprint_radius_m: drawing.clearance / 2, nodes, node_names: names, places,
-    streets: [...drawing.streets.values()].flatMap(({ a, b, both }) => {
-      const ends = [number.get(a), number.get(b)];
-      return ends.includes(undefined) ? [] : [/** @type {[number, number, 0 | 1]} */ ([...ends, both ? 1 : 0])];
-    }),
-    racks: [...drawing.racks.values()], areas: [], aisles: [],
+    streets, racks: [...drawing.racks.values()], areas: [], aisles: [],
     free_zones: zones.map(([zone, { polygon }]) => ({ zone, polygon })) });
 }
 
@@ -153,9 +156,11 @@ export class View {
   drawLimits(drawing) {
     /** @type {[number, number, number][]} */
     const written = [];
-    for (const { a, b, speed } of drawing.streets.values()) {
+    for (const street of drawing.streets.values()) {
+      const { speed } = street;
       if (!speed) continue;
-      const [[ax, ay], [bx, by]] = [pointOf(drawing, a), pointOf(drawing, b)];
+      const line = lineOf(drawing, street);
+      const [[ax, ay], [bx, by]] = line.slice(Math.floor(line.length / 2) - 1);
       const [x, y] = [(ax + bx) / 2, (ay + by) / 2];
       const isSaid = written.some(([px, py, limit]) => limit === speed
         && Math.hypot(px - x, py - y) * this.hand.scale < LIMITS_APART);
@@ -195,7 +200,7 @@ export class View {
       const street = drawing.streets.get(key);
       if (!street) continue;
       pen.moveTo(...pointOf(drawing, street.a));
-      pen.lineTo(...pointOf(drawing, street.b));
+      for (const point of lineOf(drawing, street).slice(1)) pen.lineTo(...point);
     }
     for (const key of choice.racks) {
       const [x0, y0, x1, y1] = drawing.racks.get(key) ?? [0, 0, 0, 0];
@@ -225,13 +230,14 @@ export class View {
     const { pen } = this;
     pen.lineWidth = 0.9;
     pen.globalAlpha = 0.75;
-    for (const { a, b } of drawing.streets.values()) {
+    for (const street of drawing.streets.values()) {
+      const { a, b } = street;
       const value = Math.max(heat.get(a) ?? 0, heat.get(b) ?? 0);
       if (value < 0.05) continue;
       pen.strokeStyle = `hsl(${50 - 50 * value}, 95%, 52%)`;
       pen.beginPath();
       pen.moveTo(...pointOf(drawing, a));
-      pen.lineTo(...pointOf(drawing, b));
+      for (const point of lineOf(drawing, street).slice(1)) pen.lineTo(...point);
       pen.stroke();
     }
     pen.globalAlpha = 1;

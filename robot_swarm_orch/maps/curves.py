@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Curves of other formats, NURBS and line strings, as the points that a street leads through."""
+
+from math import dist
+from typing import Any, Dict, List, Mapping, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.drawing import Drawing, need
+from robot_swarm_orch.site.curve_nodes import laid_out
+from robot_swarm_orch.site.curves import is_curved, WITHIN_M
+from robot_swarm_orch.site.format import FAR_M, some
+
+_SPAN_PARTS = 64  # points between two knots
+_ENDS_SHARE = 0.1  # of its length a line may end beside its nodes; the unit is not known yet
+
+
+def nurbs_line(trajectory: Mapping[str, Any]) -> np.ndarray:
+    """Return points (N, 2) of a trajectory as LIF and VDA 5050 have it; raises SiteError."""
+    from scipy.interpolate import BSpline  # slow to import, and seldom needed
+    try:
+        control = np.asarray([(one['x'], one['y'], 1.0 if one.get('weight') is None
+                               else one['weight']) for one in trajectory['controlPoints']], float)
+        knots = np.asarray(trajectory['knotVector'], float).ravel()
+        degree = int(trajectory.get('degree') or len(knots) - len(control) - 1)
+    except (KeyError, TypeError, ValueError, OverflowError) as error:
+        raise SiteError('it needs a knotVector, and controlPoints with x and y') from error
+    need(0 < degree < len(control) and len(knots) == len(control) + degree + 1,
+         f'{len(control)} controlPoints, {len(knots)} knots and degree {degree} do not fit')
+    spans = np.unique(knots[degree:-degree])
+    need(len(spans) > 1 and bool(np.isfinite(knots).all() and (np.diff(knots) >= 0.0).all()),
+         'its knots must rise')
+    need(bool((control[:, 2] > 0.0).all()), 'its weights must be above 0')
+    control[:, :2] *= control[:, 2:]
+    points = BSpline(knots, control, degree)(
+        np.unique(np.linspace(spans[:-1], spans[1:], _SPAN_PARTS + 1)))
+    return points[:, :2] / points[:, 2:]
+
+
+class Curves:
+    """Gives the streets of a drawing their curves, and notes those that can't be taken."""
+
+    def __init__(self, drawing: Drawing):
+        """Begin with a drawing that has its nodes."""
+        self._drawing = drawing
+        self._unread: Dict[Tuple[str, str], str] = {}
+        self._several: Dict[str, None] = {}
+
+    def add(self, ends: Tuple[str, str], line: np.ndarray) -> None:
+        """Take a line from one end to the other, either way round; raises SiteError."""
+        need(bool((abs(line) < 10.0 * FAR_M).all()), 'its points are not in the hall')
+        start, end = (self._drawing.nodes[name] for name in ends)
+
+        def gap(points: np.ndarray) -> float:
+            return max(dist(points[0], start), dist(points[-1], end))
+        line = min(line, line[::-1], key=gap)
+        need(gap(line) <= _ENDS_SHARE * np.hypot(*np.diff(line, axis=0).T).sum(),
+             'it does not lead from the one node to the other')
+        via = tuple((x, y) for x, y in line.tolist())
+        if self._drawing.curves.setdefault(ends, via) != via:
+            self._several[' - '.join(ends)] = None
+
+    def leave_out(self, ends: Tuple[str, str], why: SiteError) -> None:
+        """Note a curve that is malformed."""
+        self._unread[ends] = f'{" - ".join(ends)} ({why})'
+
+    def remarks(self) -> List[str]:
+        """Return what people should know."""
+        unread = [why for ends, why in self._unread.items() if ends not in self._drawing.curves]
+        return [*_remark(unread, 'have points between their ends that make no curve, and are '
+                         'driven straight: correct them, if the way is not free'),
+                *_remark(list(self._several), 'have several curves, of which the first is taken')]
+
+
+def _remark(streets: Sequence[str], words: str) -> List[str]:
+    return [f'{len(streets)} streets {words}: {some(streets)}'] if streets else []
+
+
+def allow_tight_curves(mapping: Dict[str, Any]) -> List[str]:
+    """Write `within_m` at the curves of a site that robots can't keep to; return the remark."""
+    try:
+        curves = laid_out(mapping).curves
+    except SiteError:
+        return []  # the loader says it
+    tight = []
+    for edge, curve in zip(filter(is_curved, mapping['edges']), curves):
+        if curve.off_m > curve.within_m:
+            edge[-1] = {'within_m': curve.off_m, **edge[-1]}
+            tight.append(curve)
+    return _remark([f'{curve.name} by {curve.off_m:.2f} m'
+                    for curve in sorted(tight, key=lambda curve: -curve.off_m)],
+                   f'are curves that robots leave by more than {WITHIN_M:g} m (within_m), for '
+                   'want of room for nodes: see that the floor on their inner side is free')
