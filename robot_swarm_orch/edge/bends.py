@@ -19,18 +19,24 @@ outside those lanes by no more than a base on a straight street may overshoot.
 """
 
 from functools import lru_cache
-from math import inf, pi, sqrt, tan
+from math import floor, inf, pi, sqrt, tan
+from typing import Tuple
 
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.kinematics import stoppable_speed_mps
 
 # Of the error bound, this share may be used up by coming to rest outside of what is held.
 OVERSHOOT_SHARE = 0.5
 # A corner is a right angle to within this [rad].
 RIGHT_RAD = 0.05
-# The curve begins at most so far before the node, in rooms: a longer one would cut the corner.
+# A curve begins at most so far before the node, in rooms: a longer one would cut a right angle.
 TANGENT_ROOMS = 1.15
+# Smaller changes of heading need no curve (`base.BEND_RAD`) [rad].
+GENTLE_RAD = 0.087
+# A curvature that grows evenly leaves the line early: by this share of the error bound at most.
+_CUT_SHARE = 0.1
 # Share of the curve over which its curvature grows, and again over which it ends.
 _RUN_IN_SHARE = 0.4
 # Shares of the grip that hold the base in the curve, and that are left to brake: 3, 4 and 5.
@@ -62,13 +68,7 @@ class Bend:
 
     def __init__(self, turn_rad: float, tangent_m: float, room_m: float, config: RobotConfig):
         """Lay the curve and find its speeds; `tangent_m` is from its begin to the node."""
-        way = np.linspace(0.0, 1.0, _PARTS + 1)
-        bend = np.minimum(1.0, np.minimum(way, 1.0 - way) / _RUN_IN_SHARE)
-        yaw = _summed(bend) / _PARTS
-        bend, yaw = bend * turn_rad / yaw[-1], yaw * turn_rad / yaw[-1]
-        middle = 0.5 * (yaw[1:] + yaw[:-1])
-        x, y = (np.concatenate([[0.0], np.cumsum(part(middle))]) / _PARTS
-                for part in (np.cos, np.sin))
+        x, y, yaw, bend = _shape(turn_rad)
         size = tangent_m / (x[-1] - y[-1] / tan(turn_rad))
         self.turn_rad, self.tangent_m, self.length_m = turn_rad, tangent_m, float(size)
         self.x_m, self.y_m, self.yaw_rad, self.bend_radpm = x * size, y * size, yaw, bend / size
@@ -88,6 +88,10 @@ class Bend:
                      <= OVERSHOOT_SHARE * config.position_error_m)
         fits = np.logical_and.accumulate(fits, axis=1)
         fastest = np.where(fits[:, 0], speeds[fits.sum(axis=1) - 1], 0.0)
+        # Up to the curve the gate lets a robot be no faster than it can stop at the node.
+        fastest[0] = min(fastest[0], stoppable_speed_mps(
+            self.tangent_m + OVERSHOOT_SHARE * config.position_error_m, config.react_s,
+            config.brake_mps2))
         step = 2.0 * PLANNED_SHARE * config.brake_mps2 * self.length_m / _PARTS
         for part in range(_PARTS - 1, -1, -1):
             fastest[part] = min(fastest[part], sqrt(fastest[part + 1] ** 2 + step))
@@ -128,6 +132,27 @@ class Bend:
         return curve_s + ramps_s - 2.0 * self.tangent_m / cruising
 
 
+def _shape(turn_rad: float) -> Tuple[np.ndarray, ...]:
+    """Return x, y, heading and curvature along a curve of length 1."""
+    way = np.linspace(0.0, 1.0, _PARTS + 1)
+    bend = np.minimum(1.0, np.minimum(way, 1.0 - way) / _RUN_IN_SHARE)
+    yaw = _summed(bend) / _PARTS
+    bend, yaw = bend * turn_rad / yaw[-1], yaw * turn_rad / yaw[-1]
+    middle = 0.5 * (yaw[1:] + yaw[:-1])
+    x, y = (np.concatenate([[0.0], np.cumsum(part(middle))]) / _PARTS for part in (np.cos, np.sin))
+    return x, y, yaw, bend
+
+
+@lru_cache(maxsize=1024)
+def longest_tangent_m(turn_rad: float, room_m: float, error_m: float) -> float:
+    """Return how far before an obtuse bend its curve may begin, in whole cm; 0: it has none."""
+    x, y, _, _ = _shape(turn_rad)
+    tangents = np.arange(floor(100.0 * TANGENT_ROOMS * room_m) + 1)[:, None] / 100.0
+    size = tangents / (x[-1] - y[-1] / tan(turn_rad))
+    cuts_m = outside_m(x * size - tangents, y * size, room_m, turn_rad).max(axis=1)
+    return float(tangents[cuts_m <= _CUT_SHARE * error_m].max(initial=0.0))
+
+
 def _summed(values: np.ndarray) -> np.ndarray:
     """Return the integral of evenly spaced values up to each of them, in steps."""
     return np.concatenate([[0.0], np.cumsum(0.5 * (values[1:] + values[:-1]))])
@@ -146,7 +171,18 @@ def corner_time_s(config: RobotConfig) -> float:
     return bend.time_s(config) if drives_round(config) and bend.speed_mps.min() > 0.0 else inf
 
 
-@lru_cache(maxsize=256)
+@lru_cache(maxsize=1024)
+def obtuse_time_s(turn_rad: float, config: RobotConfig) -> float:
+    """Return `corner_time_s` for a smaller change of heading; pass a rounded one."""
+    room_m = round(config.footprint_radius_m + config.position_error_m, 3)
+    tangent_m = min(longest_tangent_m(turn_rad, room_m, config.position_error_m), round(room_m, 2))
+    if not drives_round(config) or tangent_m == 0.0:
+        return inf
+    bend = bend_of(turn_rad, tangent_m, room_m, config)
+    return max(0.0, bend.time_s(config)) if bend.speed_mps.min() > 0.0 else inf
+
+
+@lru_cache(maxsize=1024)
 def bend_of(turn_rad: float, tangent_m: float, room_m: float, config: RobotConfig) -> Bend:
     """Return a curve; pass rounded values, so that corners which are alike share one."""
     return Bend(turn_rad, tangent_m, room_m, config)

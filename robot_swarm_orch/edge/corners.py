@@ -4,8 +4,8 @@
 The corners of a roadmap: where a robot may drive round by a curve, and where on it a body is.
 
 `bends.py` has the shape of such a curve, its speeds, and why it is safe; `round_track.py` leads a
-robot through. Doorways, lifts and free zones have no curves, nor do bends that are no right
-angles: there a robot stops and turns on the spot.
+robot through. Doorways, lifts and free zones have no curves, nor do bends that are sharper than
+a right angle: there a robot stops and turns on the spot.
 """
 
 from bisect import bisect_right
@@ -16,17 +16,21 @@ from typing import Dict, Optional, Sequence, Tuple
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.bends import bend_of, PLANNED_SHARE, RIGHT_RAD, TANGENT_ROOMS
+from robot_swarm_orch.edge.bends import (
+    bend_of, GENTLE_RAD, longest_tangent_m, PLANNED_SHARE, RIGHT_RAD, TANGENT_ROOMS)
 from robot_swarm_orch.edge.kinematics import wrap_rad
 from robot_swarm_orch.edge.roadmap import Edge, Roadmap, Spot
 
 # Things further ahead than this are met on a straight corridor [m].
 LOOKS_M = 2.5
 _LOOK_STEP_M = 0.08
+# An obtuse bend takes this share of a street at most: a robot takes up the next curve only between
+# the two.
+_STREET_SHARE = 0.4
 
 
 class Corner:
-    """The curve from an edge to the next one, at a right angle."""
+    """The curve from an edge to the next one, at a right or an obtuse angle."""
 
     def __init__(self, before: Edge, after: Edge, room_m: float, tangent_m: float,
                  config: RobotConfig):
@@ -152,10 +156,16 @@ class Corners:
             return None
         before, after = self._roadmap.edge(a, b), self._roadmap.edge(b, c)
         turn = abs(wrap_rad(after.yaw_rad - before.yaw_rad))
-        if abs(turn - 0.5 * pi) > RIGHT_RAD:
+        if not GENTLE_RAD < turn <= 0.5 * pi + RIGHT_RAD:
             return None
         room_m = min(site.room_m(a, b), site.room_m(b, c))
         tangent_m = min(TANGENT_ROOMS * room_m, 0.5 * before.length_m, 0.5 * after.length_m)
+        if turn < 0.5 * pi - RIGHT_RAD:
+            street_m = min(before.length_m, after.length_m)
+            tangent_m = min(_STREET_SHARE * street_m, longest_tangent_m(
+                round(turn, 2), round(room_m, 3), self._config.position_error_m))
+            if tangent_m < 0.01:
+                return None
         corner = Corner(before, after, room_m, floor(100.0 * tangent_m + 1e-6) / 100.0,
                         self._config)
         return corner if min(corner.speeds_mps) > 0.0 else None

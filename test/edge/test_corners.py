@@ -7,6 +7,7 @@ The judges know no curve: they ask whether any point of the body is outside the 
 streets that it holds, and how near another robot could rightly be.
 """
 
+from copy import deepcopy
 from dataclasses import replace
 from math import cos, hypot, inf, pi, sin
 from pathlib import Path
@@ -18,9 +19,10 @@ from hypothesis import given, note, settings, strategies as st
 import numpy as np
 import pytest
 
-from robot_swarm_orch.edge.corners import Corners
+from robot_swarm_orch.edge.corners import Corner, Corners
 from robot_swarm_orch.edge.roadmap import Roadmap
 from robot_swarm_orch.edge.round_track import RoundTrack
+from robot_swarm_orch.edge.routes.planning import drive_time_s
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, Mode, Reason, Scan
 
@@ -32,6 +34,9 @@ SITES = {'grid': grid_site(), 'warehouse': load_site(
     Path(__file__).resolve().parents[2] / 'config' / 'site.yaml')}
 LEGS = st.lists(st.tuples(st.floats(1.71, 5.0), st.sampled_from((-1, 0, 1))), min_size=2,
                 max_size=5)
+OBTUSE = st.lists(st.tuples(st.floats(1.71, 3.0), st.floats(0.06, 0.96), st.sampled_from((-1, 1))),
+                  min_size=2, max_size=2).map(
+    lambda legs: [(3.0, 0), *((length, turn * side) for length, turn, side in legs)])
 
 
 class TurningBase(SimulatedBase):
@@ -54,7 +59,7 @@ def out_of_lanes_m(site, route, x, y):
 
 
 def path(legs):
-    """Return the site of a path with right angles."""
+    """Return the site of a path; legs: (length [m], right angles by which it turns before)."""
     return path_site([length for length, _ in legs],
                      np.cumsum([0.5 * pi * turn for _, turn in legs]))
 
@@ -109,13 +114,13 @@ def test_nobody_who_respects_what_is_held_comes_near_a_robot_in_a_corner(name):
     assert near >= site.clearance_m - 0.01
 
 
-def nearest_other_m(site, held, x, y):
+def nearest_other_m(site, held, x, y, came_by=()):
     """Return how near another robot may rightly be to a point, on any street about."""
     nearest = inf
     for a in np.flatnonzero(np.hypot(*(site.xy[:site.real_count] - (x, y)).T) < 5.0).tolist():
         for b in site.successors[a]:
             for start, end in ((a, b), (b, a)):
-                if end in held:
+                if end in held or (end, start) == came_by:  # nobody has passed through the robot
                     continue
                 release = site.release_m(start, end)
                 free = max((release[node] for node in site.lock_set(start, end)
@@ -177,8 +182,66 @@ def test_who_finds_something_behind_a_corner_waits_at_its_node_until_that_is_gon
     assert abs(rig.base.y - 6.0) < 0.05
 
 
-def test_there_is_no_way_round_where_a_robot_has_to_stop_or_at_other_angles():
-    slanted = path_site([2.0, 2.0, 2.0], [0.0, pi / 3, pi / 3])
+def test_there_is_no_way_round_where_a_robot_has_to_stop_or_at_sharp_angles():
+    slanted = path_site([2.0, 2.0, 2.0], [0.0, 0.6 * pi, 0.6 * pi])
     assert Corners(Roadmap(slanted), CONFIG).at(0, 1, 2) is None
     assert Corners(Roadmap(corner_site()), CONFIG).at(1, 2, 3) is None
     assert Corners(Roadmap(corner_site()), CONFIG).at(2, 3, 4) is not None
+
+
+def worst_death_m(drive):
+    """Return how far out of the lanes a body gets, whenever its computer dies, or never [m]."""
+    worst = 0.0
+    while len(drive.track.nodes) > 1:
+        drive.tick()
+        assert drive.base.now_s < 60.0
+        dead = deepcopy(drive.base)
+        while dead.v > 0.0:
+            worst = max(worst, out_of_lanes_m(drive.site, drive.route, dead.x, dead.y))
+            dead.run(0.2)
+        worst = max(worst, out_of_lanes_m(drive.site, drive.route, dead.x, dead.y))
+    return worst
+
+
+@settings(max_examples=20, deadline=None, derandomize=True)
+@given(OBTUSE, st.sampled_from((SimulatedBase, TurningBase)), st.sampled_from((
+    CONFIG, replace(CONFIG, speed_mps=2.5, brake_mps2=2.0), replace(CONFIG, brake_mps2=0.5))))
+def test_a_base_that_dies_anywhere_among_obtuse_bends_rests_in_the_lanes(legs, base, config):
+    assert worst_death_m(Drive(path(legs), range(4), config=config, track=RoundTrack,
+                               base=base)) == 0.0
+
+
+def test_a_robot_that_is_too_fast_in_an_obtuse_bend_is_found_out(monkeypatch):
+    monkeypatch.setattr(Corner, 'speed_mps', lambda self, way_m: inf)
+    assert worst_death_m(Drive(path([(4.0, 0), (4.0, 0.6)]), range(3), track=RoundTrack)) > 0.0
+
+
+@settings(max_examples=20, deadline=None, derandomize=True)
+@given(OBTUSE, st.floats(-0.05, 0.05), st.floats(-0.05, 0.05), st.integers(0, 2 ** 32))
+def test_on_slippery_obtuse_bends_the_body_stays_in_the_lanes(legs, left, right, seed):
+    drive = Drive(path(legs), range(4), track=RoundTrack, base=SlippingBase, slip=(left, right),
+                  noise_m=0.01, noise_rad=0.01, seed=seed)
+    while len(drive.track.nodes) > 1:
+        drive.tick()
+        assert out_of_lanes_m(drive.site, drive.route, drive.base.x, drive.base.y) == 0.0
+        assert drive.base.now_s < 60.0
+
+
+@pytest.mark.parametrize('degrees', [6, 12, 30, 45, 60, 75, 86])
+def test_obtuse_bends_in_a_row_are_driven_without_a_stop_in_the_time_that_is_planned(degrees):
+    site = path([(5.0, 0), (1.71, degrees / 90), (5.0, degrees / 90)])
+    drive = Drive(site, range(4), track=RoundTrack)
+    assert drive.run() == pytest.approx(drive_time_s(site, drive.route, 0.0, CONFIG), rel=0.06)
+    assert min(drive.speeds[20:-25]) > 0.45
+
+
+def test_nobody_comes_near_a_robot_where_a_curve_leaves_a_street():
+    site = load_site({'nodes': {'a': [-2, 0], 'b': [0, 0], 'c': [2, 0], 'd': [4, 0], 'e': [6, 6]},
+                      'edges': [['a', 'b'], ['b', 'c'], ['c', 'd'],
+                                ['b', 'e', {'radius_m': 6, 'turn': 'left', 'within_m': 1}]]})
+    corners = Corners(Roadmap(site), CONFIG)
+    found = list(filter(None, (corners.at(a, b, c) for a in site.points
+                               for b in site.successors[a] for c in site.successors[b])))
+    assert len(found) >= 4
+    assert min(nearest_other_m(site, corner.needs, x, y, corner.nodes[:2]) for corner in found
+               for x, y in zip(*corner.curve())) >= site.clearance_m - 0.01

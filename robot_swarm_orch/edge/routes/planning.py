@@ -3,7 +3,7 @@
 """
 Routes on the roadmap: one distance table per goal, over edges, with the cost of turning.
 
-A robot is slow at right angles and stops to turn at others, so the cost of a route depends on the
+A robot is slow at bends and stops to turn at sharp ones, so the cost of a route depends on the
 heading with which it leaves each node. The search (`route_search.py`) therefore runs over directed
 edges ("at b, having come from a") rather than nodes, backwards from the goal: one table serves all
 robots, and an allocator asks it for many at once. Costs are seconds of driving alone.
@@ -19,7 +19,7 @@ from typing import Collection, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.bends import corner_time_s, RIGHT_RAD
+from robot_swarm_orch.edge.bends import corner_time_s, obtuse_time_s, RIGHT_RAD
 from robot_swarm_orch.edge.routes import route_search
 from robot_swarm_orch.edge.routes.meetings import Busy
 from robot_swarm_orch.edge.routes.route_search import ArcGraph
@@ -76,8 +76,9 @@ def drive_time_s(site: Site, route: Tuple[int, ...], yaw_rad: float, robot: Robo
         dx, dy = site.xy[b] - site.xy[a]
         ahead = atan2(dy, dx)
         turn = abs(wrap_rad(ahead - heading))
-        if run > 0.0 and is_round(turn, robot):
-            total += corner_time_s(robot)
+        round_s = round_time_s(turn, robot) if run > 0.0 else inf
+        if round_s < inf:
+            total += round_s
         elif turn >= STRAIGHT_RAD:
             total += _run_time_s(run, robot) + turn_time_s(ahead - heading, robot)
             run = 0.0
@@ -86,10 +87,13 @@ def drive_time_s(site: Site, route: Tuple[int, ...], yaw_rad: float, robot: Robo
     return total + _run_time_s(run, robot)
 
 
-def is_round(turns_rad, robot: RobotConfig):
-    """Return whether a robot drives round corners of such an angle, or of each of many."""
-    stops_s = turn_time_s(0.5 * pi, robot) + stop_cost_s(robot)
-    return (abs(turns_rad - 0.5 * pi) <= RIGHT_RAD) & (corner_time_s(robot) < stops_s)
+def round_time_s(turn_rad: float, robot: RobotConfig) -> float:
+    """Return the time lost by driving round a bend; inf if it is none, or to stop is quicker."""
+    if not STRAIGHT_RAD <= turn_rad <= 0.5 * pi + RIGHT_RAD:
+        return inf
+    time_s = (corner_time_s(robot) if turn_rad >= 0.5 * pi - RIGHT_RAD
+              else obtuse_time_s(round(turn_rad, 1), robot))
+    return time_s if time_s < turn_time_s(turn_rad, robot) + stop_cost_s(robot) else inf
 
 
 def build_up_time_s(robot: RobotConfig) -> float:
@@ -122,7 +126,9 @@ def turn_costs_s(angles: np.ndarray, robot: RobotConfig) -> np.ndarray:
     turns_s = turn_times_s(angles, robot)
     stops_s = np.where(turns_s > 0.0, turns_s + stop_cost_s(robot), 0.0)
     turns = np.abs((angles + pi) % (2.0 * pi) - pi)
-    return np.where(is_round(turns, robot), corner_time_s(robot), stops_s)
+    distinct = np.unique(turns)
+    round_s = np.asarray([round_time_s(turn, robot) for turn in distinct.tolist()])
+    return np.minimum(round_s[np.searchsorted(distinct, turns)], stops_s)
 
 
 class RouteTable:
