@@ -4,15 +4,17 @@
 Neighbours: the newest word of each, and quick answers to "who is near".
 
 One table serves all robots of a process; it holds only what was heard over the network, from
-robots of the same process too. Positions are gathered into arrays once after a batch of updates,
-so a look-up costs a few array operations however many robots there are.
+robots of the same process too. They are kept by squares of the floor, so a word and a look-up cost
+the same however many robots there are.
 """
 
-from typing import List
-
-import numpy as np
+from itertools import product
+from math import floor, hypot, isfinite
+from typing import Dict, Iterable, List, Tuple
 
 from robot_swarm_orch.types import Peer
+
+_SIDE_M = 8.0
 
 
 class PeerTable:
@@ -22,9 +24,7 @@ class PeerTable:
         """Start with nobody known."""
         self.forget_s = forget_s
         self._peers = {}
-        self._order = []
-        self._x = self._y = np.empty(0)
-        self._changed = False
+        self._squares = {}  # (column, row) -> {robot: Peer}
 
     def __len__(self) -> int:
         """Return how many robots are remembered."""
@@ -36,9 +36,17 @@ class PeerTable:
         if known is not None and (peer.heard_s < known.heard_s or (
                 peer.boot_id == known.boot_id and peer.seq <= known.seq)):
             return False
+        if known is not None:
+            self._remove(known)
         self._peers[peer.robot] = peer
-        self._changed = True
+        self._squares.setdefault(_square(peer), {})[peer.robot] = peer
         return True
+
+    def _remove(self, peer: Peer) -> None:
+        square = _square(peer)
+        del self._peers[peer.robot], self._squares[square][peer.robot]
+        if not self._squares[square]:
+            del self._squares[square]
 
     def get(self, robot: str):
         """Return the newest word of a robot, None if it was never heard or is forgotten."""
@@ -46,27 +54,28 @@ class PeerTable:
 
     def forget(self, now_s: float) -> None:
         """Drop the robots that were silent for too long."""
-        old = [name for name, peer in self._peers.items() if now_s - peer.heard_s > self.forget_s]
-        for name in old:
-            del self._peers[name]
-        self._changed = self._changed or bool(old)
+        for peer in [one for one in self._peers.values() if now_s - one.heard_s > self.forget_s]:
+            self._remove(peer)
 
     def near(self, x_m: float, y_m: float, radius_m: float, now_s: float,
              but: str = '') -> List[Peer]:
         """Return the robots, `but` for one, whose centre was last heard within a radius."""
-        if self._changed:
-            self._gather()
-        if not self._order:
-            return []
-        dx, dy = self._x - x_m, self._y - y_m
-        found = np.flatnonzero(dx * dx + dy * dy <= radius_m * radius_m)
-        order, oldest = self._order, now_s - self.forget_s
-        return [peer for peer in (order[index] for index in found.tolist())
-                if peer.robot != but and peer.heard_s >= oldest]
+        oldest = now_s - self.forget_s
+        return [peer for square in self._squares_near(x_m, y_m, radius_m)
+                for peer in square.values()
+                if peer.robot != but and peer.heard_s >= oldest
+                and hypot(peer.pose.x_m - x_m, peer.pose.y_m - y_m) <= radius_m]
 
-    def _gather(self):
-        """Rebuild the position arrays."""
-        self._order = list(self._peers.values())
-        self._x = np.array([peer.pose.x_m for peer in self._order])
-        self._y = np.array([peer.pose.y_m for peer in self._order])
-        self._changed = False
+    def _squares_near(self, x_m: float, y_m: float, radius_m: float) -> Iterable[Dict[str, Peer]]:
+        """Return who is in each of the squares that a circle may touch."""
+        if not (radius_m <= 2.0 * _SIDE_M and isfinite(x_m + y_m)):
+            return self._squares.values()
+        return filter(None, map(self._squares.get, product(
+            range(floor((x_m - radius_m) / _SIDE_M), floor((x_m + radius_m) / _SIDE_M) + 1),
+            range(floor((y_m - radius_m) / _SIDE_M), floor((y_m + radius_m) / _SIDE_M) + 1))))
+
+
+def _square(peer: Peer) -> Tuple[int, int]:
+    """Return the square that a robot is in; any, if its place is no number."""
+    x_m, y_m = peer.pose.x_m, peer.pose.y_m
+    return (floor(x_m / _SIDE_M), floor(y_m / _SIDE_M)) if isfinite(x_m + y_m) else (0, 0)
