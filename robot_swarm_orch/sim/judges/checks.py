@@ -26,6 +26,7 @@ to be imported from here.
 """
 
 from collections import deque
+from itertools import compress
 
 import numpy as np
 
@@ -104,7 +105,9 @@ class HoldJudge:
         self._last[robot] = (boot_id, seq, stamp_s, held)
         for node in held:
             spans = self._spans.setdefault(node, {})
-            mine = spans.setdefault(robot, deque(maxlen=64))
+            mine = spans.get(robot)
+            if mine is None:
+                mine = spans[robot] = deque(maxlen=64)
             if follows and node in before[3] and mine:
                 mine[-1][1] = stamp_s
             else:
@@ -149,15 +152,18 @@ class InsideJudge:
         """Index the site's segments by squares of ground."""
         self._site = site
         self._reach = site.clearance_m - site.pose_error_m  # of the largest robot
-        self._cell = 2.0 * self._reach
+        self._cell = self._reach
         arcs = sorted({(min(a, b), max(a, b)) for a in range(site.real_count)
                        for b in site.successors[a] if site.is_street(a, b)})
         self._zones = ZoneRule(site) if site.free_zones else None
-        self._locks = [frozenset(site.lock_set(a, b)) for a, b in arcs]
-        self._rooms = np.asarray([site.room_m(a, b) for a, b in arcs])
+        self._points = points = [complex(x, y) for x, y in site.xy.tolist()]
+        self._segments = [(frozenset(site.lock_set(a, b)), site.room_m(a, b), points[a],
+                           points[b] - points[a]) for a, b in arcs]
         self._room_at = [site.room_m(node) for node in range(site.real_count)]
         self._starts = site.xy[[a for a, _ in arcs]]
         self._ends = site.xy[[b for _, b in arcs]]
+        self._middles = cKDTree((self._starts + self._ends) / 2.0)
+        self._longest_m = max((abs(way) for *_, way in self._segments), default=0.0)
         self._near = {}
         self.violations = []
         self._told = set()
@@ -173,14 +179,15 @@ class InsideJudge:
         return judge
 
     def _segments_near(self, x, y):
-        """Return the indices of segments within reach of the square around a point."""
+        """Return (lock set, room, start, way to its end) of segments near a point's square."""
         cell = (int(x // self._cell), int(y // self._cell))
         found = self._near.get(cell)
         if found is None:
             middle = (np.asarray(cell) + 0.5) * self._cell
-            reach = self._reach + self._cell
-            found = self._near[cell] = np.flatnonzero(
-                point_segment_m(middle, self._starts, self._ends) < reach)
+            reach = self._reach + 0.75 * self._cell
+            some = self._middles.query_ball_point(middle, reach + self._longest_m / 2.0)
+            away = point_segment_m(middle, self._starts[some], self._ends[some])
+            found = self._near[cell] = [self._segments[i] for i in compress(some, away < reach)]
         return found
 
     def feed(self, time_s: float, robot: str, x: float, y: float, held) -> bool:
@@ -188,21 +195,23 @@ class InsideJudge:
         held = frozenset(held)
         if self._zones is not None and self._zones.allows(x, y, held):
             return True
-        near, own_m = self._segments_near(x, y), self._site.footprint_of(robot)
-        point = np.asarray((x, y))
-        touched = near[point_segment_m(point, self._starts[near], self._ends[near])
-                       < own_m + self._rooms[near]]
-        inside = len(touched) > 0 and all(self._locks[i] & held for i in touched)
-        if inside:
-            nodes = {n for i in touched for n in self._locks[i] if self._site.is_point(n)}
-            inside = not any(
-                np.hypot(*(self._site.xy[n] - point)) < own_m + self._room_at[n]
-                for n in nodes - held)
+        point, own_m = complex(x, y), self._site.footprint_of(robot)
+        touched = [lock for lock, room_m, start, way in self._segments_near(x, y)
+                   if _off_m(point - start, way) < own_m + room_m]
+        inside = bool(touched) and all(lock & held for lock in touched) and not any(
+            abs(self._points[n] - point) < own_m + self._room_at[n]
+            for n in frozenset().union(*touched) - held if self._site.is_point(n))
         if not inside and robot not in self._told:
             self._told.add(robot)
             self.violations.append(f'{time_s:.2f} s: {robot} at ({x:.2f}, {y:.2f}) is outside '
                                    f'its nodes {sorted(held)}')
         return inside
+
+
+def _off_m(point: complex, way: complex) -> float:
+    """Return how far a point is from the segment between 0 and `way` [m]."""
+    share = (point / way).real
+    return abs(point if share <= 0.0 else point - way if share >= 1.0 else point - share * way)
 
 
 class OrderJudge:
