@@ -113,6 +113,7 @@
     battery_drive_h: 8.0  # how long a full battery lasts while the robot drives [h]; 0.01 to 1000.0
     finish_base: false  # on lost consensus drive on to the end of the base instead of braking at once
     backwards_mps: 0.0  # speed backwards, out of dead ends that a robot else turns round in; 0: it never drives backwards [m/s]; 0.0 to 5.0
+    follow_closely: true  # whether the robot moves up while the one ahead leaves a node, and lets others do so behind it; false: a node is entered only when it is all free
     # How a robot avoids others where there is no roadmap.
     avoidance:
       delay_s: 0.25  # the promptest of a neighbour's words take at most this long, from its sensors to the tick that reads them [s]; 0.0 to 10.0

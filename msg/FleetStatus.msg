@@ -35,3 +35,4 @@ string alarm                        # why all robots go to refuges and stand the
 string[] in_escape_routes           # while there is one: robots that are not out of the escape routes yet, ascending
 uint32 stretches                    # stretches of two-way streets on the site; 0: the leader does not tell who drives there
 uint32[] busy                       # for each robot that is on one or soon will be: its number * 2, and 1 more against its direction
+uint8[] street_loads                # every few seconds, for each edge by from node and to node: mean robots on it * 255; else empty

@@ -29,3 +29,6 @@ uint8[] signature                   # signature over the canonical encoding; emp
 
 uint64 group_id                     # group of coordinators that speaks, a random number; 0: unknown
 bool stays                          # true: just enrolled by a person, it stands until its first command
+uint32[] successions                # ascending: those of `nodes` that have an heir, and other nodes, whose heir is this robot
+uint64[] succession_entries         # for each, the log entry that named the heir
+bool queue_moves                    # true: the queue that the robot waits in moves, so it need not look for another way

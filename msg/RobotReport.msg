@@ -32,3 +32,8 @@ string[] errors                     # short words for people, empty when healthy
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned
+
+# Behind all else, so that coordinators of an older release read what comes before.
+bool follows                        # true: it may be named heir of wanted nodes, and vows to its own heirs; false ends being one
+uint32[] heir_of                    # wanted nodes whose heir it knows itself to be, ascending: its body may be partly in them
+uint32[] followed                   # its own nodes that it knows to have an heir

@@ -27,3 +27,6 @@ uint64 roster                       # in a free zone: commit_index of the newest
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned
+
+# Behind all else, so that robots of an older release read what comes before.
+Vow[] vows                          # how far it has left nodes that have an heir

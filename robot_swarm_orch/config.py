@@ -124,6 +124,9 @@ class RobotConfig:
     backwards_mps: float = param(
         0.0, 'speed backwards, out of dead ends that a robot else turns round in; 0: it never '
         'drives backwards [m/s]', 0.0, 5.0)
+    follow_closely: bool = param(
+        True, 'whether the robot moves up while the one ahead leaves a node, and lets others do '
+        'so behind it; false: a node is entered only when it is all free')
 
     def __post_init__(self):
         """Check ranges and relations."""

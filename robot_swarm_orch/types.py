@@ -15,7 +15,7 @@ compares incarnations first.
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import Any, Optional, Tuple
+from typing import Any, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.acts import (  # noqa: F401: operators' acts are values like the others
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
@@ -27,6 +27,8 @@ from robot_swarm_orch.work import Parameters
 
 COUNTER_BITS = 32
 COUNTER_MASK = (1 << COUNTER_BITS) - 1
+FULL_STREET = 255
+"""The load of a street on which there always is a robot."""
 
 
 def first_seq(incarnation: int) -> int:
@@ -191,6 +193,23 @@ class Report:
     safety: Reason = Reason.NONE
     emergency_stop: bool = False
     errors: Tuple[str, ...] = ()
+    follows: bool = False
+    heir_of: Nodes = ()
+    followed: Nodes = ()
+
+
+class Vow(NamedTuple):
+    """
+    A robot's word to the heir of one of its nodes, whom the log's `entry` named.
+
+    It is `along_m` on the street from `node` to `to`, and uses the node for nothing but to drive
+    on there. Infinitely far: it has left the node.
+    """
+
+    node: int
+    entry: int
+    to: int
+    along_m: float
 
 
 @dataclass(frozen=True)
@@ -215,6 +234,7 @@ class Peer:
     pose_error_m: float = 0.0
     sent_s: float = 0.0
     roster: int = 0
+    vows: Tuple[Vow, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -223,6 +243,8 @@ class Grant:
     A movement authority: what a robot owns in the log as of its report `ack_seq`.
 
     stays: a person has just enrolled it; without a command it is to stand where it is.
+    successions: (node, the entry that named its heir) of those of `nodes` that have an heir, and
+    of other nodes, whose heir is this robot. queue_moves: it had better wait than go round.
     """
 
     robot: str
@@ -239,6 +261,8 @@ class Grant:
     reason: str = ''
     group_id: int = 0
     stays: bool = False
+    successions: Tuple[Tuple[int, int], ...] = ()
+    queue_moves: bool = False
 
 
 @dataclass(frozen=True)
@@ -491,6 +515,7 @@ class FleetView:
     robots go to refuges, in words, '' if there is none; in_escape_routes: who is not out yet.
     stretches: how many stretches of two-way streets the leader counts, 0: it says nothing of them;
     busy: the ways along them that robots take next, a code for each (`site/stretches.py`).
+    street_loads: now and then, how full each street has been, from 0 to FULL_STREET.
     """
 
     term: int
@@ -516,6 +541,7 @@ class FleetView:
     in_escape_routes: Tuple[str, ...] = ()
     stretches: int = 0
     busy: Tuple[int, ...] = ()
+    street_loads: bytes = b''
 
 
 @dataclass

@@ -147,7 +147,7 @@ class Leader:
             self.commanding.hear_report(now_s, report)
         elif report.mode == Mode.MANUAL:
             self.traffic.hear_by_hand(number, report)
-        if self.reports.lacks_a_node(number) or (
+        if self.reports.is_uninformed(number) or (
                 report.mode == Mode.MANUAL) != (report.robot in self.state.pauses.manual):
             self._regrant[number] = None
 
@@ -283,9 +283,11 @@ class Leader:
                                          self.reports.sites[robot] if was_changed else 0)
                    for robot, boot_id in sorted(self.reports.boots.items())]
         self.reports.boots.clear()
+        heirs = self.traffic.heirs
+        heirs.are_named = self.has_group_id  # else some member could not read it
         rows = self.traffic.decide(now_s)
         if rows:
-            decided.append(events.AuthorityChanged(rows))
+            decided.append(events.AuthorityChanged(rows, heirs.named, heirs.declining))
         parts.observe('traffic_s', parts.perf() - started)
         if self._site.panels:
             decided += self.panels.decide(now_s, self._site.panels, parts.ros_time())
@@ -341,7 +343,7 @@ class Leader:
         self._tally.applied(effects)
         self.tasking.applied(effects)
         for number in effects.granted:
-            if self.reports.lacks_a_node(number):
+            if self.reports.is_uninformed(number):
                 self._regrant[number] = None
         for name in effects.freed:
             self._regrant[self.keeper.numbers[name]] = None
@@ -380,6 +382,8 @@ class Leader:
             self._regrant.clear()
         for number, node in self.traffic.advise():
             outbox.grants.append(self._grant(number, node))
+        for number in self.traffic.queues.to_tell(now_s):
+            outbox.grants.append(replace(self._grant(number), queue_moves=True))
         if self.reports.refusals:
             outbox.grants += self.reports.refusals
             self.reports.refusals.clear()
@@ -394,7 +398,7 @@ class Leader:
             self._tell_zones(now_s)
         if now_s >= self._view_s:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
-            outbox.view = self.view()
+            outbox.view = replace(self.view(), street_loads=self.traffic.loads.word(now_s))
 
     def _grant(self, number, advice=-1):
         keeper, pauses = self.keeper, self.state.pauses
@@ -403,7 +407,8 @@ class Leader:
                      keeper.last_seq[number], self.reports.heard_seq(number),
                      keeper.nodes_of(number),
                      GrantStatus.MANUAL if name in pauses.manual else GrantStatus.VALID,
-                     self.state.index, advice, stays=name in pauses.newcomers)
+                     self.state.index, advice, stays=name in pauses.newcomers,
+                     successions=keeper.successions_of(number))
 
     def lease(self, now_s, contact_age_s):
         """

@@ -193,6 +193,14 @@ class ReportBook:
         report = self._of(number).report
         return report is not None and not self._keeper.owned[number].issubset(report.held)
 
+    def is_uninformed(self, number):
+        """Return whether the robot lacks a node, or does not know who is heir of what."""
+        keeper, report = self._keeper, self._of(number).report
+        return report is not None and (
+            self.lacks_a_node(number)
+            or report.follows and report.heir_of != keeper.awaited.get(number, ())
+            or set(report.followed) != keeper.heirs.keys() & keeper.owned[number])
+
     def why_unfit(self, now_s, number):
         """Return what keeps the robot from starting on a command now (Bar), None if nothing."""
         if not self.is_heard(now_s, number, _FIT_WITHIN_S):

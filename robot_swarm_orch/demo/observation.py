@@ -90,7 +90,7 @@ class Observation:
             site = self._sites.get(report.site_hash)
             if site is not None:
                 self.inside.on(site).feed(made_s, report.robot, report.pose.x_m, report.pose.y_m,
-                                          report.held)
+                                          report.held + report.heir_of)
 
     def hear_site(self, word: SiteWord) -> None:
         """Take in which versions of the site robots may go by."""

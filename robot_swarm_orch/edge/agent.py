@@ -23,6 +23,7 @@ from robot_swarm_orch.edge.bends import drives_round
 from robot_swarm_orch.edge.bidding import bid_of
 from robot_swarm_orch.edge.doorways import shut_ahead
 from robot_swarm_orch.edge.floor_news import Board, Notebook
+from robot_swarm_orch.edge.following import Following
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.gear import Gear
@@ -90,6 +91,8 @@ class RobotAgent:
         self.limiter = Limiter(config)
         self.gear = (Gear(config, self.reckoner, self.limiter) if config.backwards_mps > 0.0
                      and driver is None and not site.free_zones else None)
+        self.following = Following(config, self.book, peers, config.follow_closely
+                                   and driver is None and self.gear is None)
         self.charts: Optional[Charts] = None  # given by the host, where the site may change
         self._avoidance = avoidance
         self.floor = floor_of(robot_id, site, config, company, avoidance)
@@ -251,8 +254,9 @@ class RobotAgent:
 
     def _is_inside(self, held, seen, speed=inf):
         """Return whether the body would be inside these nodes on its track."""
-        return self.track.inside(held, seen.pose.x_m, seen.pose.y_m,
-                                 self.config.position_error_m - seen.pose_error_m, speed)
+        return self.track.inside(
+            held, seen.pose.x_m, seen.pose.y_m, self.config.position_error_m - seen.pose_error_m,
+            speed) or self.following.is_inside(self.track, held, seen)
 
     def _is_off_its_end(self, x, y):
         """Return whether the robot stands at the end of its track, off by more than the error."""
@@ -362,7 +366,8 @@ class RobotAgent:
         """Take in a movement authority; join, or begin anew, when it says so."""
         nodes = ()
         if self.book.mode == Mode.JOINING and self._stands(inputs):
-            nodes = self._place(grant.nodes, inputs.odometry)
+            nodes = self._place(grant.nodes, inputs.odometry) or self.following.place(
+                self.roadmap, grant, inputs.odometry)
         before = self.book.held
         heard = self.book.hear(grant, bool(nodes))
         if self.floor is not None and heard in (Heard.JOINED, Heard.GAINED):
@@ -383,6 +388,8 @@ class RobotAgent:
             if not overtaken:
                 self._stays = grant.stays
                 self._taken = grant.status == GrantStatus.MANUAL
+                if grant.queue_moves:
+                    self.way.be_patient()
             if overtaken and heard == Heard.NOTHING:
                 self.counters.refuse(f'grant_{overtaken}')
             elif grant.advice >= 0 and not self.clock.expired(
@@ -414,6 +421,7 @@ class RobotAgent:
     def _find_way(self, inputs, body):
         """Lead the track to the goal, if the robot drives by itself."""
         if self.track is not None and body is not None and self.book.mode == Mode.AUTOMATIC:
+            self.following.lead(inputs.now_s, body, self.track, self._committed, self.safety)
             self.way.lead(inputs.now_s, body, self.track, self._committed, self._standing_at,
                           self.book.held, self.runner.goal, self.safety)
             if self.way.no_way and self._standing_at >= 0 and not (
@@ -443,15 +451,19 @@ class RobotAgent:
         elif self.way.obstacles.behind:
             ahead = list(self.way.obstacles.behind)
         if self._inside:
-            in_order = needed + ahead
+            ahead = self.following.to_want(track, ahead)
+            in_order = [*self.following.kept(track), *needed, *ahead]
             keep = set(in_order)
             if self.guide is not None:
                 keep |= self.roadmap.locked_on(self.guide.committed, x, y)
             left = held - keep
             if left and (zone is not None or self._is_inside(held - left, seen, speed)):
                 book.drop(left=left)  # who strayed keeps what others would come too near by
+            if book.heir_of:
+                book.drop(stoppable=book.heir_of.keys() - (keep if book.is_willing else needed))
             book.order(in_order)
             book.want(ahead)
+            self.following.vow(track, seen)
         else:
             book.want(() if zone is not None else track.missing(book.held, x, y))
         if zone is not None:
@@ -461,7 +473,7 @@ class RobotAgent:
             is_led = inputs.now_s < self.clock.until_s
             held -= shut_ahead(track, held, self.clock.open_nodes if is_led else frozenset(),
                                body.pose, speed)
-        return track.base(held, x, y)
+        return self.following.base(inputs.now_s, track, held, seen)
 
     def _follow(self, inputs, body, base) -> Motion:
         """Return the motion that follows the base."""
@@ -528,7 +540,8 @@ class RobotAgent:
             report = self._report(inputs, body)
             state = Peer(self.robot, report.boot_id, report.seq, report.mode, body.pose,
                          body.motion, self.config.footprint_radius_m, report.held, inputs.now_s,
-                         report.carrying, body.pose_error_m, inputs.now_s, self._roster())
+                         report.carrying, body.pose_error_m, inputs.now_s, self._roster(),
+                         self.book.vows.told())
             if not self._reports.is_for_leader(inputs.now_s, self.clock):
                 report = None
         return Outputs(self._motion, report, state, acks,
@@ -561,7 +574,7 @@ class RobotAgent:
         book, safety = self.book, self.safety
         news = (book.mode, book.held, book.wanted, self.runner.command_seq, safety.reason,
                 abs(body.motion.speed_mps) >= STILL_MPS,
-                inputs.load is not None and inputs.load.carrying)
+                inputs.load is not None and inputs.load.carrying, *book.vows.bound)
         if self._roster():
             news += (inputs.now_s,)  # neighbours in a free zone must hear it each tick
         return self._reports.is_due(inputs.now_s, news, safety.reason == Reason.AUTHORITY,
@@ -577,7 +590,8 @@ class RobotAgent:
             body.motion.speed_mps, runner.goal, self.clock.term, self.clock.lease_seq,
             runner.command_seq, runner.order_id, load.carrying if load is not None else False,
             load.load_mass_kg if load is not None else nan, inputs.battery, body.pose_error_m,
-            config.footprint_radius_m, self.safety.reason, bool(self.latch.by), self._errors())
+            config.footprint_radius_m, self.safety.reason, bool(self.latch.by), self._errors(),
+            self.book.follows, tuple(sorted(self.book.heir_of)), tuple(self.book.vows.followed))
 
     def _errors(self):
         """Return short words about what is wrong."""

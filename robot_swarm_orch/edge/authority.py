@@ -22,6 +22,10 @@ holding one node:
 4. *Fence.* A boot that the log has replaced or that a person cleared is told so. It forgets
    everything, stands, and joins anew under a new boot id.
 5. *Modes.* Only AUTOMATIC reports may free or want, so nothing is dropped or wanted in others.
+6. *Heirs.* A grant may name the robot heir of a node of W. That is accepted and dropped by the
+   rules above, where a report that does not say `follows` is one without the node. Until it is
+   dropped or inherited the node stays in W, and reports say `follows`. What the robot owes to the
+   heirs of its own nodes is in `vows.py`.
 
 The state is small and plain, so that a model checker can copy, compare and hash it (`key`).
 """
@@ -29,8 +33,9 @@ The state is small and plain, so that a model checker can copy, compare and hash
 from enum import Enum
 from typing import Iterable, Tuple
 
+from robot_swarm_orch.edge.vows import Vows
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.types import first_seq, Grant, GrantStatus, incarnation_of, Mode, Nodes
+from robot_swarm_orch.types import first_seq, Grant, GrantStatus, incarnation_of, Mode, Nodes, Vow
 
 
 class Heard(Enum):
@@ -49,7 +54,8 @@ class Heard(Enum):
 class AuthorityBook:
     """What one boot of one robot holds, wants and remembers of its own reports."""
 
-    __slots__ = ('robot', 'site_hash', 'also', 'boot_id', 'mode', 'seq', 'held', 'wanted', 'since')
+    __slots__ = ('robot', 'site_hash', 'also', 'boot_id', 'mode', 'seq', 'held', 'wanted', 'since',
+                 'is_willing', 'declined', 'heir_of', 'vows')
 
     def __init__(self, robot: str, site_hash: int, boot_id: int):
         """Start as a robot that knows nothing but its roadmap."""
@@ -61,6 +67,15 @@ class AuthorityBook:
         self.held = ()        # H, in driving order
         self.wanted = ()      # W, in driving order
         self.since = {}       # node in the H or W last sent -> last seq sent without it
+        self.is_willing = False  # to become an heir
+        self.declined = 0     # the last seq that was sent without `follows`
+        self.heir_of = {}     # node of W -> the entry that named this robot its heir
+        self.vows = Vows()
+
+    @property
+    def follows(self) -> bool:
+        """Return whether the robot is an heir, or would be one."""
+        return self.is_willing or bool(self.heir_of)
 
     @property
     def incarnation(self) -> int:
@@ -96,13 +111,22 @@ class AuthorityBook:
             return Heard.REFUSED if self.mode == Mode.JOINING else Heard.NOTHING
         if self.mode == Mode.JOINING:
             return self._join(grant, inside)
+        self.vows.hear(grant)
+        for node, entry in grant.successions if self.is_willing else ():
+            if node in self.wanted and grant.ack_seq > max(self.wseq(node), self.declined):
+                self.heir_of[node] = entry
         gained = tuple(node for node in self.wanted
                        if node in grant.nodes and grant.ack_seq > self.wseq(node))
         if not gained:
             return Heard.NOTHING
         self.held += gained
+        self._renounce(gained)
         self.wanted = tuple(node for node in self.wanted if node not in gained)
         return Heard.GAINED
+
+    def is_meant(self, vow: Vow) -> bool:
+        """Return whether a neighbour's vow is to this robot, as the heir that it is now."""
+        return self.heir_of.get(vow.node) == vow.entry
 
     def _join(self, grant, inside):
         """Take the answer to a JOINING report."""
@@ -114,7 +138,10 @@ class AuthorityBook:
         self.mode = Mode.AUTOMATIC
         self.seq = first_seq(incarnation)
         self.held = tuple(grant.nodes)
-        self.since = dict.fromkeys(self.held, self.seq)
+        self.heir_of = {node: entry for node, entry in grant.successions if node not in self.held}
+        self.wanted, self.declined = tuple(self.heir_of), self.seq
+        self.since = dict.fromkeys(self.held + self.wanted, self.seq)
+        self.vows.join(grant)
         return Heard.JOINED
 
     def fence(self, boot_id: int) -> None:
@@ -125,7 +152,7 @@ class AuthorityBook:
         self.mode = Mode.JOINING
         self.seq = self.seq if self.incarnation == 0 else 0
         self.held = self.wanted = ()
-        self.since = {}
+        self.since, self.heir_of, self.vows = {}, {}, Vows()
 
     def set_mode(self, mode: Mode) -> None:
         """Change between AUTOMATIC, MANUAL and LOST; JOINING ends by a grant only."""
@@ -133,24 +160,31 @@ class AuthorityBook:
             raise InvariantError(f'no way from mode {self.mode.name} to {mode.name}')
         self.mode = mode
         if mode != Mode.AUTOMATIC:
-            self.wanted = ()
+            self.wanted = tuple(self.heir_of)
 
     def drop(self, left: Iterable[int] = (), stoppable: Iterable[int] = ()) -> None:
         """
         Let go of nodes of H that the body has left, or never entered and can still stop short of.
 
-        Other nodes in the arguments are ignored. Nothing is dropped outside mode AUTOMATIC.
+        So of nodes whose heir it is; others in the arguments are ignored. Nothing is dropped
+        outside mode AUTOMATIC.
         """
         if self.mode == Mode.AUTOMATIC:
             gone = set(left)
             gone.update(stoppable)
             if gone:
                 self.held = tuple(node for node in self.held if node not in gone)
+                self._renounce(gone)
+
+    def _renounce(self, nodes):
+        for node in nodes:
+            self.heir_of.pop(node, None)
 
     def want(self, nodes: Iterable[int]) -> None:
         """Set W to those of `nodes`, in driving order, that are not held."""
         if self.mode == Mode.AUTOMATIC:
-            self.wanted = tuple(dict.fromkeys(n for n in nodes if n not in self.held))
+            self.wanted = tuple(dict.fromkeys(
+                [node for node in (*nodes, *self.heir_of) if node not in self.held]))
 
     def order(self, nodes: Iterable[int]) -> None:
         """Put H into driving order: the order of `nodes`, then whatever else is held."""
@@ -162,6 +196,8 @@ class AuthorityBook:
         """Return (seq, mode, H, W) of the next report, which must then be sent or be lost."""
         before, since = self.seq, self.since
         self.seq += 1
+        if not self.follows:
+            self.declined = self.seq
         self.since = {node: since.get(node, before) for node in self.held + self.wanted}
         return self.seq, self.mode, self.held, self.wanted
 
@@ -170,9 +206,13 @@ class AuthorityBook:
         other = type(self)(self.robot, self.site_hash, self.boot_id)
         other.also, other.mode, other.seq = self.also, self.mode, self.seq
         other.held, other.wanted, other.since = self.held, self.wanted, dict(self.since)
+        other.is_willing, other.declined = self.is_willing, self.declined
+        other.heir_of, other.vows = dict(self.heir_of), self.vows.copy()
         return other
 
     def key(self) -> tuple:
         """Return the whole state as one hashable value: equal keys behave equally."""
         return (self.robot, self.site_hash, self.also, self.boot_id, int(self.mode), self.seq,
-                self.held, self.wanted, tuple(sorted(self.since.items())))
+                self.held, self.wanted, tuple(sorted(self.since.items())), self.is_willing,
+                self.mode != Mode.JOINING and self.declined, tuple(sorted(self.heir_of.items())),
+                self.vows.key())

@@ -71,6 +71,19 @@ class Base:
             before = edge.yaw_rad
         self.straight_m = total
 
+    def move_up(self, room_m: float) -> None:
+        """Let the straight go on by so much into the edge that is waited for, unless it bends."""
+        edge = self.next_edge
+        if edge is not None and self.waits and not (
+                self.edges and abs(wrap_rad(edge.yaw_rad - self.edges[-1].yaw_rad)) > BEND_RAD):
+            self.edges += (edge,)
+            self.straight_m += room_m
+
+    def has_moved_up(self, body: Odometry, within_m: float) -> bool:
+        """Return whether a robot is as far into the edge that it waits for as it may be."""
+        return (self.edges[-1:] == (self.next_edge,)
+                and self.to_stop_m(body.pose.x_m, body.pose.y_m) <= within_m)
+
     @property
     def waits(self) -> bool:
         """Return whether the straight ends for want of a node, not at a bend or at the goal."""
@@ -153,6 +166,13 @@ class Track:
         """Return how far the robot is beyond `nodes[0]`, along the track [m]."""
         edge = self.first
         return edge.along_m(x_m, y_m) if edge is not None else 0.0
+
+    def left_behind_m(self, x_m: float, y_m: float, tolerance_m: float) -> float:
+        """Return from where on the first edge sweeps all of the body; 0 if that strays [m]."""
+        edge = self.first
+        if edge is None or not abs(edge.left_m(x_m, y_m)) <= tolerance_m:
+            return 0.0
+        return edge.along_m(x_m, y_m)
 
     def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
         """
@@ -251,13 +271,14 @@ class Track:
             result += self.roadmap.edge(nodes[index], nodes[index + 1]).wanted
         return result
 
-    def base(self, held: FrozenSet[int], x_m: float, y_m: float) -> Base:
+    def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
         """
         Return the run under the set of nodes held.
 
         The edge that the robot is on belongs to it if all is held that the body has not left. At
         the door of a free zone it ends, since from there on the robot finds its own way; and in
-        the cabin of a lift, where it stands until that has ridden.
+        the cabin of a lift, where it stands until that has ridden. leaving: nodes that count as
+        held on the first edge alone.
         """
         nodes, site = self.nodes, self.roadmap.site
         edges: List[Edge] = []
@@ -266,7 +287,7 @@ class Track:
                 break
             edge = self.roadmap.edge(nodes[index], nodes[index + 1])
             if not edge.lock <= held and (
-                    index > 0 or not held.issuperset(self.touched(x_m, y_m))):
+                    index > 0 or not held.union(leaving).issuperset(self.touched(x_m, y_m))):
                 return Base(nodes[0], tuple(edges), edge, self.slack_m)
             edges.append(edge)
         return Base(nodes[0], tuple(edges), None, self.slack_m)

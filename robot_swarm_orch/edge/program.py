@@ -115,11 +115,11 @@ class RobotProgram:
         """
         Return whether neighbours hear this: on starting, on stopping, more often while it moves.
 
-        Neighbours in a free zone need every word: the age of words is what costs speed there.
+        Heirs, and neighbours in a free zone, need every word: its age is what costs them speed.
         """
         moves = abs(state.motion.speed_mps) > STILL_MPS
         period_s = MOVING_PERIOD_S if moves else REST_PERIOD_S
-        if not (state.roster or moves != self._moved
+        if not (state.roster or state.vows or moves != self._moved
                 or state.heard_s >= self._told_s + period_s - 0.05):
             return False
         self._moved, self._told_s = moves, state.heard_s

@@ -3,7 +3,7 @@
 """A site seen as edges, each with what is needed of it at every tick."""
 
 from functools import lru_cache
-from math import atan2, hypot
+from math import atan2, hypot, sqrt
 from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 import numpy as np
@@ -55,6 +55,20 @@ class Edge:
     def spot(self, x_m: float, y_m: float) -> Spot:
         """Return where a point is beside the edge."""
         return Spot(self.along_m(x_m, y_m), self.left_m(x_m, y_m), self.yaw_rad, 0.0)
+
+    def clear_of_m(self, onward: 'Edge', from_m: float, gap_m: float) -> float:
+        """
+        Return how far along this edge one keeps a gap to the rest of an edge that follows it [m].
+
+        from_m: where on `onward` that rest begins. Negative where not even the start keeps it.
+        """
+        on = self.ux * onward.ux + self.uy * onward.uy
+        aside = abs(self.ux * onward.uy - self.uy * onward.ux)
+        if from_m * aside < -on * gap_m:  # it turns back so sharply that its side is nearest
+            return self.length_m - gap_m / max(aside, 1e-9)
+        if from_m * aside >= gap_m:
+            return self.length_m
+        return self.length_m + min(0.0, from_m * on - sqrt(gap_m ** 2 - (from_m * aside) ** 2))
 
     def touched(self, along_m: float) -> Nodes:
         """Return the locked nodes that a body which came from the start has not left yet."""

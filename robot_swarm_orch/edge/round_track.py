@@ -118,6 +118,11 @@ class RoundTrack(Track):
         super().pass_nodes(x_m, y_m, at_rest)
         return True
 
+    def left_behind_m(self, x_m: float, y_m: float, tolerance_m: float) -> float:
+        """Return from where on the lanes ahead sweep all of the body: in a curve, its begin."""
+        found = self._found(x_m, y_m)
+        return super().left_behind_m(x_m, y_m, tolerance_m) if found is None else found[0].start_m
+
     def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
         """Return the index of the first node at which the robot can still stop."""
         self._speed_mps, found = speed_mps, self._found(x_m, y_m)
@@ -142,9 +147,9 @@ class RoundTrack(Track):
         corner, spot = found
         return abs(spot.left_m) <= tolerance_m and corner.needs <= held
 
-    def base(self, held: FrozenSet[int], x_m: float, y_m: float) -> Base:
+    def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
         """Return the run under the nodes held, round its first bend if that is a corner."""
-        run = super().base(held, x_m, y_m)
+        run = super().base(held, x_m, y_m, leaving)
         before, self._corner = self._corner, None
         for number, (edge, after) in enumerate(zip(run.edges, run.edges[1:])):
             if abs(wrap_rad(after.yaw_rad - edge.yaw_rad)) > BEND_RAD:

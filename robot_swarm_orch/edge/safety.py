@@ -192,7 +192,9 @@ class Limiter:
                 if allowed < limit:
                     limit, reason, detail = allowed, why, name
         limit = min(limit, self.config.speed_mps)
-        slows = limit < max(abs(situation.wanted.speed_mps), 1e-3)
+        slows = limit < max(abs(situation.wanted.speed_mps), 1e-3) or (
+            situation.wanted.speed_mps == 0.0
+            and situation.base.has_moved_up(situation.body, self.config.position_error_m))
         if not slows or (reason == Reason.AUTHORITY and not situation.base.waits
                          and situation.wanted.speed_mps >= 0.0):
             reason = Reason.NONE if situation.lease_left_s > 0.0 else Reason.LEASE

@@ -40,6 +40,7 @@ from robot_swarm_orch.types import Lease, Mode, STANDSTILL
 STEP_S = 0.01
 _WORLD_STEPS = 2  # the world moves every so many steps
 _SLOTS = 10       # robots tick every so many steps, a tenth of them in each
+_GROUP_ID = 2     # any: there is one group
 
 
 @dataclass(frozen=True)
@@ -168,7 +169,7 @@ class Cluster:
             random.Random(f'{self.seed} {name} {self.steps}'), planner=self.planner,
             placement=self.placement, witness=lambda entry: witness(name, entry),
             ros_time=lambda: self.now_s, observe=self._observe, perf=thread_time,
-            leader=self._leader_of_replica,
+            leader=self._leader_of_replica, group_id=_GROUP_ID,
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
 
@@ -326,7 +327,8 @@ class Cluster:
                 replica.operate(steady_s, act, ('customer', number))
         elif kind not in ('hear_report', 'hear_bid') or replica.leads:
             getattr(replica, kind)(steady_s, item)
-        self._poll(host, replica, steady_s)
+        if kind != 'hear_report':  # these are read many at once, before a tick
+            self._poll(host, replica, steady_s)
 
     def _tick_replica(self, name):
         """Tick a coordinator; one that was stopped first finishes what it was at."""

@@ -257,6 +257,12 @@ class Site:
         told = [self.only[node] for node in nodes if node in self.only] if self.only else []
         return frozenset.intersection(*told) if told else None
 
+    def may_move_up(self, a: int, b: int) -> bool:
+        """Return whether a robot may enter the street from a to b while another one leaves b."""
+        return (self.joins(a, b) and len(self.lock_set(a, b)) == 2
+                and a not in self.guards and b not in self.guards
+                and not any(a in zone.points or b in zone.points for zone in self.free_zones))
+
     def room_m(self, *nodes: int) -> float:
         """Return what the largest robot that may be at all of these needs round its centre [m]."""
         return self.pose_error_m + largest_m(

@@ -13,11 +13,25 @@ from robot_swarm_orch import msg as messages  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import GROWN, message_of  # noqa: E402
+from robot_swarm_orch.nodes.messages.report_glance import sound  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
 
 SENT = {
+    'RobotReport': (
+        '00010000000000000000000001000000000617d4060000006e6f72746800060c05000000723030310006051d'
+        '0000000000000000000000000000000000000000000000000000000000000000000000000000000002051ef0'
+        '0200000004000000050000000100000006000000000000000000000000000000000000000000000000000000'
+        '000000000000000000000000000000000000000000000000010000000000051a000000000000000000000000'
+        '00000000010000000012000000000000',
+        {'site_id': 'north', 'robot_id': 'r001', 'mode': 2, 'held': [4, 5], 'wanted': [6]}),
+    'RobotState': (
+        '0001000000000000000000000100000000000000060000006e6f727468000000050000007230303100000000'
+        '0000000000000000000000000000000002000000000000000000000000000000000000000000000000000000'
+        '0000000000000000000000000000000002000000040000000500000000000000000000000000000000000000'
+        '010000000000000000000000',
+        {'site_id': 'north', 'robot_id': 'r001', 'mode': 2, 'held': [4, 5]}),
     'RaftMessage': (
         '00010000060000006e6f727468000000050000006d61696e0065206303000000633100280300000063320001'
         '04000000776f7264010000000065647a00000000',
@@ -91,6 +105,11 @@ def test_fields_are_added_behind_all_that_an_earlier_release_reads(name):
     data, _ = sent(name)
     whole = serialize_message(message_of(data, getattr(messages, name)))
     assert len(data) < len(whole) <= len(data) + GROWN[name]
+
+
+def test_a_robot_of_an_earlier_release_is_read_at_a_glance_and_follows_nobody():
+    report = sound(sent('RobotReport')[0], 'north', 10)
+    assert (report.held, report.follows, report.heir_of) == ((4, 5), False, ())
 
 
 @pytest.mark.dds

@@ -52,6 +52,8 @@ class Claims:
         holder = self._keeper.owner.get(node)
         if holder is not None and node not in self._freed:
             return holder
+        if holder is not None and node in self._keeper.heirs:
+            return self._keeper.heirs[node][0]
         if node in self._keeper.shut_nodes:
             return NOBODY
         return self._keeper.blocked.get(node, self._by_hand.holder.get(node))

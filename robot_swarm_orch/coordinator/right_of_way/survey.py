@@ -52,13 +52,14 @@ class Survey:
             return ()
         wish.told, wish.aim = None, aim
         freed = tuple(owned.difference(report.held, wanted))
-        if self._find(wish) and not freed and owned.isdisjoint(wanted):
+        if self._find(wish) and not freed and not wish.awaits and owned.isdisjoint(wanted):
             wish.told = told
         return freed
 
     def _is_there(self, report: Report) -> bool:
         """Return whether a robot is at the node that it wants: somebody drove it there by hand."""
-        return bool(report.wanted) and self.is_at(report.pose, report.wanted[0])
+        return (bool(report.wanted) and not report.heir_of
+                and self.is_at(report.pose, report.wanted[0]))
 
     def _find(self, wish: Wish) -> bool:
         """
@@ -68,7 +69,7 @@ class Survey:
         """
         report, owned = wish.report, self._keeper.owned[wish.number]
         wanted = report.wanted
-        wish.count, wish.ahead_m, wish.next_unit = 0, 0.0, ()
+        wish.count, wish.ahead_m, wish.next_unit, wish.awaits = 0, 0.0, (), ()
         if not report.held:
             wish.end, wish.unit = -1, None
             return False
@@ -83,6 +84,10 @@ class Survey:
             wish.unit, wish.next_unit = (len(wanted), wanted[-1], 0.0), wanted
         while wish.next_unit and owned.issuperset(wish.next_unit):
             self.go_on(wish)
+        awaited = self._keeper.awaited.get(wish.number)
+        while awaited and self.is_plain_ahead(wish) and (
+                wish.next_unit[0] in owned or wish.next_unit[0] in awaited):
+            self.step(wish, wish.next_unit[0] in awaited)
         return not by_pose
 
     def _turns_back(self, report: Report) -> bool:
@@ -104,6 +109,21 @@ class Survey:
         """Count the next unit as part of the base."""
         wish.count, wish.end, length_m = wish.unit
         wish.ahead_m += length_m
+        self._next(wish)
+
+    def is_plain_ahead(self, wish: Wish) -> bool:
+        """Return whether a robot's next street locks nothing but its two ends."""
+        way = (wish.end, *wish.next_unit[:1])
+        return (way in self._units.edges and not self._units.edges[way][1]
+                and self.edges_ahead(wish)[:1] == (way,))
+
+    def step(self, wish: Wish, as_heir: bool) -> None:
+        """Count the next street, a plain one, as part of the base."""
+        way = (wish.end, wish.next_unit[0])
+        if as_heir:
+            wish.awaits += (way,)
+        wish.count, wish.end = wish.count + 1, way[1]
+        wish.ahead_m += self._units.edges[way][0]
         self._next(wish)
 
     def after_next(self, wish: Wish) -> Nodes:

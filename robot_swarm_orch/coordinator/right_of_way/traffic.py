@@ -10,6 +10,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     nobody's way. So nobody waits on a junction, and nobody enters an edge without its lock set.
     One exception keeps traffic close: the first nodes of a unit are given when whoever holds the
     others has authority to leave them. They are promised to the follower, and it goes first.
+    Of the first of them it becomes the heir, and moves up behind its owner (`heirs.py`).
 2.  *Look-ahead.* A robot gets units until the way ahead of it suffices for cruising speed: the
     braking distance, plus what it covers while reports, commits and grants travel. No more, so
     that the space between robots stays everybody's.
@@ -49,8 +50,11 @@ from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.by_hand import ByHand
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.heirs import Heirs
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
+from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.rings import Rings
+from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
 from robot_swarm_orch.coordinator.right_of_way.survey import Survey
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle, Wish
@@ -60,6 +64,9 @@ from robot_swarm_orch.types import incarnation_of, Reason
 
 _QUEUE_S = 0.1
 """Allowance for queues between two processes on a busy machine [s]."""
+
+_FOLLOWING_S = 0.5
+"""Who follows looks so much further ahead: owner and heir have to hear of each other [s]."""
 
 _PROMISE_S = 1.0
 """A robot that was not heard for this long has no node promised to it [s]."""
@@ -93,6 +100,7 @@ class Traffic:
                          else (travel.least_s, travel.admit))
         self._advisor = Advisor(site, self._open_neighbours, cost_s, admit, self._barred_to)
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
+        self._following_m = _FOLLOWING_S * robot.speed_mps
         self._units = Units(site)
         self._survey = Survey(site, keeper, self._units)
         self._areas = Areas(site, keeper.owner)
@@ -103,6 +111,8 @@ class Traffic:
         self._wishes = {}
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._rings = Rings(keeper, self._by_hand, self._wishes, self._claims)
+        self.heirs = Heirs(site, keeper, self._wishes, self._claims, self._survey)
+        self.queues, self.loads = Queues(self._wishes), StreetLoads(site, self.ways)
         self._push_s = 0.0
         self._told = []
         self._since_s = None
@@ -150,12 +160,15 @@ class Traffic:
             node: wish.number for wish in self._wishes.values()
             if wish.end >= 0 and self._junction[wish.end] and now_s - wish.heard_s < _PROMISE_S
             for node in wish.next_unit}
+        promised.update((node, number) for node, (number, _) in self.keeper.heirs.items())
         self._claims.begin(promised)
+        self.heirs.begin()
         self._areas.count(promised)
         self._open_doors = self._devices.open_nodes(now_s)
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
-        needy = [wish for wish in pending if wish.number in freeing or self._needs_more(wish)]
+        needy = [wish for wish in pending
+                 if wish.number in freeing or wish.awaits or self._needs_more(wish)]
         needy.sort(key=lambda wish: (wish.end not in self._site.escape, wish.since_s,
                                      -wish.priority, wish.number))
         rows = []
@@ -185,33 +198,39 @@ class Traffic:
         return wish.report.seq > self.keeper.last_seq[wish.number]
 
     def _look(self, wish):
-        """Find out what a robot needs next; note and return the nodes that it gives back."""
+        """Find out what a robot needs next; return whether it gives something back."""
         freed = self._survey.look(wish, self._advisor.to.get(wish.number, wish.report.goal))
         self._claims.free(freed)
         wish.obstacle = None
-        return freed
+        return self.heirs.hear(wish) or bool(freed)
 
     # Granting
 
+    def _is_short(self, wish):
+        """Return whether a robot wants more than it has, and will soon need it."""
+        return wish.count < len(wish.report.wanted) and wish.ahead_m < (
+            self.lookahead_m + wish.report.follows * self._following_m)
+
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""
-        return wish.count < len(wish.report.wanted) and wish.ahead_m < self.lookahead_m or (
+        return self._is_short(wish) or (
             wish.told is None and not self.keeper.owned[wish.number].isdisjoint(
                 wish.report.wanted))
 
     def _grant_for(self, wish):
         """Return the prefix of the wanted nodes to give now; None if there is nothing to say."""
-        wanted = wish.report.wanted
-        while wish.count < len(wanted) and wish.ahead_m < self.lookahead_m:
+        wanted, before = wish.report.wanted, wish.count
+        while self._is_short(wish):
             wish.obstacle = self._why_not(wish)
-            if wish.obstacle is not None:
-                if wish.obstacle.kind in ('held', 'promised'):
-                    self._follow(wish)
+            if wish.obstacle is None:
+                if self.heirs.awaited(wish):
+                    break
+                self._give(wish.number, wish.next_unit)
+                self._survey.go_on(wish)
+            elif wish.obstacle.kind not in ('held', 'promised') or not self._follow(wish):
                 break
-            self._claims.give(wish.number, wish.next_unit)
-            self._areas.give(wish.number, wish.next_unit)
-            self._survey.go_on(wish)
-        if wish.count or not self.keeper.owned[wish.number].isdisjoint(wanted):
+        wish.obstacle = self.heirs.awaited(wish) or wish.obstacle
+        if wish.count > before or not self.keeper.owned[wish.number].isdisjoint(wanted):
             return wanted[:wish.count]
         return None
 
@@ -330,29 +349,37 @@ class Traffic:
 
     def _follow(self, wish):
         """
-        Give the free first nodes of a unit whose others are being left.
+        Give the free first nodes of a unit whose others are being left, and name an heir.
 
         The robot may have to stop on a junction, but not for long: who holds the rest has
-        authority to leave it.
+        authority to leave it. Returns whether it became heir of the first of these.
         """
         number, unit = wish.number, wish.next_unit
         free = 0
-        while free < len(unit) and self._claims.is_free_for(number, unit[free]):
+        while self._claims.is_free_for(number, unit[free]):
             free += 1
-        if not 0 < free < len(unit) or (wish.end, unit[free - 1]) not in self._units.edges:
-            return
-        if not self._site.guards.keys().isdisjoint(unit[:free]):  # nobody waits in a doorway
-            return
+        if free and ((wish.end, unit[free - 1]) not in self._units.edges
+                     or self.heirs.awaited(wish)
+                     or not self._site.guards.keys().isdisjoint(unit[:free])):
+            return False  # nobody waits in a doorway
         if (not all(self._claims.is_being_left(node, number) for node in unit[free:])
                 or self._would_ring(wish)):
-            return
-        self._claims.give(number, unit[:free])
-        self._claims.promise(number, unit[free:])
-        self._areas.give(number, unit[:free])
-        self._areas.promise(number, unit[free:])
-        wish.count += free
-        wish.end, wish.next_unit = unit[free - 1], unit[free:]
-        wish.obstacle = self._why_not_free(wish)
+            return False
+        if free:
+            self._give(number, unit[:free])
+            wish.count += free
+            wish.ahead_m += self._units.edges[wish.end, unit[free - 1]][0]
+            wish.end, wish.next_unit = unit[free - 1], unit[free:]
+            wish.obstacle = self._why_not_free(wish)
+        is_heir = self._why_door(wish) is None and self.heirs.name(wish)
+        if free or is_heir:
+            self._claims.promise(number, unit[free:])
+            self._areas.promise(number, unit[free:])
+        return is_heir
+
+    def _give(self, number, nodes):
+        self._claims.give(number, nodes)
+        self._areas.give(number, nodes)
 
     # Pushing
 

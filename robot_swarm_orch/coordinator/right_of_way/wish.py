@@ -34,12 +34,13 @@ class Wish:
     obstacle: what kept it from more when that was decided last (Obstacle), None if nothing did.
     moved_s: when it was last seen to move. goal, goal_s: where it goes, and since when. aim: where
     it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
-    they have to be found anew (`survey.py`).
+    they have to be found anew (`survey.py`). awaits: (from, to) of the streets up to `end` that
+    lead to a node whose heir it is.
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told')
+                 'told', 'awaits')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -52,6 +53,7 @@ class Wish:
         self.told: Optional[Tuple[Any, ...]] = None
         self.obstacle: Optional[Obstacle] = None
         self.next_unit: Nodes = ()
+        self.awaits: Tuple[Tuple[int, int], ...] = ()
 
     def hear(self, now_s: float, report: Report, priority: int) -> None:
         """Note the newest report of the robot's present incarnation."""

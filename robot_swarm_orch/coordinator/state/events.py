@@ -87,12 +87,19 @@ class BootRegistered:
     site_hash: int = 0
 
 
-@register(21)
+@register(21, grown=(2,))
 @dataclass(frozen=True, slots=True)
 class AuthorityChanged:
-    """Movement authority: what robots gave back and what they are given."""
+    """
+    Movement authority: what robots gave back and what they are given.
+
+    heirs: (robot number, node that it is to have next). declining: robots whose row is of a report
+    that wants to be nobody's heir.
+    """
 
     rows: Tuple[Row, ...]
+    heirs: Tuple[Tuple[int, int], ...] = ()
+    declining: Tuple[int, ...] = ()
 
 
 @register(22)

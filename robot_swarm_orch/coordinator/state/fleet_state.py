@@ -33,7 +33,8 @@ DIGEST_EVERY = 256
 
 _DIGESTS_KEPT = 8
 _DIGEST_WAITING = 1000
-_VERSION, _VERSION_WITHOUT_ALARMS, _VERSION_OF_ONE_SITE, _VERSION_WITHOUT_TIES = 5, 4, 3, 2
+_VERSION, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 6, 5, 4
+_VERSION_OF_ONE_SITE, _VERSION_WITHOUT_TIES = 3, 2
 
 
 class FleetState(OrderBook):
@@ -202,8 +203,10 @@ class FleetState(OrderBook):
     @property
     def _version(self) -> int:
         """Return the format to write: the former one while nothing needs the new."""
-        if self.alarms.to_plain():
+        if self.keeper.heirs:
             return _VERSION
+        if self.alarms.to_plain():
+            return _VERSION_WITHOUT_HEIRS
         if self.versions.now is not None:
             return _VERSION_WITHOUT_ALARMS
         return _VERSION_OF_ONE_SITE if self.ties.are_used else _VERSION_WITHOUT_TIES

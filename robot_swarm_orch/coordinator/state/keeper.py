@@ -18,6 +18,10 @@ The rules (docs/architecture.md, "How a robot may move"):
 - Enrolment gives a free node. Clearance takes everything, blocks what the body still occupies, and
   starts an incarnation that nobody has: the old boot is fenced.
 
+A node that is owned may have one *heir*, who gets it the moment that it is let go, and so may move
+up behind its owner (`edge/following.py`). Only the heir's own word ends that sooner: a row that
+does not keep the node, or declines; or a clearance that says that its body is not there.
+
 Blocked nodes belong to the robot whose body blocks them. They are never granted. Enrolling that
 robot on one of them, or clearing it again, frees the others.
 
@@ -43,11 +47,14 @@ class Keeper:
     For reading: `names[number]`, `numbers[name]`, `owner[node]` (absent: free), `owned[number]` (a
     set), `last_seq`, `boots`, `incarnations`, `enrolled` (by number), `blocked[node]` (the number
     of the robot whose body blocks it), `site_hash` (0 until a site is laid), `node_count`,
-    `shut_nodes` and `shut_edges` (sets of nodes, and of pairs from, to).
+    `shut_nodes` and `shut_edges` (sets of nodes, and of pairs from, to), `heirs[node]` (the heir's
+    number, and the entry that named it), `awaited[number]` (the nodes whose heir it is, ascending;
+    absent: none).
     """
 
     __slots__ = ('site_hash', 'node_count', 'names', 'numbers', 'owner', 'owned', 'last_seq',
-                 'boots', 'incarnations', 'enrolled', 'blocked', 'shut_nodes', 'shut_edges')
+                 'boots', 'incarnations', 'enrolled', 'blocked', 'shut_nodes', 'shut_edges',
+                 'heirs', 'awaited')
 
     def __init__(self):
         """Start without a site and without robots."""
@@ -64,6 +71,8 @@ class Keeper:
         self.blocked = {}
         self.shut_nodes = set()
         self.shut_edges = set()
+        self.heirs = {}
+        self.awaited = {}
 
     # Movement authority
 
@@ -76,6 +85,7 @@ class Keeper:
             valid.append(row)
             number, seq, keep, _ = row
             self.last_seq[number] = seq
+            self._renounce(number, keep)
             for node in sorted(self.owned[number].difference(keep)):
                 self._free(node)
         for number, _, keep, grant in valid:
@@ -104,6 +114,7 @@ class Keeper:
 
     def _free(self, node):
         self.owned[self.owner.pop(node)].discard(node)
+        self._pass_on(node)
 
     def is_free(self, node):
         """Return whether a node could be given to anybody."""
@@ -112,6 +123,50 @@ class Keeper:
     def nodes_of(self, number):
         """Return all nodes that a robot owns, ascending."""
         return tuple(sorted(self.owned[number]))
+
+    # Heirs
+
+    def name_heirs(self, entry, counted, heirs, declining):
+        """Apply what an entry says of heirs, for those robots whose row in it `counted`."""
+        counted = set(counted)
+        for number in counted.intersection(declining):
+            self._renounce(number, ())
+        for number, node in heirs:
+            if (number in counted and self.owner.get(node, number) != number
+                    and node not in self.heirs and node not in self.shut_nodes):
+                self._name(number, node, entry)
+
+    def _name(self, number, node, entry):
+        self.heirs[node] = (number, entry)
+        self.awaited[number] = tuple(sorted((*self.awaited.get(number, ()), node)))
+
+    def _renounce(self, number, keep):
+        for node in self.awaited.get(number, ()):
+            if node not in keep:
+                self._end_succession(node)
+
+    def _end_succession(self, node):
+        """Let a node have no heir any more; return who that was."""
+        number, _ = self.heirs.pop(node)
+        others = tuple(other for other in self.awaited.pop(number) if other != node)
+        if others:
+            self.awaited[number] = others
+        return number
+
+    def _pass_on(self, node):
+        """Let its heir have a node that was let go; the body of a cleared one blocks it."""
+        if node in self.heirs and node not in self.blocked:
+            number = self._end_succession(node)
+            if self.enrolled[number]:
+                self.owner[node] = number
+                self.owned[number].add(node)
+            else:
+                self.blocked[node] = number
+
+    def successions_of(self, number):
+        """Return (node, entry) of the nodes with an heir that a robot owns or awaits, sorted."""
+        nodes = (*(self.heirs.keys() & self.owned[number]), *self.awaited.get(number, ()))
+        return tuple((node, self.heirs[node][1]) for node in sorted(nodes))
 
     # Site, boots, enrolment, clearance, shut ways: each returns '' when done, else why not
 
@@ -152,8 +207,12 @@ class Keeper:
             return f'node {node} is held by {self.names[self.owner[node]]}'
         if self.blocked.get(node, number) != number:
             return f'node {node} is blocked by {self.names[self.blocked[node]]}'
+        if node in self.heirs:
+            return (f'{self.names[self.heirs[node][0]]} has moved up to node {node}: wait until '
+                    'it has gone back, or clear it')
         if number is None:
             number = self._add(name)
+        self._renounce(number, ())
         self._unblock(number)
         self.enrolled[number] = True
         self.owner[node] = number
@@ -170,27 +229,30 @@ class Keeper:
         self.enrolled.append(False)
         return number
 
-    def _unblock(self, number):
+    def _unblock(self, number, but=()):
         for node in [node for node, by in self.blocked.items() if by == number]:
-            del self.blocked[node]
+            if node not in but:
+                del self.blocked[node]
+                self._pass_on(node)
 
     def clear(self, name, occupied):
         """Take all nodes of a robot that is off or gone, but block those its body occupies."""
         number = self.numbers.get(name)
         if number is None:
             return f'{name} is unknown'
-        for node in occupied:
+        blocks = [node for node in occupied if node not in self.awaited.get(number, ())]
+        for node in blocks:
             if not 0 <= node < self.node_count:
                 return f'there is no node {node}: the roadmap has {self.node_count}'
             if self.owner.get(node, number) != number:
                 return f'node {node} is held by {self.names[self.owner[node]]}'
             if self.blocked.get(node, number) != number:
                 return f'node {node} is blocked by {self.names[self.blocked[node]]}'
+        self._renounce(number, occupied)
+        self.blocked.update(dict.fromkeys(blocks, number))
         for node in sorted(self.owned[number]):
             self._free(node)
-        self._unblock(number)
-        for node in occupied:
-            self.blocked[node] = number
+        self._unblock(number, blocks)
         self.enrolled[number] = False
         self._next_incarnation(number, NOBODY)
         return ''
@@ -216,10 +278,12 @@ class Keeper:
         """
         Return the whole state as tuples of plain values, the same for equal states.
 
-        What is shut is told only if something is: so releases that know nothing of it agree with
-        this one until then.
+        What is shut, and heirs, are told only if there are any: so releases that know nothing of
+        them agree with this one until then.
         """
         shut = (tuple(sorted(self.shut_nodes)), tuple(sorted(self.shut_edges)))
+        if self.heirs:
+            return (*self._plain(), shut, tuple(sorted(self.heirs.items())))
         return self._plain() + ((shut,) if any(shut) else ())
 
     def _plain(self):
@@ -245,6 +309,8 @@ class Keeper:
         keeper.blocked = dict(blocked)
         if len(plain) > 9:
             keeper.shut_nodes, keeper.shut_edges = map(set, plain[9])
+        for node, (number, entry) in plain[10] if len(plain) > 10 else ():
+            keeper._name(number, node, entry)
         return keeper
 
     def digest(self):

@@ -70,7 +70,12 @@ def register_boot(state: Any, event: Any, effects: Any) -> str:
 
 def change_authority(state: Any, event: Any, effects: Any) -> str:
     """Apply an AuthorityChanged."""
-    effects.granted += state.keeper.apply_rows(event.rows)
+    keeper = state.keeper
+    before = keeper.heirs.copy()
+    counted = keeper.apply_rows(event.rows)
+    keeper.name_heirs(state.index, counted, event.heirs, event.declining)
+    owners = {keeper.owner.get(node) for node, _ in before.items() ^ keeper.heirs.items()}
+    effects.granted += (*counted, *sorted(owners.difference(counted, (None,))))
     return ''
 
 

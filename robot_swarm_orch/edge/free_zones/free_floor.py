@@ -66,6 +66,10 @@ class FreeBase:
         """Return room enough for any speed [m]: the end of the floor is the fence's affair."""
         return 1e3
 
+    def has_moved_up(self, body: Odometry, within_m: float) -> bool:
+        """Return False: nobody moves up in a free zone."""
+        return False
+
 
 class _Around:
     """The neighbours of one robot, and the doors that it does not hold, which nobody enters."""

@@ -254,18 +254,19 @@ class Planner:
 
     def table(self, goal: int, penalties: Optional[Mapping[int, float]] = None,
               blocked_edges: Collection[Tuple[int, int]] = (),
-              towards: Optional[int] = None, busy: Optional[Busy] = None) -> RouteTable:
+              towards: Optional[int] = None, busy: Optional[Busy] = None,
+              loads: bytes = b'') -> RouteTable:
         """
         Return the distance table to a goal, searched at need.
 
         towards: the node that it is asked about first, None for no one in particular. busy: where
-        others drive on streets that lead both ways (`meetings.py`), None if that is unknown. Such
-        a table is not kept: it is old a second later. KeyError if a blocked edge is none of the
-        site's.
+        others drive on streets that lead both ways (`meetings.py`), None if that is unknown.
+        loads: how full streets are, if known. A table by either is not kept: it is soon old.
+        KeyError if a blocked edge is none of the site's.
         """
         penalties = penalties or {}
-        if busy is not None:
-            return self._made(goal, penalties, blocked_edges, towards, busy)
+        if busy is not None or loads:
+            return self._made(goal, penalties, blocked_edges, towards, busy, loads)
         key = (goal, tuple(sorted(penalties.items())), tuple(sorted(set(blocked_edges))))
         found = self._tables.get(key)
         if found is not None:
@@ -276,9 +277,9 @@ class Planner:
             self._tables.popitem(last=False)
         return made
 
-    def _made(self, goal, penalties, blocked_edges, towards, busy=None):
+    def _made(self, goal, penalties, blocked_edges, towards, busy=None, loads=b''):
         """Return a new table."""
-        cost_s = self.graph.costs_to(goal, penalties, blocked_edges, busy)
+        cost_s = self.graph.costs_to(goal, penalties, blocked_edges, busy, loads)
         if self._barred is not None:
             cost_s[self._barred] = inf
         return RouteTable(self.graph, self.robot,
@@ -315,9 +316,9 @@ class Planner:
     def route(self, from_node: int, yaw_rad: float, goal: int,
               penalties: Optional[Mapping[int, float]] = None,
               blocked_edges: Collection[Tuple[int, int]] = (),
-              busy: Optional[Busy] = None) -> Tuple[int, ...]:
+              busy: Optional[Busy] = None, loads: bytes = b'') -> Tuple[int, ...]:
         """Return the nodes from `from_node` to `goal`, both included; () if there is no way."""
-        return self.table(goal, penalties, blocked_edges, from_node, busy).route(
+        return self.table(goal, penalties, blocked_edges, from_node, busy, loads).route(
             from_node, yaw_rad)
 
     def cost_s(self, from_node: int, yaw_rad: float, goal: int,

@@ -76,7 +76,7 @@ class ArcGraph:
         self._rides = np.asarray([self.arc(a, b) for a, b in site.rides], dtype=int)
         self.drive_s[self._rides] = list(site.rides.values())
         self.cost_s = self.drive_s + site.pass_cost_s[self.end]
-        self._meetings = Meetings(site, self.start, self.end)
+        self._meetings = Meetings(site, self.start, self.end, order)
         self.width_s = float(self.drive_s.min())
         # Where all edges are parallel to an axis, no way is shorter than along both.
         self.is_square = bool((np.abs(way).sum(axis=1) <= length * (1.0 + 0.1 * _SLACK)).all())
@@ -132,11 +132,11 @@ class ArcGraph:
                 return arc
         raise KeyError((a, b))
 
-    def costs_to(self, goal, penalties, blocked_edges, busy=None):
+    def costs_to(self, goal, penalties, blocked_edges, busy=None, loads=b''):
         """Return what each arc costs on the way to a goal, (count,) [s]; see `Planner.table`."""
         drive_s, cost = self.drive_s, self.cost_s.copy()
-        if busy is not None:
-            others_s = self._meetings.cost_s(busy)
+        if busy is not None or loads:
+            others_s = self._meetings.cost_s(busy, loads)
             drive_s, cost = drive_s + others_s, cost + others_s
         for node, penalty_s in penalties.items():
             if not penalty_s >= 0.0:

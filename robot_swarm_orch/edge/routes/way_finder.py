@@ -49,6 +49,7 @@ class WayFinder:
         self._blocked = self._blocked_edges = frozenset()
         self._told_edges = ()
         self._busy: Optional[Busy] = None  # where others drive; None: nobody says
+        self._loads = b''  # how full streets are, as it was last told
         self._planned_around = None  # what was in the way when the way was found
         self._waiting_since_s = self._look_again_s = None
         self._patience_s = config.replan_after_s
@@ -59,12 +60,18 @@ class WayFinder:
         site = self._planner.site
         counts_alike = view.site_hash == site.hash and view.stretches == stretches_of(site).count
         self._busy = view.busy if counts_alike and view.stretches else None
+        if view.site_hash == site.hash and len(view.street_loads) == self._planner.graph.count:
+            self._loads = view.street_loads
         self._told_edges = view.blocked_edges
         self._note_edges()
 
+    def be_patient(self) -> None:
+        """Begin anew to count how long the robot waits: its queue moves."""
+        self._waiting_since_s = None
+
     def change_planner(self, planner: Planner) -> None:
         """Plan on another version of the site."""
-        self._planner = planner.for_robot(self._robot)
+        self._planner, self._loads = planner.for_robot(self._robot), b''
         self._note_edges()
 
     def _note_edges(self) -> None:
@@ -99,7 +106,7 @@ class WayFinder:
             costs.update(self._held_by_others(now_s, body, track, held, safety))
         node, yaw_rad = self.set_out(body, track, committed)
         route = self._planner.route(
-            node, yaw_rad, goal, costs or None, self._barred(), self._busy)
+            node, yaw_rad, goal, costs or None, self._barred(), self._busy, self._loads)
         self.no_way = not route
         self._planned_around = self._in_the_way()
         if not route and standing_at >= 0 and self.obstacles.edges:

@@ -13,14 +13,12 @@ from types import SimpleNamespace
 from typing import Callable, Iterable
 
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
-from rclpy.serialization import deserialize_message
 from robot_swarm_orch.client.reign import Reign
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.metrics import Metrics
-from robot_swarm_orch.msg import RobotReport
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
@@ -262,7 +260,7 @@ class Lookout:
         now_s, ros_s = time.monotonic(), 1e-9 * self._now_ns()
         reports, ages = {}, {}
         for robot, (data, heard_s) in self._reports.items():
-            report = self.wire.hear(self.wire.read_report, deserialize_message(data, RobotReport))
+            report = self.wire.hear(self.wire.read_report_bytes, data)
             if report is not None:
                 reports[robot], ages[robot] = report, now_s - heard_s
         waits, silent, doors, words_s = self._words

@@ -13,8 +13,8 @@ from typing import Any
 from rclpy.serialization import deserialize_message
 from robot_swarm_orch.trust.seals import without_seal
 
-GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 16, 'TaskCommand': 32,
-         'FleetStatus': 56, 'LoadCommand': 16}
+GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 40, 'TaskCommand': 32,
+         'FleetStatus': 64, 'LoadCommand': 16, 'RobotReport': 16, 'RobotState': 8}
 """Messages with fields that an earlier release lacks, and how many bytes may be missing."""
 
 

@@ -17,7 +17,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
     COUNT_MAX, FAST_MPS, is_robot_id, MASS_KG, MODES, NODES_MAX, RADIUS_M, REASONS, YAW_RAD)
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.spelling import is_id
-from robot_swarm_orch.types import Pose, Report
+from robot_swarm_orch.types import Nodes, Pose, Report
 
 _LITTLE_ENDIAN = b'\x00\x01'
 _STAMP = Struct('<iI')
@@ -53,7 +53,7 @@ def sound(data: bytes, site_id: str, node_limit: int) -> Optional[Report]:
     pose = report.pose
     if (site == site_id and is_robot_id(report.robot)
             and max(report.seq, report.term, report.lease_seq, report.command_seq) < COUNT_MAX
-            and max(report.held, default=0) < node_limit
+            and max(report.held + report.heir_of + report.followed, default=0) < node_limit
             and max(report.wanted, default=0) < node_limit and -1 <= report.goal < node_limit
             and -FAR_M <= pose.x_m <= FAR_M and -FAR_M <= pose.y_m <= FAR_M
             and -YAW_RAD <= pose.yaw_rad <= YAW_RAD
@@ -88,14 +88,22 @@ def _read(data: bytes) -> Tuple[float, str, Report]:
         carrying, at = data[at] != 0, _aligned(at + 1, 4)
         mass_kg, battery, safety, stopped = _TAIL.unpack_from(data, at)
         errors, at = _texts(data, at + _TAIL.size)
-        _UINT32.unpack_from(data, _aligned(_skip_text(data, at), 4))  # signature: all is there
+        following = _following(data, _skip_text(data, _skip_text(data, at)))  # key and signature
         report = Report(
             robot, boot_id, seq, MODES[mode], site_hash, held, wanted, Pose(x_m, y_m, yaw_rad),
             speed_mps, goal, term, lease_seq, command_seq, order_id, carrying, mass_kg, battery,
-            error_m, radius_m, REASONS[safety], bool(stopped), errors)
+            error_m, radius_m, REASONS[safety], bool(stopped), errors, *following)
     except (StructError, IndexError, UnicodeDecodeError, KeyError) as error:
         raise WireError(f'RobotReport.bytes: {error!r}') from error
     return sec + 1e-9 * nanosec, site, report
+
+
+def _following(data: bytes, at: int) -> Tuple[bool, Nodes, Nodes]:
+    """Return follows, heir_of and followed; an earlier release has ended before them."""
+    if _aligned(at, 4) >= len(data) >= at:
+        return False, (), ()
+    heir_of, end = _nodes(data, at + 1)
+    return data[at] != 0, heir_of, _nodes(data, end)[0]
 
 
 def head(data: bytes):

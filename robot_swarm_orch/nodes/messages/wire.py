@@ -12,17 +12,18 @@ trusts its values: they come from our own cores.
 """
 
 from array import array
+from math import inf
 import struct
 
 from builtin_interfaces.msg import Time
-from rclpy.serialization import deserialize_message
 from robot_swarm_orch import codec
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
     CommandAck, EmergencyStop as StopMsg, FleetLease, FleetStatus, MovementAuthority, RaftMessage,
-    RobotReport, RobotState, TaskCommand)
+    RobotReport, RobotState, TaskCommand, Vow as VowMsg)
 from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
+from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.floor_wire import FloorWire
 from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
@@ -38,7 +39,7 @@ from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
     Ack, Command, CommandKind, Counters, EmergencyStop, FleetView, Grant, GrantStatus, LastPlace,
-    Lease, Mode, Motion, Outcome, Peer, Pose, Report)
+    Lease, Mode, Motion, Outcome, Peer, Pose, Report, Vow)
 from std_msgs.msg import Header
 
 
@@ -126,6 +127,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
         msg.safety = int(value.safety)
         msg.emergency_stop = value.emergency_stop
         msg.errors = value.errors
+        msg.follows, msg.heir_of, msg.followed = value.follows, value.heir_of, value.followed
         return msg
 
     def read_report_bytes(self, data: bytes):
@@ -134,7 +136,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
         if report is not None:
             return report
         try:
-            msg = deserialize_message(data, RobotReport)
+            msg = message_of(data, RobotReport)
         except RuntimeError as error:
             raise WireError(f'RobotReport.bytes: {error}') from error
         return self.read_report(msg)
@@ -163,7 +165,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             or_nan(msg, 'battery', msg.battery, 0.0, 1.0),
             within(msg, 'pose_error', msg.pose_error, 0.0, FAR_M),
             within(msg, 'footprint_radius', msg.footprint_radius, 0.0, RADIUS_M), safety,
-            msg.emergency_stop, tuple(errors))
+            msg.emergency_stop, tuple(errors), msg.follows,
+            self._nodes(msg, 'heir_of', msg.heir_of), self._nodes(msg, 'followed', msg.followed))
 
     def _pose(self, msg):
         """Return the pose of a report or state."""
@@ -189,6 +192,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
         msg.held = value.held
         msg.carrying = value.carrying
         msg.roster = value.roster
+        msg.vows = [VowMsg(node=vow.node, entry=vow.entry, to=vow.to, along=vow.along_m)
+                    for vow in value.vows]
         return msg
 
     def read_state(self, msg: RobotState, heard_s: float) -> Peer:
@@ -206,7 +211,13 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             self._nodes(msg, 'held', msg.held), heard_s, msg.carrying,
             within(msg, 'pose_error', msg.pose_error, 0.0, FAR_M),
             seconds_of(msg.header.stamp) if msg.roster else 0.0,
-            count(msg, 'roster', msg.roster))
+            count(msg, 'roster', msg.roster), self._vows(msg) if msg.vows else ())
+
+    def _vows(self, msg):
+        """Return what a robot tells its heirs."""
+        self._nodes(msg, 'vows', [node for vow in msg.vows for node in (vow.node, vow.to)])
+        return tuple(Vow(vow.node, count(msg, 'vows', vow.entry), vow.to,
+                         within(msg, 'vows', vow.along, 0.0, inf)) for vow in msg.vows)
 
     # -- the leader's words ---------------------------------------------------------------------
 
@@ -243,18 +254,23 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             seq=value.commit_index, ack_seq=value.ack_seq, heard_seq=value.heard_seq,
             status=int(value.status), nodes=value.nodes, advice=value.advice,
             advice_lookahead=value.advice_lookahead, reason=told(value.reason),
-            group_id=self.group_id, stays=value.stays)
+            group_id=self.group_id, stays=value.stays, queue_moves=value.queue_moves,
+            successions=[node for node, _ in value.successions],
+            succession_entries=[entry for _, entry in value.successions])
 
     def read_grant(self, msg: MovementAuthority) -> Grant:
         """Return a movement authority."""
         self._site(msg)
+        pairs_up(msg, 'successions', msg.successions, msg.succession_entries)
         return Grant(
             robot_name(msg, msg.robot_id), msg.boot_id, msg.site_hash,
             count(msg, 'term', msg.term), count(msg, 'ack_seq', msg.ack_seq),
             count(msg, 'heard_seq', msg.heard_seq), self._nodes(msg, 'nodes', msg.nodes),
             member(msg, 'status', GrantStatus, msg.status), count(msg, 'seq', msg.seq),
             self._node_or_none(msg, 'advice', msg.advice), msg.advice_lookahead,
-            short_text(msg, 'reason', msg.reason), count(msg, 'group_id', msg.group_id), msg.stays)
+            short_text(msg, 'reason', msg.reason), count(msg, 'group_id', msg.group_id), msg.stays,
+            tuple(zip(self._nodes(msg, 'successions', msg.successions), msg.succession_entries)),
+            msg.queue_moves)
 
     def write_command(self, value: Command) -> TaskCommand:
         """Return the message of a command."""
@@ -320,7 +336,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             silent_x=[last.x_m for last in value.silent],
             silent_y=[last.y_m for last in value.silent], group_id=self.group_id,
             alarm=told(value.alarm), in_escape_routes=list(value.in_escape_routes),
-            stretches=value.stretches, busy=array('I', value.busy))
+            stretches=value.stretches, busy=array('I', value.busy),
+            street_loads=array('B', value.street_loads))
 
     def read_view(self, msg: FleetStatus) -> FleetView:
         """Return the fleet's status."""
@@ -345,7 +362,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             self._last_places(msg), count(msg, 'group_id', msg.group_id),
             short_text(msg, 'alarm', msg.alarm),
             tuple(robot_name(msg, robot) for robot in msg.in_escape_routes),
-            msg.stretches, self._busy(msg))
+            msg.stretches, self._busy(msg), bytes(msg.street_loads))
 
     def _busy(self, msg):
         """Return the ways along two-way streets that robots take."""

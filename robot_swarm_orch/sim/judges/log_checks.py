@@ -138,6 +138,7 @@ class OwnerJudge:
         """Start with an empty log."""
         self.index = 0
         self.owner = {}     # node -> number
+        self._heir = {}     # node -> number of who has it next
         self.names = []
         self._boots = {}    # number -> boot id
         self._last = {}     # number -> newest seq that counted
@@ -200,14 +201,35 @@ class OwnerJudge:
                 continue
             self._last[number] = seq
             valid.append((number, keep, grant))
+            self._heir = {node: by for node, by in self._heir.items()
+                          if by != number or node in keep}
             for node in [node for node, by in self.owner.items()
                          if by == number and node not in keep]:
                 del self.owner[node]
+                if node in self._heir:
+                    self.owner[node] = self._heir.pop(node)
         for number, keep, grant in valid:
             for node in grant:
                 if self.owner.get(node, number) != number or node not in keep:
                     break
                 self.owner[node] = number
+        counted = {number for number, _, _ in valid}
+        self._heir = {node: by for node, by in self._heir.items()
+                      if by not in counted or by not in event.declining}
+        for number, node in event.heirs:
+            if number in counted and self.owner.get(node, number) != number:
+                self._heir.setdefault(node, number)
+
+    def awaited_by(self, robot: str) -> list:
+        """Return the nodes whose heir a robot is."""
+        return [node for node, by in self._heir.items() if self.names[by] == robot]
+
+    def expect(self, time_s: float, robot: str, nodes) -> None:
+        """Judge the nodes whose heir a robot believes to be."""
+        for node in nodes:
+            if node not in self.awaited_by(robot) + self.nodes_of(robot):
+                self.violations.append(f'{time_s:.2f} s: {robot} takes itself for the heir of '
+                                       f'node {node}, which the log does not say')
 
     def nodes_of(self, robot: str) -> list:
         """Return what a robot owns."""

@@ -74,7 +74,7 @@ class Judges:
         if robot.reports % _INSIDE_EVERY == 0 and not outputs.by_hand:
             self.inside.on(robot.agent.site).feed(
                 cluster.now_s, robot.name, cluster.world.x[robot.index],
-                cluster.world.y[robot.index], report.held)
+                cluster.world.y[robot.index], report.held + report.heir_of)
 
     def stepped(self) -> None:
         """Look at the whole, at the end of a step."""

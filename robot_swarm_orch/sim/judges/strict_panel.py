@@ -199,14 +199,15 @@ class StrictJudges(Judges):
             name = robot.name
             if robot.agent is not None and robot.agent.book.mode != Mode.JOINING:
                 self._sites[name] = robot.agent.site
-                held = robot.agent.book.held
+                held, heir_of = robot.agent.book.held, robot.agent.book.heir_of
+                self.owner.expect(now, name, heir_of)
                 self.owner.believe(now, name, held)
             else:
                 self.owner.believe(now, name, ())
-                held = self.owner.nodes_of(name)
+                held, heir_of = self.owner.nodes_of(name), self.owner.awaited_by(name)
             if moving[robot.index] and held:
                 self.inside.on(self._sites.get(name, cluster.site)).feed(
-                    now, name, x[robot.index], y[robot.index], held)
+                    now, name, x[robot.index], y[robot.index], (*held, *heir_of))
 
     # The whole
 

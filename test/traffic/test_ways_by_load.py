@@ -1,0 +1,64 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Routes avoid full streets, and nobody leaves a queue that moves."""
+
+from grid_fleet import Fleet, street
+import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.right_of_way.queues import Queues
+from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
+from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.site import load_site
+
+# Two ways of one length from a to d, by b or by c; from x and y others join them.
+SITE = load_site({
+    'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [0, 4], 'd': [4, 4], 'x': [4, -4], 'y': [-4, 4]},
+    'edges': [list(pair) for pair in ('ab', 'bd', 'ac', 'cd', 'xb', 'yc')], 'against_cost_s': 0})
+A, B, C, D, X, Y = range(6)
+
+
+def words(ways_at, seconds):
+    """Return what a leader tells of the loads in each second."""
+    now = [0]
+    loads = StreetLoads(SITE, lambda: ways_at(now[0]))
+    return [loads.word(float(now[0])) for now[0] in range(seconds)]
+
+
+@pytest.mark.parametrize('full, by', [((A, B), C), ((A, C), B), ((X, B), C), ((Y, C), B)])
+def test_a_route_avoids_a_full_street_and_where_one_joins(full, by):
+    loads = words(lambda _: [[full]], 10)[-1]
+    assert Planner(SITE, RobotConfig()).route(A, 0.785, D, loads=loads) == (A, by, D)
+
+
+def test_loads_are_told_now_and_then_and_fade_when_robots_are_gone():
+    told = [max(word) for word in words(lambda at: [[(A, B), (B, D)]] * (at < 60), 500) if word]
+    assert len(told) == 99 and (told[0], told[-1]) == (128, 0)
+    assert told == sorted(told, reverse=True)
+
+
+def test_robots_plan_by_the_loads_that_their_leader_tells(monkeypatch):
+    route, heard = Planner.route, []
+    monkeypatch.setattr(Planner, 'route', lambda *words: heard.append(words[-1]) or route(*words))
+    fleet = Fleet(street(12), [((0, 0), (11, 0), (0, 0))])
+    fleet.until(lambda: len(heard) == 2)
+    assert heard[0] == b'' and any(heard[1])
+
+
+def leavers(is_dead=False):
+    """Return how many of 14 robots that start in a queue take to the street beside it."""
+    fleet = Fleet(street(40) + street(40, 1), [((13 - n, 0), (39 - n, 0)) for n in range(14)])
+    if is_dead:
+        fleet.kill_robot('r0')
+    left = set()
+    fleet.run(20.0, lambda: left.update((fleet.world.y > 0.5).nonzero()[0]))
+    return len(left)
+
+
+def test_nobody_leaves_a_queue_that_moves_since_the_leader_says_so(monkeypatch):
+    assert leavers() == 0
+    monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [])
+    assert leavers() >= 5
+
+
+def test_robots_leave_a_queue_whose_head_has_broken_down():
+    assert leavers(is_dead=True) >= 5
