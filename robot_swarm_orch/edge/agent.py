@@ -463,7 +463,7 @@ class RobotAgent:
                 book.drop(stoppable=book.heir_of.keys() - (keep if book.is_willing else needed))
             book.order(in_order)
             book.want(ahead)
-            self.following.vow(track, seen)
+            self.following.vow(track, seen, ahead)
         else:
             book.want(() if zone is not None else track.missing(book.held, x, y))
         if zone is not None:
@@ -535,13 +535,12 @@ class RobotAgent:
         self._told = (safety.reason, safety.stopped)
         if changed:
             safety = explained(safety, self._situation, self.config, self.clock, self.runner)
-        report = state = None
+        report, state, vows = None, None, self.following.take_vows()
         if body is not None and self._report_is_due(inputs, body):
             report = self._report(inputs, body)
             state = Peer(self.robot, report.boot_id, report.seq, report.mode, body.pose,
                          body.motion, self.config.footprint_radius_m, report.held, inputs.now_s,
-                         report.carrying, body.pose_error_m, inputs.now_s, self._roster(),
-                         self.book.vows.told())
+                         report.carrying, body.pose_error_m, inputs.now_s, self._roster(), vows)
             if not self._reports.is_for_leader(inputs.now_s, self.clock):
                 report = None
         return Outputs(self._motion, report, state, acks,

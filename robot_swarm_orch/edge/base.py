@@ -255,6 +255,8 @@ class Track:
         if edge is None:
             return [node for node in self.nodes[:1] if node not in held]
         along = edge.along_m(x_m, y_m)
+        if along < 0.0 and self.roadmap.off_node_m(edge.a, x_m, y_m) <= STRAY_M:
+            return [] if edge.a in held else [edge.a]
         if not 0.0 <= along <= edge.length_m:
             return []
         return [node for node in edge.touched(along) if node not in held]

@@ -28,6 +28,9 @@ _OFF_NODE_ERRORS = 2.0
 _DECLINES_S = 4.0
 """An heir that has not left its node declines after so long; the owner may have to turn [s]."""
 
+_FURTHEST_CLEARANCES = 2.0
+"""Nobody moves up by more than so many clearances: it may have to go all the way back."""
+
 _HELD_UP = frozenset((Reason.AUTHORITY, Reason.SCAN, Reason.PEER, Reason.DETECTION))
 
 
@@ -51,6 +54,7 @@ class Following:
         self._off_m = _OFF_NODE_ERRORS * config.position_error_m
         self._moved_s = -inf
         self._room_m: Dict[Tuple[int, int, int], float] = {}  # of one street, and its succession
+        self._vowed: List[int] = []  # the nodes of which it has just vowed
         book.is_willing = is_able
 
     def is_inside(self, track: Track, held: FrozenSet[int], seen: Odometry) -> bool:
@@ -85,6 +89,8 @@ class Following:
              safety: Safety) -> None:
         """Decline when the robot ahead does not get on; lead the track back, if it moved up."""
         book, moves = self._book, abs(body.motion.speed_mps) >= STILL_MPS
+        if not moves:
+            self._room_m = {}  # by now a person may have moved the owner: it has to vow again
         if moves and not book.heir_of and committed and track.nodes[0] in book.held:
             book.is_willing = self._is_able
         if moves or not book.heir_of or safety.reason not in _HELD_UP:
@@ -111,18 +117,25 @@ class Following:
                 ahead = ahead[:ahead.index(node)]
         return ahead
 
-    def vow(self, track: Track, seen: Odometry) -> None:
-        """Tell heirs how far the body was seen to have left their nodes; it is inside."""
+    def vow(self, track: Track, seen: Odometry, ahead: List[int]) -> None:
+        """Vow how far the body, which is inside, has left nodes that it does not need `ahead`."""
         vows = self._book.vows
         for node in vows.followed if self._is_able else ():
             if node not in self._book.held:
                 vows.vow(node, node, inf)
-            elif node == track.nodes[0] and len(track.nodes) > 1:
+                self._vowed.append(node)
+            elif node == track.nodes[0] and len(track.nodes) > 1 and node not in ahead:
                 to = track.nodes[1]
                 along_m = track.left_behind_m(seen.pose.x_m, seen.pose.y_m,
                                               self._config.position_error_m - seen.pose_error_m)
                 if along_m > self._off_m and to in self._book.held and vows.may_leave(node, to):
                     vows.vow(node, to, along_m)
+                    self._vowed.append(node)
+
+    def take_vows(self) -> Tuple[Vow, ...]:
+        """Return the vows of this tick; none is repeated by who cannot see that it still holds."""
+        vowed, self._vowed = self._vowed, []
+        return tuple(vow for vow in self._book.vows.told() if vow.node in vowed) if vowed else ()
 
     def base(self, now_s: float, track: Track, held: FrozenSet[int], seen: Odometry) -> Base:
         """Return the run under the nodes held: less what vows bind, and on by those of others."""
@@ -137,7 +150,8 @@ class Following:
         edge = base.next_edge
         if (edge is not None and edge.b in book.heir_of and edge.a in usable and self._is_able
                 and track.roadmap.site.may_move_up(edge.a, edge.b)):
-            room_m = min(self._vowed_m(now_s, track.roadmap, edge), edge.length_m - self._off_m)
+            room_m = min(self._vowed_m(now_s, track.roadmap, edge), edge.length_m - self._off_m,
+                         _FURTHEST_CLEARANCES * track.roadmap.site.clearance_m)
             if room_m > self._off_m:
                 base.move_up(room_m)
         return base
@@ -145,8 +159,8 @@ class Following:
     def _vowed_m(self, now_s: float, roadmap: Roadmap, edge: Edge) -> float:
         """Return the most room on a street that the owner of its end has vowed so far [m]."""
         key = (edge.a, edge.b, self._book.heir_of[edge.b])
-        near = self._peers.near(*roadmap.site.xy[edge.b].tolist(), 2.0 * roadmap.site.clearance_m,
-                                now_s)
+        x_m, y_m = roadmap.site.xy[edge.b].tolist()
+        near = self._peers.near(x_m, y_m, 2.0 * roadmap.site.clearance_m, now_s)
         self._room_m = {key: max([self._room_m.get(key, 0.0), *(
             room_behind_m(roadmap, edge, vow) for peer in near for vow in peer.vows
             if vow.node == edge.b and self._book.is_meant(vow))])}

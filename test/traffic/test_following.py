@@ -19,7 +19,7 @@ from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.lock_sets import point_segment_m
-from robot_swarm_orch.types import Reason, Vow
+from robot_swarm_orch.types import Clearance, EmergencyStop, Pose, Reason, Takeover, Vow
 
 BAD = NetworkOptions(delay_s_min=0.1, loss_ratio=0.3)
 WILD = NetworkOptions(delay_s_mean=0.05, loss_ratio=0.3, duplicate_ratio=0.2, hold_ratio=0.05,
@@ -71,6 +71,63 @@ def test_robots_that_start_anew_in_one_node_drive_on(robots):
     for name in robots:
         fleet.restart_robot(name)
     fleet.arrive()
+
+
+def test_an_heir_that_stood_does_not_go_by_the_vow_of_a_robot_that_was_pushed_back():
+    fleet = convoy(2, 8)
+    fleet.until(lambda: fleet.world.x[0] > PITCH_M + 0.6)
+    for robot in fleet.robots.values():
+        robot.arrive('stops', EmergencyStop('panel', 1, True))
+    fleet.run(3.0)
+    fleet.kill_robot('r0')
+    fleet.run(5.0)
+    fleet.world.put(0, Pose(fleet.world.x[1] + PITCH_M, 0.0, 0.0))
+    fleet.operate(Clearance('r0', (1, 2)))
+    assert 1 in fleet.keeper.blocked and 1 in fleet.keeper.heirs
+    fleet.robots['r1'].arrive('stops', EmergencyStop('panel', 2, False))
+    fleet.until(lambda: not fleet.keeper.heirs)
+
+
+def test_a_convoy_stops_before_a_node_that_a_robot_driven_by_hand_touches():
+    fleet = Fleet(street(16) + [(9, 1)],
+                  [*(((4 - n, 0), (15 - n, 0)) for n in range(5)), [(9, 1)]])
+    fleet.until(lambda: 9 in fleet.keeper.owner)
+    fleet.operate(Takeover('r5'))
+    fleet.world.put(5, Pose(9 * PITCH_M, 1.64, 0.0))
+    fleet.run(25.0)
+    assert fleet.world.x[2] < 8.1 * PITCH_M
+
+
+@pytest.mark.parametrize('x_m', [-0.04, 0.03])
+def test_an_heir_that_a_person_drove_to_another_node_goes_on_from_there(x_m):
+    fleet = Fleet(street(10), [((3, 0), (9, 0)), ((2, 0), (8, 0))])
+    fleet.until(lambda: fleet.world.x[0] > 3 * PITCH_M + 0.4)
+    fleet.kill_robot('r0')
+    fleet.run(3.0)
+    fleet.operate(Takeover('r1'))
+    fleet.world.put(1, Pose(x_m, 0.0, 0.0))
+    fleet.run(8.0)
+    fleet.operate(Takeover('r1', False))
+    fleet.restart_robot('r0')
+    fleet.run(90.0, lambda: len(fleet.errands.reached) == 2)
+    assert len(fleet.errands.reached) == 2
+
+
+def test_nobody_vows_a_node_that_it_needs_again_behind_a_sharp_bend():
+    way = [(-2, 0), (-1, 0), (0, 0), (2, 0), (3, 0), (2.1, 1.5), (1.5, 2.5), (1.5, 4), (1.5, 5)]
+    close_s, far_s = (Fleet(way, [(way[2 - n], way[8 - n]) for n in range(3)],
+                            edges=zip(way, way[1:]), follow_closely=closely).arrive()
+                      for closely in (True, False))
+    assert close_s <= far_s
+
+
+def test_on_a_long_street_an_heir_moves_up_no_further_than_it_soon_is_back():
+    way = [(0, 0), (10, 0), (11, 0), (12, 0)]
+    fleet = Fleet(way, [way[1::2], way[::2]], edges=zip(way, way[1:]))
+    fleet.until(lambda: fleet.world.x[1] > 0.01)
+    fleet.robots['r0'].arrive('stops', EmergencyStop('panel', 1, True))
+    fleet.until(lambda: fleet.world.v[1] == 0.0)
+    assert 3.0 < fleet.world.x[1] < 3.5
 
 
 def test_a_new_leader_knows_who_has_moved_up():

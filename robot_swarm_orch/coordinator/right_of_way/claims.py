@@ -63,6 +63,10 @@ class Claims:
         return (self.holder(node) in (None, number)
                 and self.promised.get(node, number) == number)
 
+    def will_be_free(self, node: int) -> bool:
+        """Return whether nothing but its owner keeps others from a node."""
+        return node not in self._keeper.shut_nodes and node not in self._by_hand.holder
+
     def is_being_left(self, node: int, number: int) -> bool:
         """Return whether a node's holder will leave it without being given anything more."""
         promised = self.promised.get(node)

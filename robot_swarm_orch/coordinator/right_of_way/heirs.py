@@ -10,7 +10,7 @@ robot has waited longer: a convoy would else keep a crossing for ever from one t
 
 from typing import Dict, Optional, Set, Tuple
 
-from robot_swarm_orch.coordinator.right_of_way.claims import Claims
+from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.survey import Survey
 from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle, Wish
 from robot_swarm_orch.coordinator.state.keeper import Keeper
@@ -64,9 +64,9 @@ class Heirs:
 
     def _leads_on(self, wish: Wish, node: int) -> bool:
         """Return whether a node's owner is one to move up behind: one such robot at a time."""
-        number, awaited = self._keeper.owner.get(node), self.awaited(wish)
+        number, awaited = self._keeper.owner.get(node, NOBODY), self.awaited(wish)
         ahead = self._wishes.get(number)
         return (ahead is not None and ahead is not wish and number == self._claims.holder(node)
-                and ahead.report.follows and node not in self._keeper.shut_nodes
+                and ahead.report.follows and self._claims.will_be_free(node)
                 and all(start != node for start, _ in ahead.awaits)
                 and (awaited is None or awaited.holder == number))

@@ -58,7 +58,7 @@ class Survey:
 
     def _is_there(self, report: Report) -> bool:
         """Return whether a robot is at the node that it wants: somebody drove it there by hand."""
-        return (bool(report.wanted) and not report.heir_of
+        return (bool(report.wanted) and report.wanted[0] not in report.heir_of
                 and self.is_at(report.pose, report.wanted[0]))
 
     def _find(self, wish: Wish) -> bool:
@@ -86,8 +86,8 @@ class Survey:
             self.go_on(wish)
         awaited = self._keeper.awaited.get(wish.number)
         while awaited and self.is_plain_ahead(wish) and (
-                wish.next_unit[0] in owned or wish.next_unit[0] in awaited):
-            self.step(wish, wish.next_unit[0] in awaited)
+                wanted[wish.count] in owned or wanted[wish.count] in awaited):
+            self.step(wish, wanted[wish.count] in awaited)
         return not by_pose
 
     def _turns_back(self, report: Report) -> bool:

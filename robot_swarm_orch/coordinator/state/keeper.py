@@ -25,10 +25,10 @@ does not keep the node, or declines; or a clearance that says that its body is n
 Blocked nodes belong to the robot whose body blocks them. They are never granted. Enrolling that
 robot on one of them, or clearing it again, frees the others.
 
-A person may shut nodes and edges (`swarm block`). A shut node is given to nobody; who owns it
-keeps it until it has left. Shut edges are only remembered here, in the direction in which they are
-shut: which edge a robot would take to a node is for the roadmap to say, so the leader sees to them
-(`traffic.py`).
+A person may shut nodes and edges (`swarm block`). A shut node is given to nobody; who owns it,
+or is its heir already, has it until it has left. Shut edges are only remembered here, in the
+direction in which they are shut: which edge a robot would take to a node is for the roadmap to
+say, so the leader sees to them (`traffic.py`).
 """
 
 from hashlib import blake2b
@@ -209,7 +209,7 @@ class Keeper:
             return f'node {node} is blocked by {self.names[self.blocked[node]]}'
         if node in self.heirs:
             return (f'{self.names[self.heirs[node][0]]} has moved up to node {node}: wait until '
-                    'it has gone back, or clear it')
+                    'it has gone back, or take it away and clear it without that node')
         if number is None:
             number = self._add(name)
         self._renounce(number, ())
