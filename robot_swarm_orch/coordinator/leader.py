@@ -64,7 +64,8 @@ class Leader:
         self.devices = Devices(parts.site, term, parts.robot, parts.config, now_s)
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
-                               travel=parts.travel, pauses=state.pauses, devices=self.devices)
+                               travel=parts.travel, pauses=state.pauses, devices=self.devices,
+                               units=parts.units)
         self.commanding = Commanding(parts, state, self.reports, self.handovers, self._is_paused,
                                      term, now_s)
         self.questions = Questions(state, term)
@@ -126,7 +127,8 @@ class Leader:
         self.devices.change_site(parts.site)
         self.handovers.change_site(parts.site)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
-                               travel=parts.travel, pauses=state.pauses, devices=self.devices)
+                               travel=parts.travel, pauses=state.pauses, devices=self.devices,
+                               units=parts.units)
         self.traffic.take_over(before)
         self.tasking = self._new_tasking()
         self._lay_slots()

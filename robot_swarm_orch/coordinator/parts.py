@@ -8,6 +8,7 @@ from typing import Any, Callable, Optional, Tuple
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
 from robot_swarm_orch.coordinator.right_of_way.reach import Reach
+from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.edge.floor_news import Board
 from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import OtherSite
@@ -15,16 +16,16 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 from robot_swarm_orch.workshop import Workshop
 
-Worked = Tuple[Site, TravelTimes, Reach]
-"""A site with what has to be worked out of it."""
+Worked = Tuple[Site, TravelTimes, Reach, Units]
+"""A site with what has to be worked out of it; by followers too, so that they can lead at once."""
 
 
 class Parts:
-    """All of it is fixed but for `site`, `travel`, `reach` and `parking`: the site may change."""
+    """All of it is fixed but for `site`, which may change, and what is worked out of that."""
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape')
+                 '_shape', 'units')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Any,
@@ -48,10 +49,10 @@ class Parts:
         self.floor = Board()  # what robots have seen lie in the way
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
-        return site, TravelTimes(planner or Planner(site, self.robot)), Reach(site)
+        return site, TravelTimes(planner or Planner(site, self.robot)), Reach(site), Units(site)
 
     def _use(self, worked: Worked) -> None:
-        self.site, self.travel, self.reach = worked
+        self.site, self.travel, self.reach, self.units = worked
         self.parking = tuple(self.site.places[name] for name in self.site.parking)
 
     def follow(self, state: Any) -> bool:

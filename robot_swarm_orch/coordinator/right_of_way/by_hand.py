@@ -8,6 +8,7 @@ Nobody is given a node that its body touches, nor the nearer end of a street tha
 Who holds those already drives on: the person guards the robot, not this.
 """
 
+from functools import cached_property
 from typing import Dict, Set
 
 import numpy as np
@@ -26,13 +27,20 @@ class ByHand:
 
     def __init__(self, site: Site):
         """Use a site."""
-        self._xy, self._gap_m = site.xy, site.clearance_m
-        self._is_point = np.array([site.is_point(node) for node in range(site.node_count)])
-        edges = [(a, b) for a in range(site.real_count) for b in site.successors[a]
-                 if (a, b) not in site.rides]
-        self._edges = np.array(edges, int).reshape(-1, 2)
+        self._site, self._xy, self._gap_m = site, site.xy, site.clearance_m
         self.nodes: Dict[int, Set[int]] = {}
         self.holder: Dict[int, int] = {}
+
+    @cached_property
+    def _is_point(self) -> np.ndarray:
+        return np.array([self._site.is_point(node) for node in range(self._site.node_count)])
+
+    @cached_property
+    def _edges(self) -> np.ndarray:
+        site = self._site
+        edges = [(a, b) for a in range(site.real_count) for b in site.successors[a]
+                 if (a, b) not in site.rides]
+        return np.array(edges, int).reshape(-1, 2)
 
     def take_over(self, other: 'ByHand') -> None:
         """Keep free what another one did, until robots are heard again."""

@@ -85,12 +85,13 @@ class Traffic:
     """Decides rows from reports and the keeper's state; one object a leadership."""
 
     def __init__(self, site, robot, coordinator, keeper, lookahead_m=None, travel=None,
-                 pauses=None, devices=None):
+                 pauses=None, devices=None, units=None):
         """
         Read the site once. `lookahead_m` overrides the computed look-ahead [m].
 
         travel: allocation.TravelTimes, what ways are left; distances if None. pauses: who is to
-        come to rest; nobody if None. devices: the doors on the way; all shut if None.
+        come to rest; nobody if None. devices: the doors on the way; all shut if None. units: of
+        the site, if they are worked out already.
         """
         self.keeper = keeper
         self._pauses = pauses or Pauses()
@@ -101,7 +102,7 @@ class Traffic:
         self._advisor = Advisor(site, self._open_neighbours, cost_s, admit, self._barred_to)
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
         self._following_m = _FOLLOWING_S * robot.speed_mps
-        self._units = Units(site)
+        self._units = units or Units(site)
         self._survey = Survey(site, keeper, self._units)
         self._areas = Areas(site, keeper.owner)
         self._by_hand = ByHand(site)
