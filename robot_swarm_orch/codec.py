@@ -12,7 +12,7 @@ and fields are only ever appended, each with a default, so that old bytes stay r
 from dataclasses import fields, is_dataclass
 from enum import IntEnum
 from operator import attrgetter
-from typing import Tuple
+from typing import List, Tuple
 
 import msgpack
 
@@ -22,6 +22,9 @@ _MAX_BYTES = 64 * 1024 * 1024
 _by_tag = {}
 _by_class = {}
 _arrays = msgpack.Packer()
+# Those that nobody uses now. A new one maps a large buffer, which takes longer than most packing.
+_packers: List[msgpack.Packer] = []
+_KEPT_BYTES = 1 << 20  # a packer whose buffer has grown beyond this is not used again
 
 
 def register(tag: int, grown: Tuple[int, ...] = ()):
@@ -77,8 +80,7 @@ def _plain(value):
     known = _by_class.get(type(value))
     if known is not None:
         tag, values = known
-        return msgpack.ExtType(1, msgpack.packb((tag, *values(value)), default=_plain,
-                                                use_bin_type=True, strict_types=False))
+        return msgpack.ExtType(1, pack((tag, *values(value))))
     if isinstance(value, IntEnum):
         return int(value)
     raise TypeError(f'{type(value).__name__} has no canonical encoding; register it')
@@ -97,7 +99,14 @@ def _from_ext(code, data):
 
 def pack(value) -> bytes:
     """Return the canonical bytes of a registered dataclass, or of tuples and scalars of them."""
-    return msgpack.packb(value, default=_plain, use_bin_type=True)
+    try:
+        packer = _packers.pop()
+    except IndexError:
+        packer = msgpack.Packer(default=_plain, use_bin_type=True)
+    data = packer.pack(value)
+    if len(data) <= _KEPT_BYTES:
+        _packers.append(packer)
+    return data
 
 
 def array_header(count: int) -> bytes:
