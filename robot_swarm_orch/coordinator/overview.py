@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The fleet at a glance, as its leader tells it (`types.FleetView`)."""
 
+from math import dist
 from typing import Any, Dict, List, Sequence, Set, Tuple
 
-import numpy as np
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
@@ -113,16 +113,17 @@ def last_places(state: FleetState, reports: ReportBook, site: Site) -> Tuple[Las
     keeper, result = state.keeper, []
     for name in sorted(state.robots):
         number = keeper.numbers[name]
-        nodes = [node for node in keeper.nodes_of(number) if site.is_point(node)]
-        if not nodes or not (state.robots[name].lost or keeper.boots[number] == NOBODY):
+        if not (state.robots[name].lost or keeper.boots[number] == NOBODY):
+            continue
+        held = {node: site.xy[node].tolist() for node in keeper.nodes_of(number)
+                if site.is_point(node)}
+        if not held:
             continue
         report = reports.report_of(number)
-        x_m, y_m = (site.xy[nodes].mean(axis=0) if report is None
-                    else (report.pose.x_m, report.pose.y_m))
-        node = nodes[int(np.argmin(np.hypot(*(site.xy[nodes] - (x_m, y_m)).T)))]
-        if report is None:
-            x_m, y_m = site.xy[node]
-        result.append(LastPlace(name, node, float(x_m), float(y_m)))
+        at = ([sum(axis) / len(held) for axis in zip(*held.values())] if report is None
+              else [report.pose.x_m, report.pose.y_m])
+        node = min(held, key=lambda one: dist(held[one], at))
+        result.append(LastPlace(name, node, *(held[node] if report is None else at)))
     return tuple(result)
 
 
@@ -137,7 +138,9 @@ def status_of(raft: Any, state: FleetState, leader: Any, disk: Any) -> Dict[str,
         'orders_waiting': len(state.waiting), 'orders_live': len(state.live),
         'orders_done': state.done, 'orders_failed': state.failed,
         'robots': len(state.robots), 'refused': dict(state.counters.refused),
-        'modes': [] if leader is None else leader.view().modes,
+        'modes': [] if leader is None else [
+            leader.reports.mode_of(number)
+            for number, is_enrolled in enumerate(state.keeper.enrolled) if is_enrolled],
         'rings': [] if leader is None else [
             [state.keeper.names[number] for number in ring] for ring in leader.traffic.rings()],
     }
