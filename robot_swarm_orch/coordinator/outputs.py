@@ -3,6 +3,7 @@
 """What a replica says: its leader fills an outbox, and the shell gets it with all else."""
 
 from dataclasses import dataclass
+from operator import attrgetter
 from typing import Any, List, Optional, Tuple
 
 from robot_swarm_orch.bids import CallForBids
@@ -60,18 +61,22 @@ class Outbox:
 
     def __bool__(self) -> bool:
         """Return whether anything is in it."""
-        return any(getattr(self, name) for name in self.__slots__)
+        return any(_CONTENTS(self))
+
+
+_CONTENTS = attrgetter(*Outbox.__slots__)
 
 
 def gathered(messages: List[Any], answers: List[Tuple[object, bool, str]], leader: Any,
              lease: Optional[Lease]) -> Outputs:
     """Return all that is to be said now, and take it out of the leader's outbox (or None's)."""
-    box = Outbox() if leader is None else leader.outbox
+    if leader is None:
+        return Outputs(tuple(messages), answers=tuple(answers)) if messages or answers else NOTHING
+    box = leader.outbox
     if not (messages or answers or lease or box):
         return NOTHING
-    if leader is not None:
-        leader.outbox = Outbox()
-        leader.outbox.statuses = box.statuses[STATUSES_AT_ONCE:]
+    leader.outbox = Outbox()
+    leader.outbox.statuses = box.statuses[STATUSES_AT_ONCE:]
     return Outputs(
         tuple(messages), lease, tuple(box.grants), tuple(box.commands),
         tuple(box.statuses[:STATUSES_AT_ONCE]), box.view, tuple(answers + box.answers),

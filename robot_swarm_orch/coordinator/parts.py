@@ -25,14 +25,14 @@ class Parts:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', 'units')
+                 '_shape', 'units', 'show_life')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Any,
                  observe: Optional[Callable[[str, float], None]],
                  perf: Optional[Callable[[], float]], count: Optional[Callable[[str], None]],
                  ros_time: Optional[Callable[[], float]], clock: Optional[Callable[[], float]],
-                 workshop: Optional[Workshop]):
+                 workshop: Optional[Workshop], show_life: Callable[[], None] = lambda: None):
         """Fill in what was left out; see Replica."""
         self.config, self.robot, self.rng = config, robot, rng
         self._given = site
@@ -46,6 +46,7 @@ class Parts:
         self.ros_time = ros_time or (lambda: 0.0)
         self.clock = clock or (lambda: 0.0)
         self.workshop = workshop or Workshop()
+        self.show_life = show_life  # it may end the lead: not between deciding and proposing
         self.floor = Board()  # what robots have seen lie in the way
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:

@@ -13,12 +13,13 @@ grants, commands and statuses leave only after the entry behind them is committe
 
 A replica that was away for longer than the shortest election timeout (frozen, swapped out) steps
 down before it does anything else: others may lead by now. One whose disk refuses falls silent
-until the disk takes its log again (`disk_watch.py`).
+until the disk takes its log again (`disk_watch.py`). One that only works slowly is not away: see
+`show_life`.
 """
 
 from dataclasses import replace
 from math import inf
-from typing import Callable, Optional
+from typing import Callable, NamedTuple, Optional
 
 from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
@@ -47,6 +48,14 @@ from robot_swarm_orch.workshop import Workshop
 _ALARM_AGAIN_S = 0.5
 
 
+class Lifeline(NamedTuple):
+    """What a leader needs of its shell to stay in touch with its followers while it works."""
+
+    now: Callable[[], float]  # the clock of `now_s`
+    send: Callable[[object], None]  # a Raft message
+    listen: Callable[[], None]  # hands those that have come to `Replica.receive`
+
+
 class Replica:
     """
     One coordinator of a group.
@@ -64,7 +73,7 @@ class Replica:
     clock: bounds how long an allocation is improved [s]; without one it takes the time that it
     needs, as in virtual time. group_id: random number, the id of a group that this one founds or
     names (raft/members.py); 0: it gives none. workshop: where sites are worked out; None: at once,
-    which holds consensus up.
+    which holds consensus up. lifeline: for `show_life`; None where work takes no time.
 
     `speakers` is set by the shell while the group has no id: the other coordinators whose release
     knows of ids.
@@ -82,16 +91,17 @@ class Replica:
                  ros_time: Optional[Callable[[], float]] = None,
                  send_early: Optional[Callable[[object], None]] = None, leader=Leader,
                  notes=None, clock: Optional[Callable[[], float]] = None, group_id: int = 0,
-                 workshop: Optional[Workshop] = None):
+                 workshop: Optional[Workshop] = None, lifeline: Optional[Lifeline] = None):
         """Load what the store holds; nothing is sent before the first poll."""
         self.config = config
         self.store = store
         self._parts = Parts(config, site, robot, rng, planner, placement, observe, perf, count,
-                            ros_time, clock, workshop)
+                            ros_time, clock, workshop, self.show_life)
         self._disk = DiskWatch()
         self._answers = []
         self._witness = witness
         self._send_early = send_early
+        self._lifeline = lifeline
         self._new_leader = leader
         self._notes = notes
         self._group = GroupActs()
@@ -237,18 +247,48 @@ class Replica:
             self._answers.append((request_id, False, str(NotLeader(self.raft.leader_id))))
 
     def tick(self, now_s):
-        """Turn the time since the last call into Raft ticks."""
+        """
+        Turn the time since the last call into Raft ticks.
+
+        A follower that was held up counts one heartbeat of that at most: it did not listen.
+        """
         self._wake(now_s)
         count = int((now_s - self._tick_at_s) / self.config.tick_s + 1e-6)
+        if count <= 0:
+            return
         self._tick_at_s += count * self.config.tick_s
+        if self.raft.role is Role.FOLLOWER:
+            count = min(count, self.raft.config.heartbeat_ticks)
         if not self._disk.refusal:
             for _ in range(count):
                 self.raft.tick()
+
+    def show_life(self) -> None:
+        """
+        Send a leader's heartbeats if they are due; to be called between pieces of long work.
+
+        Who calls this is not away, and its followers know it, however slowly the work goes. Their
+        answers are left for the shell to wake up by, unless the lead would be lost without them.
+        """
+        line = self._lifeline
+        if line is None or self.raft.role is not Role.LEADER:
+            return
+        now_s = line.now()
+        if now_s - self._tick_at_s < self.config.tick_s:
+            return
+        age_s = self._contact_age_s(now_s)
+        if age_s is None or age_s > self.config.election_min_s:
+            line.listen()
+        self.tick(now_s)
+        for message in self.raft.early_messages():
+            line.send(message)
 
     def _wake(self, now_s):
         """Step down first if this replica was away for too long."""
         if self._awake_s is None:
             self._tick_at_s = now_s
+        elif now_s <= self._awake_s:
+            return
         elif now_s - self._awake_s > self.config.election_min_s:
             self.raft.step_down(f'away for {now_s - self._awake_s:.3f} s')
             self._tick_at_s = now_s
@@ -257,15 +297,23 @@ class Replica:
 
     # The flow
 
-    def poll(self, now_s):
-        """Do all that is to do now and return the Outputs to send."""
+    def poll(self, now_s, hurries=False):
+        """
+        Do all that is to do now and return the Outputs to send.
+
+        hurries: a follower only stores and answers, which its leader waits for; it applies later.
+        """
         self._wake(now_s)
         try:
             if not self._disk.refusal or self._disk.is_due(now_s) and self._come_back(now_s):
-                self._work(now_s)
+                if hurries and self.raft.role is Role.FOLLOWER:
+                    self._follow_role(now_s)
+                    self._run_raft(now_s, applies=False)
+                else:
+                    self._work(now_s)
         except DiskRefused as error:
             self._fall_silent(now_s, error)
-        return self._gather(now_s)
+        return self._gather(self._awake_s)
 
     def _work(self, now_s):
         """Let Raft and the leader work until there is nothing left to do."""
@@ -273,6 +321,8 @@ class Replica:
         if self._alarm is not None:
             self._raise_alarm(now_s)
         while self._run_raft(now_s) or self._decide(now_s):
+            self.show_life()
+            now_s = self._awake_s
             self._follow_role(now_s)
         self._take_snapshot()
 
@@ -290,17 +340,19 @@ class Replica:
         self._disk.mended(now_s)
         return True
 
-    def _run_raft(self, now_s):
+    def _run_raft(self, now_s, applies=True):
         """Persist, send, apply, advance (the duties of raft/__init__.py); False if idle."""
-        ready = self.raft.ready()
+        ready = self.raft.ready(applies)
         if ready is None:
             return False
         messages = ready.messages
         if self._send_early is not None:
-            messages = [message for message in messages if not may_precede_save(message)]
+            messages = []
             for message in ready.messages:
                 if may_precede_save(message):
                     self._send_early(message)
+                else:
+                    messages.append(message)
         if ready.hard_state or ready.entries or ready.snapshot:
             started = self._parts.perf()
             self.store.save(ready.hard_state, ready.entries, ready.snapshot)

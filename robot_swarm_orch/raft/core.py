@@ -9,6 +9,7 @@ what they share and the one way in and out.
 """
 
 from dataclasses import replace
+from itertools import filterfalse
 
 from robot_swarm_orch.errors import ConfigError, InvariantError, NotLeader
 from robot_swarm_orch.raft import follower
@@ -18,8 +19,8 @@ from robot_swarm_orch.raft.errors import MembershipRefused, RaftMisuse
 from robot_swarm_orch.raft.leader import Leadership
 from robot_swarm_orch.raft.members import changed, pack_members
 from robot_swarm_orch.raft.messages import (
-    Append, AppendReply, CONFIG, Entry, HardState, InstallSnapshot, Members, NOOP, NORMAL, PreVote,
-    PreVoteReply, Snapshot, SnapshotReply, TimeoutNow, Vote, VoteReply)
+    Append, AppendReply, CONFIG, Entry, HardState, InstallSnapshot, may_precede_save, Members,
+    NOOP, NORMAL, PreVote, PreVoteReply, Snapshot, SnapshotReply, TimeoutNow, Vote, VoteReply)
 from robot_swarm_orch.raft.outputs import ReadState, Ready, Role, Status
 
 
@@ -286,20 +287,26 @@ class Raft:
 
     # What comes out
 
-    def ready(self):
-        """Return what there is to do as a Ready, or None; cheap when there is nothing."""
+    def ready(self, applies=True):
+        """
+        Return what there is to do as a Ready, or None; cheap when there is nothing.
+
+        applies: False leaves what is committed for a later Ready.
+        """
         if self._applied_on_advance is not None:
             raise RaftMisuse('ready() again before advance(): finish the last Ready first')
         if self._leadership is not None:
             self._leadership.flush()
         hard = (self.term, self.vote, self.commit_index, self.amnesia.life != 0)
-        if not (hard != self._saved or self._messages or self._handed_index < self.commit_index
+        most = self.config.max_apply_entries if applies else 0
+        if not (hard != self._saved or self._messages
+                or most and self._handed_index < self.commit_index
                 or self.log.has_unstable() or self._reads or self.received_snapshot):
             return None
         snapshot, self.received_snapshot = self.received_snapshot, None
         if snapshot is not None:
             self._handed_index = snapshot.index
-        last = min(self.commit_index, self._handed_index + self.config.max_apply_entries)
+        last = min(self.commit_index, self._handed_index + most)
         ready = Ready(
             HardState(*hard) if hard != self._saved else None,
             self.log.hand_out_unstable() if self.log.has_unstable() else (),
@@ -313,6 +320,16 @@ class Raft:
         self._reads.clear()
         self._applied_on_advance = last
         return ready
+
+    def early_messages(self) -> list:
+        """Return what a leader may send ahead of the next Ready, which then lacks it."""
+        if self._leadership is None:
+            return []
+        self._leadership.flush()
+        early = list(filter(may_precede_save, self._messages))
+        if early:
+            self._messages = list(filterfalse(may_precede_save, self._messages))
+        return early
 
     def advance(self):
         """Confirm that everything in the last Ready is done."""

@@ -174,7 +174,11 @@ class Group:
         rng = Random(f'{self.seed}/{voter}/{self.now_s}')
         self.replicas[voter] = Replica(config, self.site, ROBOT, self.stores[voter], rng,
                                        self.planner, self.placement, ros_time=self._ros_time,
-                                       group_id=self.group_ids.get(voter, 0))
+                                       group_id=self.group_ids.get(voter, 0),
+                                       lifeline=self.lifeline(voter))
+
+    def lifeline(self, voter):
+        """Return none: work takes no time here."""
 
     def kill(self, voter):
         """Kill a replica; its store survives."""

@@ -60,6 +60,7 @@ class Tasking:
         self._backlog = Backlog(self._lane_of)
         for order_id in state.waiting:
             self._put(state.live[order_id])
+            parts.show_life()
 
     def lacks_payload(self, now_s, robot) -> None:
         """Note that a robot has no payload device that answers."""
@@ -141,12 +142,13 @@ class Tasking:
         now_s: None: only say if no robot that is enrolled ever can, else return ''.
         """
         lane, keeper, never = self._lane_of(order), self._state.keeper, []
+        if now_s is None and not (
+                lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
+            return ''
         names = [lane.robot] if lane.robot else [
             name for name, is_enrolled in zip(keeper.names, keeper.enrolled) if is_enrolled]
         if now_s is not None:
             return bars.words([self._why_not(now_s, name, lane) for name in names], lane)
-        if not (lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
-            return ''
         for name in names:
             bar = self._why_never(name, lane)
             # Robots that are waited for when a fleet starts are no news.

@@ -1,0 +1,112 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A leader that works slowly keeps its lead; one that stands still loses it as soon as ever."""
+
+from coordinator_bench import Group, move, STEP_S
+import pytest
+from robot_swarm_orch.coordinator.assignment.tasking import Tasking
+from robot_swarm_orch.coordinator.replica import Lifeline
+from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.raft import Role
+
+
+class SlowGroup(Group):
+    """A group in which time passes for the others while one works."""
+
+    def __init__(self):
+        """Start with a leader."""
+        self._unread = []
+        super().__init__(robots=0)
+        self.run(seconds=1.0)
+
+    def lifeline(self, voter):
+        """Return the line of one replica to the others."""
+        def listen():
+            while self._unread:
+                self.replicas[voter].receive(self.now_s, self._unread.pop(0))
+        return Lifeline(lambda: self.now_s,
+                        lambda message: self._mail.append((voter, message, 0)), listen)
+
+    def hold_up(self, voter, seconds):
+        """Let time pass in which one does nothing; what is said to it waits."""
+        replica = self.replicas.pop(voter)
+        for _ in range(round(seconds / STEP_S)):
+            self._unread += [message for _, message, _ in self._mail if message.to == voter]
+            self.step()
+        self.replicas[voter] = replica
+
+    def terms(self):
+        """Return the terms that replicas are in."""
+        return {replica.raft.term for replica in self.replicas.values()}
+
+
+@pytest.mark.parametrize('piece_s, stays', [(0.01, True), (0.09, True), (0.25, False)])
+def test_a_leader_stays_through_long_work_if_it_shows_life_in_time(piece_s, stays):
+    group = SlowGroup()
+    leader, terms = group.leader, group.terms()
+    for _ in range(50):
+        group.hold_up(leader, piece_s)
+        group.replicas[leader].show_life()
+    assert group.replicas[leader].leads == stays == (group.terms() == terms)
+
+
+def test_a_busy_leader_without_followers_gives_up():
+    group = SlowGroup()
+    leader = group.leader
+    for other in set(group.voters) - {leader}:
+        group.kill(other)
+    for _ in range(8):
+        group.hold_up(leader, 0.05)
+        group.replicas[leader].show_life()
+    assert group.replicas[leader].poll(group.now_s).lease is None and group.leader is None
+
+
+def test_one_election_is_enough_however_long_it_takes_to_take_the_orders_over(monkeypatch):
+    group = SlowGroup()
+    for number in range(30):
+        group.submit(move(f'o{number}'))
+    group.run(seconds=0.5)
+    term, = group.terms()
+    monkeypatch.setattr(Tasking, '_put', lambda tasking, _: group.hold_up(
+        tasking._parts.config.node_id, 0.02))
+    group.kill(group.leader)
+    group.run(seconds=2.0)
+    assert group.leader and group.terms() == {term + 1}
+
+
+def test_a_new_leader_has_read_the_edges_of_the_site_before(monkeypatch):
+    group = SlowGroup()
+    monkeypatch.delattr(Units, '__init__')
+    group.kill(group.leader)
+    group.run(until=lambda: group.leader, limit_s=0.25)
+
+
+def test_a_word_with_an_earlier_time_does_not_make_a_leader_seem_away():
+    group = SlowGroup()
+    replica = group.replicas[group.leader]
+    replica.poll(group.now_s + 0.1)
+    replica.submit(group.now_s, move('late'))
+    replica.poll(group.now_s + 0.2)
+    assert replica.leads
+
+
+def test_a_follower_does_not_blame_its_leader_for_the_time_it_was_held_up_itself():
+    group = SlowGroup()
+    heir = group.replicas[min(set(group.voters) - {group.leader})]
+    heir.tick(group.now_s + 0.1)
+    heir.tick(group.now_s + 0.2)
+    assert heir.raft.role is Role.FOLLOWER
+
+
+def test_a_follower_in_a_hurry_stores_and_answers_and_applies_later():
+    group = SlowGroup()
+    name = min(set(group.voters) - {group.leader})
+    follower = group.replicas[name]
+    group.submit(move('one'))
+    group.hold_up(name, 0.1)
+    group.lifeline(name).listen()
+    answer = follower.poll(group.now_s, hurries=True).messages[-1]
+    assert answer.index == follower.store.load()[2][-1].index == follower.raft.commit_index
+    assert follower.state.order('one') is None
+    follower.poll(group.now_s)
+    assert follower.state.order('one') is not None
