@@ -23,8 +23,9 @@ from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
 from robot_swarm_orch.coordinator.event_log.hour_fold import Places
 from robot_swarm_orch.coordinator.event_log.named_orders import with_facts
+from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.presence import Presence
-from robot_swarm_orch.coordinator.replica import Replica
+from robot_swarm_orch.coordinator.replica import Lifeline, Replica
 from robot_swarm_orch.coordinator.tally import initial_counts
 from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import WireError
@@ -42,6 +43,7 @@ from robot_swarm_orch.nodes.coordinator.robot_talk import (  # noqa: F401: relea
     READING_S, ROBOTS_MAX, RobotTalk, STRANGERS_MAX)
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.coordinator.settings import CoordinatorParams
+from robot_swarm_orch.nodes.messages.envelopes import Envelopes
 from robot_swarm_orch.nodes.messages.operation_wire import read_alarm
 from robot_swarm_orch.nodes.params import check_ids, declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -107,9 +109,10 @@ class CoordinatorNode(Host):
                 config, site, self._robot, self._store, rng, Planner(site, self._robot),
                 placement=placement, observe=self._observe, perf=time.perf_counter,
                 count=self.metrics.count,
-                ros_time=lambda: 1e-9 * self.get_clock().now().nanoseconds,
+                ros_time=lambda: 1e-9 * self._ros_time_ns(),
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
-                group_id=RaftMessage.NO_GROUP + 1 + secrets.randbits(61), workshop=workshop())
+                group_id=RaftMessage.NO_GROUP + 1 + secrets.randbits(61), workshop=workshop(),
+                lifeline=Lifeline(time.monotonic, self._send_raft, self._listen))
         self._replica = self._kept.opened(self.site, make)
         for name in initial_counts():
             self.metrics.count(name, 0)
@@ -132,6 +135,7 @@ class CoordinatorNode(Host):
         self._presence_in = endpoints.inbox(node, topics.PRESENCE)
         self._raft_in = endpoints.inbox(node, topics.RAFT, coordinator=own)
         self._raft_out = {}
+        self._envelopes = Envelopes(self.wire, self._config.cluster_id, own)
         for peer in {*self._config.voters, *self._replica.raft.members.all} - {own}:
             self._open_peer(peer)
         self._lease_out = endpoints.outlet(node, topics.LEASE)
@@ -188,6 +192,10 @@ class CoordinatorNode(Host):
 
     # -- running --------------------------------------------------------------------------------
 
+    def _ros_time_ns(self) -> int:
+        """Return the ROS time, without the objects that `now` makes of it."""
+        return self.get_clock().handle.get_now().nanoseconds
+
     def _ears(self) -> Ears:
         """Return what must be heard at once: a leader's clients wait for it, too."""
         if not (self.active and self._replica.leads):
@@ -196,20 +204,26 @@ class CoordinatorNode(Host):
 
     def _hear(self) -> None:
         """Take in the Raft messages that have come, and what people handed to a leader."""
-        now_s, msgs = time.monotonic(), self._raft_in.all()
+        now_s, replica, ears = time.monotonic(), self._replica, self._ears()
         if not self._takes_part(now_s):
+            self._raft_in.discard()
             return
         # Before the time that has passed counts: whoever was held up has not lost its leader.
-        for msg in msgs:
-            if msg.to != self._config.node_id:
-                continue
-            message = self.wire.hear(self.wire.read_raft, msg, self._config.cluster_id)
-            if message is not None:
-                self._replica.receive(time.monotonic(), message, msg.group_id)
-        self._replica.tick(now_s)
-        if self._replica.leads:
-            self._serve(now_s, 0 if self._replica.is_behind else ORDERS_AT_ONCE)
-        self._send(self._replica.poll(time.monotonic()))
+        self._listen()
+        replica.tick(now_s)
+        if replica.leads:
+            if ears.is_called or self._door.is_reading:
+                self._serve(now_s, 0 if replica.is_behind else ORDERS_AT_ONCE)
+            elif not ears.heard_only(self._raft_in):
+                self._door.serve(now_s, ORDERS_AT_ONCE)
+        self._send(replica.poll(time.monotonic(), hurries=True))
+
+    def _listen(self) -> None:
+        """Hand the Raft messages that have come to the replica."""
+        for data in self._raft_in.all_raw():
+            word = self.wire.hear(self._envelopes.read, data)
+            if word is not None and word[0].to == self._config.node_id:
+                self._replica.receive(time.monotonic(), *word)
 
     def _hear_presence(self, msg, now_s) -> None:
         """Take in that a coordinator is there; WireError when it is not one of this group."""
@@ -317,20 +331,22 @@ class CoordinatorNode(Host):
         leads = self._replica.leads
         if leads != self._leads:
             self._leads = leads
+            self._read_due_s = time.monotonic()  # a lease renews only robots that were heard
             self._trail.leads(self._replica.led_since, self._replica.raft.term)
             wire.grow(self._replica.state.keeper.node_count)
             if not leads:
                 self._withdraw_view()
-        if not leads and not outputs.answers:
+        if outputs is NOTHING or not leads and not outputs.answers:
             return
-        wire.set_time(self.get_clock().now().nanoseconds)
+        wire.set_time(self._ros_time_ns())
         wire.group_id = self._replica.raft.group_id
         if outputs.lease is not None:
             self._lease_out.send(wire.write_lease(outputs.lease))
         self._talk.tell(outputs.grants, outputs.commands)
         for status in outputs.statuses:
-            self._status_out.send(wire.write_status(status))
+            self._status_out.send(wire.status_to_send(status))
             self._trail.status(status)
+            self._replica.show_life()
         if outputs.statuses and self._news_out.listeners:
             self._news_out.send(wire.write_news(with_facts(
                 outputs.statuses, self._replica.state, self._scribe.notes.clock)))
@@ -358,9 +374,8 @@ class CoordinatorNode(Host):
 
     def _send_raft(self, message) -> None:
         """Publish one message of consensus."""
-        self._open_peer(message.to).send(self.wire.write_raft(
-            message, self._config.cluster_id,
-            self._replica.raft.members.group_id or RaftMessage.NO_GROUP))
+        self._open_peer(message.to).send(self._envelopes.write(
+            message, self._replica.raft.members.group_id or RaftMessage.NO_GROUP))
 
     # -- health ---------------------------------------------------------------------------------
 
@@ -446,6 +461,7 @@ class CoordinatorNode(Host):
         """Return what it knows of the group, for `swarm coordinators`; a leader, of robots too."""
         if not self.active or self._replica is None:
             return {}
+        self._replica.show_life()
         words = {'group': json.dumps(self._replica.group_word())}
         if self._replica.leads:
             waits, silent = self._replica.words()

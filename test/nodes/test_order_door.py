@@ -22,6 +22,7 @@ class Queue(list):
         taken, self[:] = self[:most], self[most:]
         return taken
 
+    all_raw = all
     discard = list.clear
 
 

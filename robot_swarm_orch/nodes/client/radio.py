@@ -136,8 +136,8 @@ class Radio:
             if self.active:
                 say(*what)
         hear = self._wire.hear
-        self._hand('hear_statuses', self._read_all(self._wire.read_status,
-                                                   self._statuses_in.all()))
+        self._hand('hear_statuses', self._read_all(self._wire.read_status_bytes,
+                                                   self._statuses_in.all_raw()))
         for news in self._news_in.all() if self._news_in else ():
             self._hand('hear_news', list(self._wire.read_told(news.orders, news.facts)))
         for inbox, read, note in (
@@ -200,7 +200,7 @@ class Radio:
         if order.terms:
             self._say_orders((order,), False)
         else:
-            self._orders_out.send(self._wire.write_order(order))
+            self._orders_out.send(self._wire.order_to_send(order))
 
     def _say_orders(self, orders, all_or_none):
         self._batches_out.send(self._wire.write_batch(orders, all_or_none))

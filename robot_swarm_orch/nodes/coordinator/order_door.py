@@ -12,6 +12,7 @@ from typing import Any, List, Optional
 
 from robot_swarm_orch.msg import OrderBatch
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
+from robot_swarm_orch.nodes.messages.order_bytes import ORDER
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.ends import Inbox, Outlet
 from robot_swarm_orch.orders import Order
@@ -38,6 +39,11 @@ class OrderDoor:
         """Return what is read here."""
         return self._orders, self._batches
 
+    @property
+    def is_reading(self) -> bool:
+        """Return whether a message of many orders is read in part."""
+        return self._batch is not None
+
     def discard(self) -> None:
         """Throw away what has come: whoever waits for an answer says it again."""
         self._orders.discard()
@@ -52,18 +58,26 @@ class OrderDoor:
         and meet the same message again.
         """
         until_s = time.monotonic() + _READING_S
-        singles = self._orders.all(at_once)
-        for msg in singles:
-            order = self._wire.hear(self._wire.read_order, msg)
-            if order is None:
-                self._refuse((msg,))
-            else:
-                self._replica.submit(now_s, order)
+        singles = self._orders.all_raw(at_once)
+        for data in singles:
+            self._read_one(now_s, data)
+            self._replica.show_life()
         left = at_once - len(singles)
         while left > 0 and (self._batch is not None or self._open()):
             left -= self._read_on(now_s, min(left, _SLICE))
             if time.monotonic() > until_s:
                 break
+
+    def _read_one(self, now_s: float, data: bytes) -> None:
+        """Take in an order that has a message to itself."""
+        msg = self._wire.hear(ORDER.fields, data)
+        if msg is None:
+            return
+        order = self._wire.hear(self._wire.read_order, msg)
+        if order is None:
+            self._refuse((msg,))
+        else:
+            self._replica.submit(now_s, order)
 
     def _open(self) -> bool:
         """Begin with the next message; return whether there is one."""

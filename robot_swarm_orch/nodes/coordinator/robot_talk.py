@@ -57,12 +57,12 @@ class RobotTalk:
         Answers come first and whole: orders go on by them, while a report is said again.
         """
         wire, replica, reports = self._wire, self._replica, self._reports
-        until_s = time.monotonic() + READING_S
         for msg in self._acks_in.all():
             ack = wire.hear(wire.read_ack, msg)
             if ack is not None:
                 self._trail.ack(ack)
                 replica.hear_ack(now_s, ack)
+            replica.show_life()
         for msg in self._bids_in.all():
             bid = wire.hear(wire.read_bid, msg)
             if bid is not None:
@@ -75,11 +75,14 @@ class RobotTalk:
             said = wire.hear(head, data)
             if said is not None and (said[1] in reports or len(reports) < ROBOTS_MAX):
                 reports[said[1]] = data
+        # From here on: else a leader that is slow to sort many reports would read none of them.
+        until_s = time.monotonic() + READING_S
         while reports:
             data = reports.pop(next(iter(reports)))
             report = wire.hear(wire.read_report_bytes, data)
             if report is not None:
                 replica.hear_report(now_s, report)
+            replica.show_life()
             if time.monotonic() > until_s:
                 return not reports
         return True
@@ -95,7 +98,9 @@ class RobotTalk:
         for grant in grants:
             if self._open(grant.robot):
                 self._outlets[grant.robot][0].send(self._wire.write_grant(grant))
+            self._replica.show_life()
         for command in commands:
             if self._open(command.robot):
                 self._outlets[command.robot][1].send(self._wire.write_command(command))
                 self._trail.command(command)
+            self._replica.show_life()

@@ -11,6 +11,7 @@ shorter than the reader expects: `message_of` reads it.
 from typing import Any
 
 from rclpy.serialization import deserialize_message
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.trust.seals import without_seal
 
 GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 40, 'TaskCommand': 32,
@@ -31,3 +32,11 @@ def message_of(data: bytes, message: type) -> Any:
         if message.__name__ not in GROWN:
             raise
     return deserialize_message(data + bytes(GROWN[message.__name__]), message)
+
+
+def read_message(data: bytes, message: type) -> Any:
+    """Return the same; bytes that are none are refused with WireError."""
+    try:
+        return message_of(data, message)
+    except (RuntimeError, UnicodeDecodeError) as error:
+        raise WireError(f'{message.__name__}.bytes: they are no such message') from error

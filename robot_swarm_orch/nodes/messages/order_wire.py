@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orders, what becomes of them and their history: messages to plain values and back."""
 
-from typing import Any, Dict, Sequence
+from struct import error as StructError
+from typing import Any, Dict, Sequence, Union
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
     LogLine as LineMsg, OrderBatch, OrderEvent as EventMsg, OrderTerms, TaskLeg, TaskOrder,
     TaskStatus)
+from robot_swarm_orch.nodes.messages import order_bytes
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, id_or_empty, MASS_KG, member, refuse, robot_name, seconds_of, short_text,
     short_texts, time_msg, told, within)
@@ -35,6 +37,15 @@ class OrderWire:
             alternates=list(value.alternates), places=list(value.places),
             legs=[_write_leg(leg) for leg in value.legs], robot_id=value.robot,
             load_mass_kg=value.load_mass_kg, tools=list(value.tools), client=value.client)
+
+    def order_to_send(self, value: Order) -> Union[TaskOrder, bytes]:
+        """Return the same for an outlet: as bytes where it is usual, which is quicker."""
+        if value.alternates or value.places or value.legs or value.tools:
+            return self.write_order(value)
+        try:
+            return order_bytes.of_order(self._header, self.site_id, value)
+        except (StructError, OverflowError):
+            return self.write_order(value)
 
     def read_order(self, msg: TaskOrder) -> Order:
         """Return an order; its topic says the site, and without a trace it gets its own id."""
@@ -121,6 +132,17 @@ class OrderWire:
             robot_id=value.robot, reason=told(value.reason), priority=value.priority,
             deadline=time_msg(value.deadline_s), content=value.content, leg=value.leg,
             legs=value.legs, missed_deadline=value.missed_deadline)
+
+    def status_to_send(self, value: OrderStatus) -> Union[TaskStatus, bytes]:
+        """Return the same for an outlet: as bytes where it is usual, which is quicker."""
+        try:
+            return order_bytes.of_status(self._header, self.site_id, value)
+        except StructError:
+            return self.write_status(value)
+
+    def read_status_bytes(self, data: bytes) -> OrderStatus:
+        """Return an order's state from its serialized message."""
+        return self.read_status(order_bytes.STATUS.fields(data))
 
     def read_status(self, msg: TaskStatus) -> OrderStatus:
         """Return an order's state."""

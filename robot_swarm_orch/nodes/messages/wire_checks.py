@@ -6,7 +6,7 @@ The checks that `wire.py` and `robot_wire.py` share: what a healthy sender never
 Each raises WireError; its text starts with `<Message>.<field>:`, by which refusals are counted.
 """
 
-from typing import Any, NoReturn
+from typing import Any, NoReturn, Tuple
 
 from builtin_interfaces.msg import Time
 from robot_swarm_orch.errors import WireError
@@ -124,5 +124,11 @@ def seconds_of(time) -> float:
 
 def time_msg(seconds: float) -> Time:
     """Return seconds as a Time message."""
+    sec, nanosec = time_parts(seconds)
+    return Time(sec=sec, nanosec=nanosec)
+
+
+def time_parts(seconds: float) -> Tuple[int, int]:
+    """Return seconds as the two fields of a Time message."""
     whole = int(seconds)
-    return Time(sec=whole, nanosec=min(999_999_999, round((seconds - whole) * 1e9)))
+    return whole, min(999_999_999, round((seconds - whole) * 1e9))

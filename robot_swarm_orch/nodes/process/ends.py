@@ -220,11 +220,11 @@ class Inbox:
             taken = self._take(self.message, False)
         return result
 
-    def all_raw(self) -> List[bytes]:
-        """Return all new messages as serialized bytes, oldest first."""
+    def all_raw(self, most: int = 0) -> List[bytes]:
+        """Return all new messages as serialized bytes, oldest first; `most` as in `all`."""
         result: List[bytes] = []
         message, take = self.message, self._take
-        for _ in range(self._limit):
+        for _ in range(most or self._limit):
             taken = take(message, True)
             if taken is None:
                 break

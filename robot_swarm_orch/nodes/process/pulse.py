@@ -9,7 +9,7 @@ for what it is told to hear or for the next step, and for nothing else.
 """
 
 import time
-from typing import Callable, Iterable, Optional
+from typing import Callable, Iterable, Optional, Sequence
 
 from rclpy.context import Context
 from rclpy.impl.implementation_singleton import rclpy_implementation as _rclpy
@@ -38,6 +38,10 @@ class Ears:
         """Listen to subscriptions, services, answers of other services, and a bell."""
         self._inboxes, self._desks = tuple(inboxes), tuple(desks)
         self._callers, self._bell = tuple(callers), bell
+        self._handles = tuple(inbox.handle for inbox in self._inboxes)
+        self._services = tuple(desk.handle for desk in self._desks)
+        self._heard: Sequence[int] = ()
+        self.is_called = False  # whether the last wait found a call
         self._wait_set = _rclpy.WaitSet(
             len(self._inboxes), int(bell is not None), 0, len(self._callers), len(self._desks), 0,
             context.handle)
@@ -46,10 +50,10 @@ class Ears:
         """Wait for a word, no longer than `for_s`; return whether there is one."""
         wait_set = self._wait_set
         wait_set.clear_entities()
-        for inbox in self._inboxes:
-            wait_set.add_subscription(inbox.handle)
-        for desk in self._desks:
-            wait_set.add_service(desk.handle)
+        for handle in self._handles:
+            wait_set.add_subscription(handle)
+        for handle in self._services:
+            wait_set.add_service(handle)
         for caller in self._callers:
             wait_set.add_client(caller.handle)
         if self._bell is not None:
@@ -57,10 +61,15 @@ class Ears:
         wait_set.wait(int(for_s * 1e9))
         called = wait_set.get_ready_entities('service') if self._desks else ()
         for desk in self._desks:
-            desk.is_quiet = desk.handle.pointer not in called
-        return bool(called or wait_set.get_ready_entities('subscription')
+            desk.is_quiet = not called or desk.handle.pointer not in called
+        self.is_called, self._heard = bool(called), wait_set.get_ready_entities('subscription')
+        return bool(called or self._heard
                     or self._callers and wait_set.get_ready_entities('client')
                     or self._bell and wait_set.get_ready_entities('guard_condition'))
+
+    def heard_only(self, inbox: Inbox) -> bool:
+        """Return whether no other subscription had a word in the last wait."""
+        return self._heard == [inbox.handle.pointer]
 
 
 class Pulse:

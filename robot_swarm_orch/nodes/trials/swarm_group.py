@@ -227,7 +227,7 @@ class Client:
 
     def send(self, order) -> None:
         """Say an order once."""
-        self._orders.send(self._wire.write_order(order))
+        self._orders.send(self._wire.order_to_send(order))
 
     def hand_in(self, order) -> None:
         """Say an order now, and again until it is accepted."""
@@ -247,8 +247,8 @@ class Client:
     def hear(self, for_s: float) -> None:
         """Take in what has come, or comes first within a time."""
         self._ears.wait(for_s)
-        for msg in self._statuses.all():
-            status = self._wire.hear(self._wire.read_status, msg)
+        for data in self._statuses.all_raw():
+            status = self._wire.hear(self._wire.read_status_bytes, data)
             if status is not None and OrderState.ACCEPTED <= status.state <= OrderState.DONE:
                 self._accepted.add(status.order_id)
                 self._unanswered.answered(status.order_id)
