@@ -271,7 +271,7 @@ class Replica:
         answers are left for the shell to wake up by, unless the lead would be lost without them.
         """
         line = self._lifeline
-        if line is None or self.raft.role is not Role.LEADER:
+        if line is None or self._tick_at_s is None or self.raft.role is not Role.LEADER:
             return
         now_s = line.now()
         if now_s - self._tick_at_s < self.config.tick_s:

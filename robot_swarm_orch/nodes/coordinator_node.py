@@ -461,7 +461,6 @@ class CoordinatorNode(Host):
         """Return what it knows of the group, for `swarm coordinators`; a leader, of robots too."""
         if not self.active or self._replica is None:
             return {}
-        self._replica.show_life()
         words = {'group': json.dumps(self._replica.group_word())}
         if self._replica.leads:
             waits, silent = self._replica.words()

@@ -33,6 +33,7 @@ def leader(monkeypatch):
         return SimpleNamespace(all=take, all_raw=take)
     replica = SimpleNamespace(
         hear_report=lambda now_s, said: heard.append((said.robot, said.seq)),
+        show_life=lambda: None,
         hear_ack=lambda now_s, ack: heard.append(ack),
         hear_bid=lambda now_s, bid: heard.append(bid))
     talk = module.RobotTalk(None, SimpleNamespace(inbox=inbox), wire, replica,
