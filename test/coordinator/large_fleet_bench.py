@@ -49,7 +49,7 @@ def hall(robots, folder):
     return path
 
 
-def overheard(site_file, robots):
+def overheard(site_file, robots, span_s=SPAN_S):
     """Return (when, kind, value) of all that a coordinator hears from a fleet that works."""
     cluster = Cluster(load_site(site_file), robots, 1, ClusterOptions(
         coordinator=replace(CoordinatorConfig(), voters=('c1',))))
@@ -62,9 +62,9 @@ def overheard(site_file, robots):
         return note
     for kind in SAID:
         setattr(leader, kind, noting(kind, getattr(leader, kind)))
-    while cluster.now_s < SPAN_S:
+    while cluster.now_s < span_s:
         cluster.run(5.0)
-        print(f'{cluster.now_s:.0f} of {SPAN_S:.0f} s in virtual time', file=sys.stderr)
+        print(f'{cluster.now_s:.0f} of {span_s:.0f} s in virtual time', file=sys.stderr)
     return words
 
 
