@@ -7,6 +7,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
+from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.site import load_site
 
@@ -20,7 +21,7 @@ A, B, C, D, X, Y = range(6)
 def words(ways_at, seconds):
     """Return what a leader tells of the loads in each second."""
     now = [0]
-    loads = StreetLoads(SITE, lambda: ways_at(now[0]))
+    loads = StreetLoads(Units(SITE), lambda: ways_at(now[0]))
     return [loads.word(float(now[0])) for now[0] in range(seconds)]
 
 

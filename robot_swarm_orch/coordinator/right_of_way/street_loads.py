@@ -12,7 +12,7 @@ from math import inf
 from typing import Callable, Iterable, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.types import FULL_STREET
 
 _COUNT_S, _TELL_S = 1.0, 5.0
@@ -25,11 +25,9 @@ _STREETS_MAX = 60_000
 class StreetLoads:
     """The loads of a site's streets, in the order of nodes and their successors."""
 
-    def __init__(self, site: Site, ways: Callable[[], Iterable[Sequence[Tuple[int, int]]]]):
+    def __init__(self, units: Units, ways: Callable[[], Iterable[Sequence[Tuple[int, int]]]]):
         """Know of none; `ways()` yields the streets that each robot holds and wants."""
-        streets = [(a, b) for a in range(site.node_count) for b in site.successors[a]]
-        self._numbers = {street: number for number, street in enumerate(streets)}
-        self._ways, self._mean = ways, np.zeros(len(streets))
+        self._numbers, self._ways, self._mean = units.numbers, ways, np.zeros(len(units.edges))
         self._counts, self._counted_s, self._told_s = 0, -inf, -inf
 
     def word(self, now_s: float) -> bytes:

@@ -113,7 +113,7 @@ class Traffic:
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._rings = Rings(keeper, self._by_hand, self._wishes, self._claims)
         self.heirs = Heirs(site, keeper, self._wishes, self._claims, self._survey)
-        self.queues, self.loads = Queues(self._wishes), StreetLoads(site, self.ways)
+        self.queues, self.loads = Queues(self._wishes), StreetLoads(self._units, self.ways)
         self._push_s = 0.0
         self._told = []
         self._since_s = None

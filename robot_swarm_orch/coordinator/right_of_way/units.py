@@ -25,6 +25,7 @@ class Units:
             for b in site.successors[a]:
                 extras = tuple(n for n in site.lock_set(a, b) if n not in (a, b))
                 self.edges[a, b] = (site.edge_length_m(a, b), extras)
+        self.numbers = {edge: number for number, edge in enumerate(self.edges)}
         self._has_extras = any(extras for _, extras in self.edges.values())
 
     def start(self, report):
