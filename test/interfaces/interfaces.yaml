@@ -477,6 +477,7 @@ parameters:
     robot.camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
     robot.command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     robot.finish_base: bool, default False, read-only
+    robot.follow_closely: bool, default True, read-only
     robot.footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     robot.horizon: integer, default 8, 1 to 64, read-only
     robot.jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
@@ -572,6 +573,7 @@ parameters:
     executor: string, default 'single', read-only
     finish_base: bool, default False, read-only
     fleet_keys: string, default '', read-only
+    follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -792,6 +794,7 @@ parameters:
     executor: string, default 'single', read-only
     finish_base: bool, default False, read-only
     fleet_keys: string, default '', read-only
+    follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -989,6 +992,7 @@ parameters:
     executor: string, default 'single', read-only
     finish_base: bool, default False, read-only
     fleet_keys: string, default '', read-only
+    follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -1267,6 +1271,7 @@ types:
   - string[] in_escape_routes
   - uint32 stretches
   - uint32[] busy
+  - uint8[] street_loads
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id
@@ -1365,6 +1370,9 @@ types:
   - uint8[] signature
   - uint64 group_id
   - bool stays
+  - uint32[] successions
+  - uint64[] succession_entries
+  - bool queue_moves
   robot_swarm_orch/msg/OrderBatch:
   - std_msgs/Header header
   - string site_id
@@ -1445,6 +1453,9 @@ types:
   - string[] errors
   - string key_id
   - uint8[] signature
+  - bool follows
+  - uint32[] heir_of
+  - uint32[] followed
   robot_swarm_orch/msg/RobotState:
   - std_msgs/Header header
   - string site_id
@@ -1469,6 +1480,7 @@ types:
   - uint64 roster
   - string key_id
   - uint8[] signature
+  - Vow[] vows
   robot_swarm_orch/msg/SafetyState:
   - std_msgs/Header header
   - string robot_id
@@ -1597,6 +1609,11 @@ types:
   - uint16 legs
   - string key_id
   - uint8[] signature
+  robot_swarm_orch/msg/Vow:
+  - uint32 node
+  - uint64 entry
+  - uint32 to
+  - float64 along
   robot_swarm_orch/srv/FindLoads:
   - string load_id
   - bool slots
