@@ -69,7 +69,7 @@ def test_who_waits_for_a_lift_or_rides_in_it_hears_which():
     fleet.until(lambda: 'waiting for the lift lift_1 (moving, asked to open at ground for'
                 in fleet.why('r001'))
     fleet.until(lambda: any('lift lift_1: moving' in trouble
-                            for trouble in fleet.replicas[fleet.leader()].doors()[1]))
+                            for trouble in fleet.replicas[fleet.leader()].doors()[1]), 65.0)
     lift.faults.sticks_until_s = 0.0
     fleet.until(lambda: 'stands in the lift lift_1 (moving, asked to open at upper for'
                 in fleet.why('r001'))

@@ -207,10 +207,10 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
         assert hasattr(robot_wire, f'read_{name}') and hasattr(robot_wire, f'write_{name}')
     # Detections are written and read by `camera_wire.py`, with its own tests; test_order_forms.py
     # takes an order through a batch, test_load_desk.py places of loads, test_look_wire.py
-    # questions to perception nodes.
+    # questions to perception nodes, test_words_of_heirs.py vows.
     known = written | set(own) | {'RaftMessage', 'Detection', 'Detections', 'TaskLeg',
                                   'OrderBatch', 'OrderTerms', 'OrderWork', 'OrderFacts',
-                                  'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest'}
+                                  'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
     assert {name for name in dir(messages) if name[0].isupper()} <= known
 
 

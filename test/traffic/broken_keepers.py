@@ -102,8 +102,8 @@ class UnblocksAtEveryEnrolment(Keeper):
 
     __slots__ = ()
 
-    def _unblock(self, number):
-        self.blocked.clear()
+    def _unblock(self, number, but=()):
+        self.blocked = dict.fromkeys(but, number)
 
 
 class GivesHeldNodes(Keeper):
