@@ -289,10 +289,21 @@ class Track:
                 break
             edge = self.roadmap.edge(nodes[index], nodes[index + 1])
             if not edge.lock <= held and (
-                    index > 0 or not held.union(leaving).issuperset(self.touched(x_m, y_m))):
+                    index > 0 or not self._may_go_on(held.union(leaving), x_m, y_m)):
                 return Base(nodes[0], tuple(edges), edge, self.slack_m)
             edges.append(edge)
         return Base(nodes[0], tuple(edges), None, self.slack_m)
+
+    def _may_go_on(self, held: FrozenSet[int], x_m: float, y_m: float) -> bool:
+        """
+        Return whether a robot may drive on to the end of its first edge.
+
+        One within the error bound of that end may have taken itself for there, and let go of the
+        rest; it needs none of that to come nearer.
+        """
+        end = self.nodes[1]
+        return held.issuperset(self.touched(x_m, y_m)) or (
+            end in held and self.roadmap.off_node_m(end, x_m, y_m) <= self.config.position_error_m)
 
 
 def until_return(ahead: List[int], held: Iterable[int], needed: Iterable[int]) -> List[int]:

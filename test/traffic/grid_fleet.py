@@ -37,7 +37,8 @@ class Fleet(Cluster):
 
     def until(self, holds, within_s=90.0):
         self.run(within_s, holds)
-        assert holds() and self.judges.violations() == []
+        assert not self.judges.violations(), self.judges.violations()
+        assert holds(), f'not within {within_s} s'
         return self.now_s
 
     def arrive(self):

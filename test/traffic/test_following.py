@@ -13,6 +13,8 @@ from grid_fleet import Fleet, PITCH_M, street
 from hypothesis import given, settings, strategies as st
 import numpy as np
 import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.base import Track
 from robot_swarm_orch.edge.following import room_behind_m
 from robot_swarm_orch.edge.roadmap import Roadmap
 from robot_swarm_orch.edge.safety import Limiter
@@ -128,6 +130,12 @@ def test_on_a_long_street_an_heir_moves_up_no_further_than_it_soon_is_back():
     fleet.robots['r0'].arrive('stops', EmergencyStop('panel', 1, True))
     fleet.until(lambda: fleet.world.v[1] == 0.0)
     assert 3.0 < fleet.world.x[1] < 3.5
+
+
+@pytest.mark.parametrize('short_m, may', [(0.09, True), (0.11, False)])
+def test_a_robot_all_but_at_its_node_needs_not_the_one_that_it_left_to_its_heir(short_m, may):
+    track = Track(Roadmap(convoy(1, 3).site), RobotConfig(), (0, 1))
+    assert bool(track.base(frozenset({1}), PITCH_M - short_m, 0.0).edges) == may
 
 
 def test_a_new_leader_knows_who_has_moved_up():
