@@ -23,6 +23,7 @@ from robot_swarm_orch.acts import (  # noqa: F401: operators' acts are values li
     SlotWord, Stranding, Takeover, Together, Unloading)
 from robot_swarm_orch.orders import (  # noqa: F401: and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
+from robot_swarm_orch.values import quick
 from robot_swarm_orch.work import Parameters
 
 COUNTER_BITS = 32
@@ -137,6 +138,7 @@ class GrantStatus(IntEnum):
     MANUAL = 4
 
 
+@quick
 @dataclass(frozen=True)
 class Pose:
     """A place and heading [m, rad; map frame]."""
@@ -146,6 +148,7 @@ class Pose:
     yaw_rad: float
 
 
+@quick
 @dataclass(frozen=True)
 class Motion:
     """A velocity of a differential drive: along the heading and about the vertical axis."""
@@ -157,6 +160,7 @@ class Motion:
 STANDSTILL = Motion(0.0, 0.0)
 
 
+@quick
 @dataclass(frozen=True)
 class Odometry:
     """A map pose and the velocity measured with it, and when it was taken [s]."""
@@ -167,6 +171,7 @@ class Odometry:
     pose_error_m: float = 0.0
 
 
+@quick
 @dataclass(frozen=True)
 class Report:
     """What a robot tells the coordinators; the fields of RobotReport that logic rests on."""
@@ -212,6 +217,7 @@ class Vow(NamedTuple):
     along_m: float
 
 
+@quick
 @dataclass(frozen=True)
 class Peer:
     """
@@ -237,6 +243,7 @@ class Peer:
     vows: Tuple[Vow, ...] = ()
 
 
+@quick
 @dataclass(frozen=True)
 class Grant:
     """
@@ -265,6 +272,7 @@ class Grant:
     queue_moves: bool = False
 
 
+@quick
 @dataclass(frozen=True)
 class Lease:
     """
@@ -383,6 +391,7 @@ class LoadRequest:
     parameters: Parameters = ()
 
 
+@quick
 @dataclass(frozen=True)
 class LoadReading:
     """What the payload device says; reason: what is wrong, or what a finished action has found."""
@@ -395,6 +404,7 @@ class LoadReading:
     reason: str = ''
 
 
+@quick
 @dataclass(frozen=True)
 class Scan:
     """
@@ -483,6 +493,7 @@ class EmergencyStop:
     reason: str = ''
 
 
+@quick
 @dataclass(frozen=True)
 class Safety:
     """The safety limiter's word: the speed that it allows, the strictest reason, and a detail."""

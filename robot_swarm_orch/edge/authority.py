@@ -198,7 +198,9 @@ class AuthorityBook:
         self.seq += 1
         if not self.follows:
             self.declined = self.seq
-        self.since = {node: since.get(node, before) for node in self.held + self.wanted}
+        named = self.held + self.wanted
+        if tuple(since) != named:
+            self.since = {node: since.get(node, before) for node in named}
         return self.seq, self.mode, self.held, self.wanted
 
     def copy(self) -> 'AuthorityBook':

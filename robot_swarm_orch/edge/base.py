@@ -12,6 +12,7 @@ Distances along the track are of the robot's centre, from the robot on, in metre
 """
 
 from dataclasses import dataclass
+from itertools import pairwise
 from math import inf, sqrt
 from typing import Any, Container, FrozenSet, Iterable, List, Optional, Tuple
 
@@ -124,10 +125,11 @@ class Track:
     Where a robot is on the roadmap and where it goes: one node passed, the rest ahead.
 
     `nodes[0]` is the node that the robot stands at or passed last. While it is between two nodes
-    there is always a `nodes[1]`.
+    there is always a `nodes[1]`. They stay the same for many ticks, and so does what follows from
+    them alone: that is kept for as long as `nodes` is the same object.
     """
 
-    __slots__ = ('roadmap', 'config', 'nodes', 'slack_m')
+    __slots__ = ('roadmap', 'config', 'nodes', 'slack_m', '_first', '_horizon', '_run')
 
     def __init__(self, roadmap: Roadmap, config: RobotConfig, nodes: Iterable[int]):
         """Start at `nodes[0]`, or between `nodes[0]` and `nodes[1]`."""
@@ -135,14 +137,16 @@ class Track:
         self.config = config
         self.nodes = tuple(nodes)
         self.slack_m = OVERSHOOT_SHARE * config.position_error_m
+        self._first = self._horizon = self._run = (None, None, None)  # type: Tuple[Any, ...]
 
     @property
     def first(self) -> Optional[Edge]:
         """Return the edge that the robot is on or drives first, None at the end and in a lift."""
         nodes = self.nodes
-        if len(nodes) < 2 or nodes[:2] in self.roadmap.site.rides:
-            return None
-        return self.roadmap.edge(nodes[0], nodes[1])
+        if self._first[0] is not nodes:
+            drives = len(nodes) > 1 and nodes[:2] not in self.roadmap.site.rides
+            self._first = nodes, self.roadmap.edge(nodes[0], nodes[1]) if drives else None
+        return self._first[1]
 
     def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
         """Move `nodes[0]` on to the last node passed, or arrived at; return whether it changed."""
@@ -263,6 +267,11 @@ class Track:
 
     def horizon(self, count: int) -> List[int]:
         """Return the next `count` nodes each after the off-route nodes of its edge's lock set."""
+        if self._horizon[0] is not self.nodes or self._horizon[1] != count:
+            self._horizon = self.nodes, count, self._find_horizon(count)
+        return list(self._horizon[2])
+
+    def _find_horizon(self, count: int) -> List[int]:
         nodes, site = self.nodes, self.roadmap.site
         result: List[int] = []
         last = min(count, len(nodes) - 1)
@@ -282,17 +291,25 @@ class Track:
         the cabin of a lift, where it stands until that has ridden. leaving: nodes that count as
         held on the first edge alone.
         """
-        nodes, site = self.nodes, self.roadmap.site
+        if self._run[0] is not self.nodes or self._run[1] != held:
+            self._run = self.nodes, frozenset(held), *self._find_run(held)
+        nodes, _, edges, next_edge = self._run
+        if edges and not (edges[0].lock <= held or self._may_go_on(held.union(leaving), x_m, y_m)):
+            edges, next_edge = (), edges[0]
+        return Base(nodes[0], edges, next_edge, self.slack_m)
+
+    def _find_run(self, held: FrozenSet[int]) -> Tuple[Tuple[Edge, ...], Optional[Edge]]:
+        """Return the run's edges if the first one may be driven, and the edge after them."""
+        site = self.roadmap.site
         edges: List[Edge] = []
-        for index in range(len(nodes) - 1):
-            if not site.is_street(nodes[index], nodes[index + 1]):
+        for a, b in pairwise(self.nodes):
+            if not site.is_street(a, b):
                 break
-            edge = self.roadmap.edge(nodes[index], nodes[index + 1])
-            if not edge.lock <= held and (
-                    index > 0 or not self._may_go_on(held.union(leaving), x_m, y_m)):
-                return Base(nodes[0], tuple(edges), edge, self.slack_m)
+            edge = self.roadmap.edge(a, b)
+            if edges and not edge.lock <= held:
+                return tuple(edges), edge
             edges.append(edge)
-        return Base(nodes[0], tuple(edges), None, self.slack_m)
+        return tuple(edges), None
 
     def _may_go_on(self, held: FrozenSet[int], x_m: float, y_m: float) -> bool:
         """

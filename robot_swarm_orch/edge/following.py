@@ -159,7 +159,7 @@ class Following:
     def _vowed_m(self, now_s: float, roadmap: Roadmap, edge: Edge) -> float:
         """Return the most room on a street that the owner of its end has vowed so far [m]."""
         key = (edge.a, edge.b, self._book.heir_of[edge.b])
-        x_m, y_m = roadmap.site.xy[edge.b].tolist()
+        x_m, y_m = roadmap.points[edge.b]
         near = self._peers.near(x_m, y_m, 2.0 * roadmap.site.clearance_m, now_s)
         self._room_m = {key: max([self._room_m.get(key, 0.0), *(
             room_behind_m(roadmap, edge, vow) for peer in near for vow in peer.vows

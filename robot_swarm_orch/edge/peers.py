@@ -9,12 +9,14 @@ the same however many robots there are.
 """
 
 from itertools import product
-from math import floor, hypot, isfinite
+from math import floor, isfinite
 from typing import Dict, Iterable, List, Tuple
 
 from robot_swarm_orch.types import Peer
 
 _SIDE_M = 8.0
+
+Square = Dict[str, Tuple[complex, Peer]]
 
 
 class PeerTable:
@@ -24,7 +26,7 @@ class PeerTable:
         """Start with nobody known."""
         self.forget_s = forget_s
         self._peers = {}
-        self._squares = {}  # (column, row) -> {robot: Peer}
+        self._squares = {}  # (column, row) -> {robot: (x + iy, Peer)}
 
     def __len__(self) -> int:
         """Return how many robots are remembered."""
@@ -39,7 +41,8 @@ class PeerTable:
         if known is not None:
             self._remove(known)
         self._peers[peer.robot] = peer
-        self._squares.setdefault(_square(peer), {})[peer.robot] = peer
+        self._squares.setdefault(_square(peer), {})[peer.robot] = (
+            complex(peer.pose.x_m, peer.pose.y_m), peer)
         return True
 
     def _remove(self, peer: Peer) -> None:
@@ -60,13 +63,12 @@ class PeerTable:
     def near(self, x_m: float, y_m: float, radius_m: float, now_s: float,
              but: str = '') -> List[Peer]:
         """Return the robots, `but` for one, whose centre was last heard within a radius."""
-        oldest = now_s - self.forget_s
+        oldest, here = now_s - self.forget_s, complex(x_m, y_m)
         return [peer for square in self._squares_near(x_m, y_m, radius_m)
-                for peer in square.values()
-                if peer.robot != but and peer.heard_s >= oldest
-                and hypot(peer.pose.x_m - x_m, peer.pose.y_m - y_m) <= radius_m]
+                for point, peer in square.values()
+                if abs(point - here) <= radius_m and peer.robot != but and peer.heard_s >= oldest]
 
-    def _squares_near(self, x_m: float, y_m: float, radius_m: float) -> Iterable[Dict[str, Peer]]:
+    def _squares_near(self, x_m: float, y_m: float, radius_m: float) -> Iterable[Square]:
         """Return who is in each of the squares that a circle may touch."""
         if not (radius_m <= 2.0 * _SIDE_M and isfinite(x_m + y_m)):
             return self._squares.values()

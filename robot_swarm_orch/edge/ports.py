@@ -10,8 +10,10 @@ from robot_swarm_orch.bids import Bid, CallForBids
 from robot_swarm_orch.types import (
     Ack, Command, EmergencyStop, FleetView, FloorNews, Grant, Lease, LoadReading, LoadRequest,
     Motion, Nodes, Odometry, Peer, Report, Safety, Scan, Sight)
+from robot_swarm_orch.values import quick
 
 
+@quick
 @dataclass(frozen=True)
 class Inputs:
     """
@@ -44,6 +46,7 @@ class Inputs:
     tools: Tuple[str, ...] = ()
 
 
+@quick
 @dataclass(frozen=True)
 class Outputs:
     """

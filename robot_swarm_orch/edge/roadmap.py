@@ -25,7 +25,7 @@ class Edge:
     """A directed edge, with what is needed of it at every tick."""
 
     __slots__ = ('a', 'b', 'x_m', 'y_m', 'ux', 'uy', 'length_m', 'yaw_rad', 'lock', 'extras',
-                 'wanted', 'release_m', 'speed_mps')
+                 'wanted', 'release_m', 'speed_mps', '_all', '_all_m')
 
     def __init__(self, site: Site, a: int, b: int):
         """Look the edge a->b up in the site."""
@@ -43,6 +43,8 @@ class Edge:
         self.wanted = (*(node for node in self.extras if node not in cabin), b)
         releases = dict(site.release_m(a, b))
         self.release_m = tuple((node, releases[node]) for node in lock if node != b)
+        self._all = (*(node for node, _ in self.release_m), b)
+        self._all_m = min(release for _, release in self.release_m)  # up to here none is left
 
     def along_m(self, x_m: float, y_m: float) -> float:
         """Return how far along the edge a point lies [m]; negative before its start."""
@@ -72,6 +74,8 @@ class Edge:
 
     def touched(self, along_m: float) -> Nodes:
         """Return the locked nodes that a body which came from the start has not left yet."""
+        if along_m < self._all_m:
+            return self._all
         return tuple(node for node, release in self.release_m if along_m < release) + (self.b,)
 
 
@@ -81,7 +85,7 @@ class Roadmap:
     def __init__(self, site: Site):
         """Start empty."""
         self.site = site
-        self._points = tuple(map(tuple, site.xy.tolist()))
+        self.points = tuple(map(tuple, site.xy.tolist()))
         self._edges: Dict[Tuple[int, int], Edge] = {}
         self._longest_m: Optional[float] = None
         self._into: Optional[Dict[int, List[int]]] = None
@@ -111,7 +115,7 @@ class Roadmap:
 
     def off_node_m(self, node: int, x_m: float, y_m: float) -> float:
         """Return how far a point is from a node [m]."""
-        x, y = self._points[node]
+        x, y = self.points[node]
         return hypot(x_m - x, y_m - y)
 
     def clear(self, held: AbstractSet[int], x_m: float, y_m: float, gap_m: float) -> bool:

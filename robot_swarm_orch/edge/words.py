@@ -28,6 +28,8 @@ def explained(safety: Safety, situation, config, clock, runner) -> Safety:
 
 def errors_of(no_way, outside, in_doubt, journal) -> tuple:
     """Return short words for a report about what is wrong, of what is true."""
+    if not (no_way or outside or in_doubt or journal):
+        return ()
     return tuple(word for word, holds in (
         ('no_way', no_way), ('pose', outside), ('in_doubt', in_doubt), ('journal', journal))
         if holds)

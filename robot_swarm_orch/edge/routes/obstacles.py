@@ -21,6 +21,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Odometry, Reason, Safety
 
 _NOWHERE = (-1, -1)
+_SEES = (Reason.SCAN, Reason.DETECTION)
 _PERSON_COST_S = 10.0
 """What driving into a node costs near which a person was just seen [s]."""
 
@@ -58,8 +59,7 @@ class Obstacles:
         """Note what lies on the way to the next node, or that it is gone; take in the others'."""
         nodes, site, self.behind = track.nodes, track.roadmap.site, ()
         way = (nodes[0], nodes[1]) if len(nodes) > 1 else _NOWHERE
-        bars = (way != _NOWHERE and site.is_street(*way)
-                and safety.reason in (Reason.SCAN, Reason.DETECTION)
+        bars = (safety.reason in _SEES and way != _NOWHERE and site.is_street(*way)
                 and abs(body.motion.speed_mps) < STILL_MPS and not safety.detail.startswith(BLIND))
         if not bars or way != self._before:
             self._before, self._before_s = way if bars else _NOWHERE, now_s

@@ -1,0 +1,30 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Frozen dataclasses that are made often: a robot makes some twenty in each tick.
+
+A frozen dataclass gets round its own frost with one call for each field. `@quick` sets all of them
+by one call, in half the time; nothing else about the class changes.
+"""
+
+from dataclasses import fields, MISSING
+from functools import update_wrapper
+from typing import Any, Dict, TypeVar
+
+Class = TypeVar('Class', bound=type)
+
+
+def quick(cls: Class) -> Class:
+    """Give a frozen dataclass a quicker `__init__`; TypeError if its own does more than set."""
+    kind: Any = cls
+    if hasattr(kind, '__post_init__') or '__dict__' not in vars(kind) or any(
+            not item.init or item.kw_only or item.default_factory is not MISSING
+            for item in fields(kind)):
+        raise TypeError(f'{cls.__name__} is more than plain fields: leave out @quick')
+    names = [item.name for item in fields(kind)]
+    scope: Dict[str, Any] = {'_set': vars(kind)['__dict__'].__set__}
+    pairs = ', '.join(f'{name!r}: {name}' for name in names)
+    exec(f'def __init__(self, {", ".join(names)}): _set(self, {{{pairs}}})', scope)
+    scope['__init__'].__defaults__ = kind.__init__.__defaults__
+    kind.__init__ = update_wrapper(scope['__init__'], kind.__init__)
+    return cls
