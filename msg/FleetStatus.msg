@@ -33,6 +33,7 @@ float32[] silent_y                  # the same
 uint64 group_id                     # group of coordinators that speaks, a random number; 0: unknown
 string alarm                        # why all robots go to refuges and stand there, in words; empty: there is no alarm
 string[] in_escape_routes           # while there is one: robots that are not out of the escape routes yet, ascending
-uint32 stretches                    # stretches of two-way streets on the site; 0: the leader does not tell who drives there
-uint32[] busy                       # for each robot that is on one or soon will be: its number * 2, and 1 more against its direction
 uint8[] street_loads                # every few seconds, for each edge by from node and to node: mean robots on it * 255; else empty
+uint32[] way_nodes                  # where robots go next, one after another: the node passed last and those ahead, the last twice if the robot stays there
+uint8[] way_counts                  # for each of robots, how many of these nodes are its own; empty: the leader tells no ways
+float32[] way_starts                # for each, when it would have passed its first node at full speed [s from now]

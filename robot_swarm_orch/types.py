@@ -31,6 +31,9 @@ COUNTER_MASK = (1 << COUNTER_BITS) - 1
 FULL_STREET = 255
 """The load of a street on which there always is a robot."""
 
+WAY_NODES_MAX, WAY_START_MAX_S = 20, 60.0
+"""Of the way of one robot so many nodes are told, and no start further from now than this [s]."""
+
 
 def first_seq(incarnation: int) -> int:
     """Return the seq below every report of an incarnation; its reports count from one above."""
@@ -514,6 +517,20 @@ class LastPlace:
     y_m: float
 
 
+class Ways(NamedTuple):
+    """
+    Where some robots go next: the `nodes` of all, one robot after another, `counts` of each.
+
+    A way begins with the node passed last; one whose robot stays at its end names that twice.
+    starts_s: when each robot would have passed its first node, had it come at full speed [s from
+    now].
+    """
+
+    nodes: Nodes = ()
+    counts: bytes = b''
+    starts_s: Tuple[float, ...] = ()
+
+
 @dataclass(frozen=True)
 class FleetView:
     """
@@ -524,9 +541,8 @@ class FleetView:
     that get no new orders. queue_bound: waiting orders that are accepted at most; 0: unknown.
     silent: enrolled robots that the leader does not hear, and where they were last. alarm: why all
     robots go to refuges, in words, '' if there is none; in_escape_routes: who is not out yet.
-    stretches: how many stretches of two-way streets the leader counts, 0: it says nothing of them;
-    busy: the ways along them that robots take next, a code for each (`site/stretches.py`).
     street_loads: now and then, how full each street has been, from 0 to FULL_STREET.
+    ways: where each of `robots` goes next; none, if the leader does not tell that.
     """
 
     term: int
@@ -550,9 +566,8 @@ class FleetView:
     group_id: int = 0
     alarm: str = ''
     in_escape_routes: Tuple[str, ...] = ()
-    stretches: int = 0
-    busy: Tuple[int, ...] = ()
     street_loads: bytes = b''
+    ways: Ways = Ways()
 
 
 @dataclass

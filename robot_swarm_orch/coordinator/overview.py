@@ -9,12 +9,9 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.stretches import stretches_of
 from robot_swarm_orch.types import FleetView, LastPlace
 
 _NAMED_MAX = 6
-# With more than this to tell of streets, they are so full that their directions rule.
-_BUSY_MAX = 10_000
 
 
 def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
@@ -25,8 +22,6 @@ def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
     out the shortest way.
     """
     keeper, state, reports = leader.keeper, leader.state, leader.reports
-    stretches = stretches_of(site)
-    busy = stretches.busy(leader.traffic.ways()) if stretches.count else ()
     robots = sorted(name for name, number in keeper.numbers.items() if keeper.enrolled[number])
     return FleetView(
         leader.term, leader.node_id, state.index, keeper.site_hash, leader.voters,
@@ -38,8 +33,7 @@ def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
         tuple(sorted(state.pauses.drained)), queue_bound, last_places(state, reports, site),
         alarm=state.alarms.in_words(leader.ros_time()),
         in_escape_routes=in_escape_routes(state, site),
-        stretches=stretches.count if len(busy) <= _BUSY_MAX else 0,
-        busy=busy if len(busy) <= _BUSY_MAX else ())
+        ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 
 
 def in_escape_routes(state: FleetState, site: Site) -> Tuple[str, ...]:

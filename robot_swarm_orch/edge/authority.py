@@ -64,8 +64,8 @@ class AuthorityBook:
         self.boot_id = boot_id
         self.mode = Mode.JOINING
         self.seq = 0          # of the last report sent
-        self.held = ()        # H, in driving order
-        self.wanted = ()      # W, in driving order
+        self.held: Nodes = ()  # H, in driving order
+        self.wanted: Nodes = ()  # W, in driving order
         self.since = {}       # node in the H or W last sent -> last seq sent without it
         self.is_willing = False  # to become an heir
         self.declined = 0     # the last seq that was sent without `follows`

@@ -137,7 +137,8 @@ class Track:
         self.config = config
         self.nodes = tuple(nodes)
         self.slack_m = OVERSHOOT_SHARE * config.position_error_m
-        self._first = self._horizon = self._run = (None, None, None)  # type: Tuple[Any, ...]
+        self._first: Tuple[Any, ...] = (None,)
+        self._horizon = self._run = self._first
 
     @property
     def first(self) -> Optional[Edge]:

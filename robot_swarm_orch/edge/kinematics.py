@@ -21,3 +21,8 @@ def stoppable_speed_mps(room_m: float, react_s: float, brake_mps2: float) -> flo
         return 0.0
     lag = brake_mps2 * react_s
     return sqrt(lag * lag + 2.0 * brake_mps2 * room_m) - lag
+
+
+def speeding_up_s(speed_mps: float, cruising_mps: float, acceleration_mps2: float) -> float:
+    """Return how much later a robot gets anywhere since it is not at cruising speed yet [s]."""
+    return max(0.0, cruising_mps - speed_mps) ** 2 / (2.0 * acceleration_mps2 * cruising_mps)

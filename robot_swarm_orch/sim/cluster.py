@@ -314,7 +314,10 @@ class Cluster:
             return
         started = perf_counter()
         self._guard(name, lambda: self._take(host, replica, kind, item))
-        self.cpu_s['coordinators'] += perf_counter() - started
+        spent_s = perf_counter() - started
+        self.cpu_s['coordinators'] += spent_s
+        if replica.leads:
+            self.cpu_s['leader'] += spent_s
 
     def _take(self, host, replica, kind, item):
         """Let a coordinator take one word in and do what follows from it."""

@@ -161,6 +161,7 @@ class World:
         self.obstacles = tuple(obstacles)
         self._touching = frozenset()
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
+        self._working, self._masses_kg = set(), [0.0] * count
 
     @property
     def x(self) -> np.ndarray:
@@ -209,9 +210,8 @@ class World:
         if self.options.pose_noise_m:
             bound = self.options.pose_noise_m
             self._pose_error = self._noise.uniform(-bound, bound, (2, len(self.robots)))
-        for device in self._payloads:
-            device.advance(self.time_s)
-        self.bodies.carry([device.mass_kg for device in self._payloads])
+        if self._working:
+            self._work()
         moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
         for robot in np.flatnonzero(moving != self._moving):
             self.note('moves' if moving[robot] else 'rests', robot)
@@ -219,6 +219,15 @@ class World:
         self._at_chargers = self._find_at_chargers()
         if self.obstacles or self._touching:
             self._note_touches()
+
+    def _work(self):
+        """Let the payload devices go on that were asked for something."""
+        for robot in sorted(self._working):
+            device = self._payloads[robot]
+            if not device.advance(self.time_s):
+                self._working.remove(robot)
+                self._masses_kg[robot] = device.mass_kg
+        self.bodies.carry(self._masses_kg)
 
     @staticmethod
     def _chargers_of(site):
@@ -322,9 +331,9 @@ class World:
 
     def odometry(self, robot: int) -> Odometry:
         """Return what a robot's localisation says, with its error, and the wheels' speeds."""
-        error = self._pose_error
-        pose = Pose(float(self.x[robot] + error[0, robot]), float(self.y[robot] + error[1, robot]),
-                    float(self.yaw[robot]))
+        bodies, error = self.bodies, self._pose_error
+        pose = Pose(bodies.x.item(robot) + error.item(0, robot),
+                    bodies.y.item(robot) + error.item(1, robot), bodies.yaw.item(robot))
         return Odometry(pose, self._wheels_say(robot), self.time_s, self.options.pose_noise_m)
 
     def wheel_odometry(self, robot: int) -> Odometry:
@@ -336,7 +345,7 @@ class World:
 
     def _wheels_say(self, robot):
         """Return a robot's speeds as its wheels have them."""
-        return Motion(float(self.bodies.wheel_v[robot]), float(self.bodies.wheel_w[robot]))
+        return Motion(self.bodies.wheel_v.item(robot), self.bodies.wheel_w.item(robot))
 
     def scans(self, robots=None) -> np.ndarray:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
@@ -352,6 +361,7 @@ class World:
     def request_load(self, robot: int, request: LoadRequest) -> None:
         """Hand a request to a robot's payload device; a repeated `action_id` starts nothing."""
         self._payloads[robot].request(request)
+        self._working.add(robot)
 
     def load(self, robot: int) -> LoadReading:
         """Return what a robot's payload device says."""

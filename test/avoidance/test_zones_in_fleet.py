@@ -140,7 +140,7 @@ def test_a_robot_in_a_door_stays_there_until_all_in_the_zone_know_of_it():
     # The view of who is in the zone does not reach the one in there any more.
     cluster.robots['r001'].agent.floor.company.hear_view = lambda view, now_s: None
     newcomer = cluster.robots['r002']
-    run_until(cluster, lambda: newcomer.agent._zone() is not None, 90.0)
+    run_until(cluster, lambda: newcomer.agent.where.zone() is not None, 90.0)
     cluster.run(10.0)
     assert 'r002' not in in_room(cluster)
     assert newcomer.outputs.motion.speed_mps == 0.0

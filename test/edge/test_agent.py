@@ -12,10 +12,9 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.routes.planning import drive_time_s
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.stretches import stretches_of
 from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, FleetView, Grant, GrantStatus, LoadAction, LoadReading, LoadStatus,
-    Mode, Motion, Outcome, Peer, Pose, Reason, Scan)
+    Mode, Motion, Outcome, Peer, Pose, Reason, Scan, Ways)
 
 CONFIG = RobotConfig(scan_required=False)
 STOP = EmergencyStop('button', 1, True, 'pressed')
@@ -356,7 +355,7 @@ def test_who_hears_that_nobody_comes_drives_against_a_street():
     site = load_site({**grid_drawing(), 'against_cost_s': 20})
     start, goal = (5, 9) if (5, 6) in site.against else (9, 5)  # the second row
     view = FleetView(1, 'c1', 1, site.hash, ('c1',), ('r1',), (Mode.AUTOMATIC,), (), 0, 0, 0)
-    told = replace(view, stretches=stretches_of(site).count)
+    told = replace(view, ways=Ways((start, start), bytes([2]), (0.0,)))
     lengths = {}
     for name, heard in {'nothing': view, 'that nobody comes': told,
                         'of another site': replace(told, site_hash=1)}.items():

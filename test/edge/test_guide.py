@@ -141,8 +141,8 @@ def in_doubt(rig):
 def pick(rig):
     """Stop at a node and pick there."""
     rig.send(CommandKind.CANCEL, target_seq=rig.command_count)
-    rig.run(20.0, lambda: rig.agent._standing_at >= 0)
-    rig.send(CommandKind.PICK, rig.agent._standing_at)
+    rig.run(20.0, lambda: rig.agent.where.standing_at >= 0)
+    rig.send(CommandKind.PICK, rig.agent.where.standing_at)
     rig.run(0.5)
 
 

@@ -1269,9 +1269,10 @@ types:
   - uint64 group_id
   - string alarm
   - string[] in_escape_routes
-  - uint32 stretches
-  - uint32[] busy
   - uint8[] street_loads
+  - uint32[] way_nodes
+  - uint8[] way_counts
+  - float32[] way_starts
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id

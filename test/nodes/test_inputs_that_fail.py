@@ -145,9 +145,9 @@ def at_work(spoil):
     def work(rig, key):
         rig.run(4.0)
         rig.send(t.CommandKind.CANCEL, target_seq=1)
-        assert rig.run(9.0, lambda: rig.base.v == 0.0 and rig.agent._standing_at >= 0) < inf
+        assert rig.run(9.0, lambda: rig.base.v == 0.0 and rig.agent.where.standing_at >= 0) < inf
         rig.fail[key] = spoil
-        rig.send(t.CommandKind.PICK, rig.agent._standing_at)
+        rig.send(t.CommandKind.PICK, rig.agent.where.standing_at)
     return Act(work)
 
 

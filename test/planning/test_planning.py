@@ -16,7 +16,6 @@ from robot_swarm_orch.edge.routes.planning import (
     wrap_rad)
 from robot_swarm_orch.edge.routes.route_search import BucketSearch, WholeSearch
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.stretches import stretches_of
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config' / 'site.yaml'
 ROBOT = RobotConfig()
@@ -173,30 +172,15 @@ def test_tables_are_kept_and_bounded(warehouse):
     assert planner.table(3) is not first
 
 
-def test_who_knows_that_nobody_comes_drives_against_the_street_and_else_keeps_to_it():
-    site = grid(5)
-    planner, stretches = Planner(site, ROBOT), stretches_of(site)
-    against = next((a, b) for a, b in sorted(site.against) if len(site.successors[a]) == 4)
-    heading = float(np.arctan2(*(site.xy[against[1]] - site.xy[against[0]])[::-1]))
-
-    def route(busy):
-        return planner.route(against[0], heading, against[1], busy=busy)
-    assert len(route(None)) > 2, 'without a word of the others it goes round'
-    assert route(()) == against
-    towards = stretches.codes[against[::-1]]
-    assert len(route((towards,) * 5)) > 2, 'so it does when somebody comes'
-    along = stretches.codes[against]
-    assert route((along,) * 5) == against, 'but not for those ahead of it'
-
-
 @pytest.mark.parametrize('seed', range(5))
 def test_routes_by_load_are_cheapest_whichever_search_finds_them(seed):
     site, rng = grid(6), random.Random(seed)
-    count = stretches_of(site).count
-    busy = tuple(sorted(rng.randrange(2 * count) for _ in range(30)))
     planners = [Planner(site, ROBOT, search=search) for search in (BucketSearch, WholeSearch)]
+    loads = rng.randbytes(planners[0].graph.count)
     for _ in range(20):
         start, goal = rng.sample(range(site.real_count), 2)
-        one, two = (planner.table(goal, towards=start, busy=busy).cost_s(start, 1.0)
+        one, two = (planner.table(goal, towards=start, loads=loads).cost_s(start, 1.0)
                     for planner in planners)
         assert one == two
+        one, two = (planner.table_ahead(goal, {}, (), loads).to_go_s for planner in planners)
+        assert one.tolist() == two.tolist()

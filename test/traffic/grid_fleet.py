@@ -17,14 +17,15 @@ NEAREST_M = 1.62  # the clearance of 1.7 m, less what a base may overshoot and s
 class Fleet(Cluster):
     """Robots on a grid of cells; `ways` says for each where it starts, and where it goes."""
 
-    def __init__(self, cells, ways, network=NetworkOptions(), seed=1, box='', edges=(), **robot):
+    def __init__(self, cells, ways, network=NetworkOptions(), seed=1, box='', edges=(),
+                 against_cost_s=0, **robot):
         names = {cell: '{}_{}'.format(*cell) for cell in cells}
         edges = edges or [((x, y), other) for x, y in cells
                           for other in ((x + 1, y), (x, y + 1)) if other in names]
         site = load_site({
             'nodes': {name: [PITCH_M * x, PITCH_M * y] for (x, y), name in names.items()},
             'edges': [[names[one], names[other]] for one, other in edges],
-            'against_cost_s': 0})
+            'against_cost_s': against_cost_s})
         nodes = {f'r{number}': [site.node_names.index(names[cell]) for cell in way]
                  for number, way in enumerate(ways)}
         self.errands = Errands({name: iter(way[1:]) for name, way in nodes.items()})

@@ -57,6 +57,7 @@ from robot_swarm_orch.coordinator.right_of_way.rings import Rings
 from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
 from robot_swarm_orch.coordinator.right_of_way.survey import Survey
 from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
 from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle, Wish
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.site.parts import part_named
@@ -113,7 +114,8 @@ class Traffic:
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._rings = Rings(keeper, self._by_hand, self._wishes, self._claims)
         self.heirs = Heirs(site, keeper, self._wishes, self._claims, self._survey)
-        self.queues, self.loads = Queues(self._wishes), StreetLoads(self._units, self.ways)
+        self.ways = WayBook(site, robot, self._units, self._survey, self._wishes)
+        self.queues, self.loads = Queues(self._wishes), StreetLoads(self._units, self.ways.edges)
         self._push_s = 0.0
         self._told = []
         self._since_s = None
@@ -141,15 +143,6 @@ class Traffic:
         """Note where a robot is that a person drives: it wants nothing."""
         self._wishes.pop(number, None)
         self._by_hand.put(number, report.pose)
-
-    def ways(self):
-        """Yield, for each robot that drives, the edges that it is on and wants next."""
-        edges_of = self._units.edges_of
-        for wish in self._wishes.values():
-            held, wanted = wish.report.held, wish.report.wanted
-            if held and wanted:
-                yield (edges_of(held[0], held, 1, len(held))
-                       + edges_of(self._units.start(wish.report), wanted, 0, len(wanted)))
 
     def decide(self, now_s):
         """Return the rows that are due, those of the longest waiting robots first."""

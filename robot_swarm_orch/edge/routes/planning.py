@@ -21,7 +21,7 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.bends import corner_time_s, obtuse_time_s, RIGHT_RAD
 from robot_swarm_orch.edge.routes import route_search
-from robot_swarm_orch.edge.routes.meetings import Busy
+from robot_swarm_orch.edge.routes.look_ahead import LookAhead, Table
 from robot_swarm_orch.edge.routes.route_search import ArcGraph
 from robot_swarm_orch.site import Site
 
@@ -232,6 +232,8 @@ class Planner:
         self.robot = robot
         self._search = search
         self.graph = ArcGraph(site, robot.speed_mps, lambda angles: turn_costs_s(angles, robot))
+        self.look_ahead = LookAhead(self.graph, robot, site.clearance_m,
+                                    float(turn_costs_s(np.array([0.5 * pi]), robot)[0]))
         self._tables = OrderedDict()
         self._barred = None  # arcs that its robots may not drive; None: none
         self._others = {}    # nodes where some robots may not be -> the planner for these
@@ -254,19 +256,17 @@ class Planner:
 
     def table(self, goal: int, penalties: Optional[Mapping[int, float]] = None,
               blocked_edges: Collection[Tuple[int, int]] = (),
-              towards: Optional[int] = None, busy: Optional[Busy] = None,
-              loads: bytes = b'') -> RouteTable:
+              towards: Optional[int] = None, loads: bytes = b'') -> RouteTable:
         """
         Return the distance table to a goal, searched at need.
 
-        towards: the node that it is asked about first, None for no one in particular. busy: where
-        others drive on streets that lead both ways (`meetings.py`), None if that is unknown.
-        loads: how full streets are, if known. A table by either is not kept: it is soon old.
+        towards: the node that it is asked about first, None for no one in particular. loads: how
+        full streets are (`meetings.py`), if known. A table by them is not kept: it is soon old.
         KeyError if a blocked edge is none of the site's.
         """
         penalties = penalties or {}
-        if busy is not None or loads:
-            return self._made(goal, penalties, blocked_edges, towards, busy, loads)
+        if loads:
+            return self._made(goal, penalties, blocked_edges, towards, loads)
         key = (goal, tuple(sorted(penalties.items())), tuple(sorted(set(blocked_edges))))
         found = self._tables.get(key)
         if found is not None:
@@ -277,13 +277,31 @@ class Planner:
             self._tables.popitem(last=False)
         return made
 
-    def _made(self, goal, penalties, blocked_edges, towards, busy=None, loads=b''):
+    def _made(self, goal, penalties, blocked_edges, towards, loads=b''):
         """Return a new table."""
-        cost_s = self.graph.costs_to(goal, penalties, blocked_edges, busy, loads)
-        if self._barred is not None:
-            cost_s[self._barred] = inf
+        cost_s = self._arcs_s(goal, penalties, blocked_edges, False, loads)
         return RouteTable(self.graph, self.robot,
                           self._search(self.graph, goal, cost_s, towards), cost_s, goal)
+
+    def table_ahead(self, goal: int, penalties: Mapping[int, float],
+                    blocked_edges: Collection[Tuple[int, int]], loads: bytes) -> Table:
+        """Return the table of a robot that looks ahead (`look_ahead.py`), all searched."""
+        cost_s = self._arcs_s(goal, penalties, blocked_edges, True, loads)
+        search = self._search(self.graph, goal, cost_s, None)
+        search.finish()
+        return Table(goal, cost_s, search.to_go_s, self.graph.meetings.against_s(loads))
+
+    def _arcs_s(self, goal, penalties, blocked_edges, looks_ahead, loads):
+        """Return what each arc costs this planner's robots on the way to a goal [s]."""
+        cost_s = self.graph.costs_to(goal, penalties, blocked_edges, looks_ahead, loads)
+        if self._barred is not None:
+            cost_s[self._barred] = inf
+        return cost_s
+
+    def ways_out(self, node: int, yaw_rad: float) -> Tuple[Tuple[int, float], ...]:
+        """Return the arcs from a node, each with the time to turn to it on the spot [s]."""
+        return tuple((arc, turn_time_s(self.graph.heading.item(arc) - yaw_rad, self.robot))
+                     for arc in self.graph.arcs_from(node).tolist())
 
     def costs_s(self, goals: Sequence[int], nodes: np.ndarray,
                 yaws_rad: np.ndarray) -> np.ndarray:
@@ -316,9 +334,9 @@ class Planner:
     def route(self, from_node: int, yaw_rad: float, goal: int,
               penalties: Optional[Mapping[int, float]] = None,
               blocked_edges: Collection[Tuple[int, int]] = (),
-              busy: Optional[Busy] = None, loads: bytes = b'') -> Tuple[int, ...]:
+              loads: bytes = b'') -> Tuple[int, ...]:
         """Return the nodes from `from_node` to `goal`, both included; () if there is no way."""
-        return self.table(goal, penalties, blocked_edges, from_node, busy, loads).route(
+        return self.table(goal, penalties, blocked_edges, from_node, loads).route(
             from_node, yaw_rad)
 
     def cost_s(self, from_node: int, yaw_rad: float, goal: int,

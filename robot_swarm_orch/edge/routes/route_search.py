@@ -75,8 +75,9 @@ class ArcGraph:
             self._slow_down(site, zone, speed_mps)
         self._rides = np.asarray([self.arc(a, b) for a, b in site.rides], dtype=int)
         self.drive_s[self._rides] = list(site.rides.values())
+        self.plain_s = self.drive_s - site.against_cost_s * against  # the time that it takes
         self.cost_s = self.drive_s + site.pass_cost_s[self.end]
-        self._meetings = Meetings(site, self.start, self.end, order)
+        self.meetings = Meetings(site, self.start, self.end, order)
         self.width_s = float(self.drive_s.min())
         # Where all edges are parallel to an axis, no way is shorter than along both.
         self.is_square = bool((np.abs(way).sum(axis=1) <= length * (1.0 + 0.1 * _SLACK)).all())
@@ -119,6 +120,12 @@ class ArcGraph:
         """Return the arcs that start at a node, in the order of its successors."""
         return self.out_arcs[self.out[node]:self.out[node + 1]]
 
+    def steps_from(self, arc):
+        """Return (arc, what the turn into it costs [s]) of those that may follow an arc."""
+        after = self.arcs_from(self.end[arc])
+        turns_s = self.turn_s[self.row[after] + arc - self.first[after]]
+        return tuple(step for step in zip(after.tolist(), turns_s.tolist()) if step[1] < inf)
+
     def way_from(self, arc, to_go_s, cost_s):
         """Return the nodes from an arc's end to the goal; the arc has a way there."""
         nodes = np.empty(self.count + 1, dtype=np.int32)
@@ -132,11 +139,11 @@ class ArcGraph:
                 return arc
         raise KeyError((a, b))
 
-    def costs_to(self, goal, penalties, blocked_edges, busy=None, loads=b''):
+    def costs_to(self, goal, penalties, blocked_edges, looks_ahead=False, loads=b''):
         """Return what each arc costs on the way to a goal, (count,) [s]; see `Planner.table`."""
         drive_s, cost = self.drive_s, self.cost_s.copy()
-        if busy is not None or loads:
-            others_s = self._meetings.cost_s(busy, loads)
+        if looks_ahead or loads:
+            others_s = self.meetings.cost_s(looks_ahead, loads)
             drive_s, cost = drive_s + others_s, cost + others_s
         for node, penalty_s in penalties.items():
             if not penalty_s >= 0.0:

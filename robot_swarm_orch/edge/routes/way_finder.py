@@ -3,23 +3,22 @@
 """
 Which way one robot wants to go: to its goal, round what is blocked and whom it has waited for.
 
-It changes what the robot wants, never what it may do. The search itself is `planning.py`, the
-leader's word to make way `advice.py`.
+It changes what the robot wants, never what it may do. Routes come from `navigator.py`, the
+leader's word to make way from `advice.py`.
 """
 
 from math import inf
 from random import Random
-from typing import Optional
+from typing import Container, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.base import Track
 from robot_swarm_orch.edge.floor_news import Board, Notebook
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.advice import Advice
-from robot_swarm_orch.edge.routes.meetings import Busy
+from robot_swarm_orch.edge.routes.navigator import Navigator
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
 from robot_swarm_orch.edge.routes.planning import Planner
-from robot_swarm_orch.site.stretches import stretches_of
 from robot_swarm_orch.types import FleetView, Odometry, Reason, Safety
 
 # What driving into a node costs while somebody stands in it, and while people have blocked it [s].
@@ -27,6 +26,8 @@ _HELD_COST_S = 20.0
 _BLOCKED_COST_S = 600.0
 # A robot that found no way to its goal looks again after this long [s].
 _NO_WAY_RETRY_S = 1.0
+# In a knot of robots some queue always moves: who has stood for so long looks ahead anew [s].
+_STUCK_S = 8.0
 # Who stands for one of these for long looks for another way.
 _IN_THE_WAY = frozenset((Reason.AUTHORITY, Reason.SCAN, Reason.PEER, Reason.DETECTION))
 
@@ -45,23 +46,19 @@ class WayFinder:
         self.obstacles = Obstacles(robot, config, peers, notes or Notebook(robot, Board()))
         self.no_way = False
         self._robot, self._config = robot, config
-        self._planner, self._peers, self._rng = planner.for_robot(robot), peers, rng
+        self._navigator, self._peers, self._rng = Navigator(robot, planner), peers, rng
         self._blocked = self._blocked_edges = frozenset()
         self._told_edges = ()
-        self._busy: Optional[Busy] = None  # where others drive; None: nobody says
-        self._loads = b''  # how full streets are, as it was last told
+        self._stuck_s = inf  # from when on it has waited for too long
+        self._passed = -1  # the node at which it last thought of a better way
         self._planned_around = None  # what was in the way when the way was found
         self._waiting_since_s = self._look_again_s = None
         self._patience_s = config.replan_after_s
 
-    def hear(self, view: FleetView) -> None:
+    def hear(self, now_s: float, view: FleetView) -> None:
         """Take in what the leader says is blocked, and where others drive."""
         self._blocked = frozenset(view.blocked)
-        site = self._planner.site
-        counts_alike = view.site_hash == site.hash and view.stretches == stretches_of(site).count
-        self._busy = view.busy if counts_alike and view.stretches else None
-        if view.site_hash == site.hash and len(view.street_loads) == self._planner.graph.count:
-            self._loads = view.street_loads
+        self._navigator.hear(now_s, view)
         self._told_edges = view.blocked_edges
         self._note_edges()
 
@@ -71,21 +68,22 @@ class WayFinder:
 
     def change_planner(self, planner: Planner) -> None:
         """Plan on another version of the site."""
-        self._planner, self._loads = planner.for_robot(self._robot), b''
+        self._navigator = Navigator(self._robot, planner)
         self._note_edges()
 
     def _note_edges(self) -> None:
         """Keep those blocked edges that the site has: the leader's may be another version."""
-        is_edge = self._planner.site.is_edge
+        is_edge = self._navigator.planner.site.is_edge
         self._blocked_edges = frozenset(edge for edge in self._told_edges if is_edge(*edge))
 
     def lead(self, now_s: float, body: Odometry, track: Track, committed: int, standing_at: int,
-             held, goal: int, safety: Safety) -> None:
+             held, goal: int, safety: Safety, awaited: Container[int] = ()) -> None:
         """
         Lead the track to the goal, from the first node at which the robot can still stop.
 
         committed: index of that node. standing_at: the node that it stands at, -1 if none. held:
         the nodes that it holds. goal: a node, -1 for none. safety: the limiter's last word.
+        awaited: the nodes whose heir it is.
         """
         self.obstacles.look_out(now_s, body, track, safety)
         if self.advice.lead(now_s, track, committed, standing_at, held):
@@ -100,13 +98,18 @@ class WayFinder:
             return
         waited = self._has_waited(now_s, standing_at, safety)
         if not waited and self._leads_there(track.nodes[committed:], goal):
+            if track.nodes[0] != self._passed and body.motion.speed_mps >= STILL_MPS:
+                self._revise(now_s, body, track, committed, held, awaited)
+            elif self._is_stuck(now_s, standing_at, safety) and len(held) == 1 and not awaited:
+                self._tell_navigator(goal)
+                track.nodes = self._navigator.revised_at_rest(now_s, body, track)
             return
         costs = self._blocked_costs(goal)
         if waited:
             costs.update(self._held_by_others(now_s, body, track, held, safety))
         node, yaw_rad = self.set_out(body, track, committed)
-        route = self._planner.route(
-            node, yaw_rad, goal, costs or None, self._barred(), self._busy, self._loads)
+        route = self._navigator.route(now_s, body, track, committed, yaw_rad, goal, costs,
+                                      self._barred())
         self.no_way = not route
         self._planned_around = self._in_the_way()
         if not route and standing_at >= 0 and self.obstacles.edges:
@@ -114,6 +117,31 @@ class WayFinder:
         track.nodes = (track.nodes[:committed] + tuple(route) if route
                        else track.nodes[:committed + 1])
         self._waiting_since_s, self._look_again_s = None, now_s + _NO_WAY_RETRY_S
+
+    def _revise(self, now_s, body, track, committed, held, awaited):
+        """Think of a better way behind what the robot has been given."""
+        nodes, given = track.nodes, committed
+        while given + 1 < len(nodes) and (nodes[given + 1] in held or nodes[given + 1] in awaited):
+            given += 1
+        self._tell_navigator(nodes[-1])
+        self._passed, track.nodes = nodes[0], self._navigator.revised(now_s, body, track, given)
+
+    def _tell_navigator(self, goal):
+        """Let no better way lead through what has come into the way since the route was found."""
+        if self._in_the_way() != self._planned_around:
+            self._planned_around = self._in_the_way()
+            self._navigator.avoid(self._blocked_costs(goal), self._barred())
+
+    def _is_stuck(self, now_s, standing_at, safety):
+        """Return, now and then, that the robot has long waited at one node, whatever its queue."""
+        if standing_at < 0 or safety.reason != Reason.AUTHORITY:
+            self._stuck_s = inf
+        elif now_s < self._stuck_s:
+            self._stuck_s = min(self._stuck_s, now_s + _STUCK_S)
+        else:
+            self._stuck_s = inf
+            return True
+        return False
 
     def _way_out(self, roadmap, node, goal):
         """Return the way to the node behind, if that is how to get out of a trap; else ()."""
@@ -123,7 +151,7 @@ class WayFinder:
 
     def cost_s(self, node: int, yaw_rad: float, goal: int) -> float:
         """Return the travel time from a node and heading [s], inf if there is no way."""
-        return self._planner.cost_s(
+        return self._navigator.planner.cost_s(
             node, yaw_rad, goal, self._blocked_costs(goal) or None, self._barred())
 
     @staticmethod

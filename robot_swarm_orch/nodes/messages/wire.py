@@ -19,8 +19,8 @@ from builtin_interfaces.msg import Time
 from robot_swarm_orch import codec
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
-    CommandAck, EmergencyStop as StopMsg, FleetLease, FleetStatus, MovementAuthority, RaftMessage,
-    RobotReport, RobotState, TaskCommand, Vow as VowMsg)
+    CommandAck, EmergencyStop as StopMsg, FleetLease, MovementAuthority, RaftMessage, RobotReport,
+    RobotState, TaskCommand, Vow as VowMsg)
 from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
@@ -29,21 +29,22 @@ from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
 from robot_swarm_orch.nodes.messages.order_wire import OrderWire
 from robot_swarm_orch.nodes.messages.report_glance import sound
+from robot_swarm_orch.nodes.messages.view_wire import ViewWire
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, COUNT_MAX, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG,
     member, MODES, or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name,
-    seconds_of, short_text, short_texts, TEXT_MAX, time_msg, told, within, YAW_RAD)
+    seconds_of, short_text, TEXT_MAX, time_msg, told, within, YAW_RAD)
 from robot_swarm_orch.nodes.messages.work_wire import read_parameters, write_parameters
 from robot_swarm_orch.raft import decode, encode, MalformedMessage
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
-    Ack, Command, CommandKind, Counters, EmergencyStop, FleetView, Grant, GrantStatus, LastPlace,
-    Lease, Mode, Motion, Outcome, Peer, Pose, Report, Vow)
+    Ack, Command, CommandKind, Counters, EmergencyStop, Grant, GrantStatus, Lease, Motion,
+    Outcome, Peer, Pose, Report, Vow)
 from std_msgs.msg import Header
 
 
-class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
+class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, ViewWire):
     """
     Reads and writes the messages of one site.
 
@@ -316,70 +317,6 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire):
             short_text(msg, 'trace_id', msg.trace_id), count(msg, 'term', msg.term),
             count(msg, 'seq', msg.seq), count(msg, 'ack_seq', msg.ack_seq),
             member(msg, 'outcome', Outcome, msg.outcome), short_text(msg, 'reason', msg.reason))
-
-    def write_view(self, value: FleetView) -> FleetStatus:
-        """Return the message of the fleet's status."""
-        return FleetStatus(
-            header=self._header, site_id=self.site_id, term=value.term,
-            leader_id=value.leader_id, commit_index=value.commit_index,
-            site_hash=value.site_hash, coordinators=list(value.coordinators),
-            robots=list(value.robots), modes=[int(mode) for mode in value.modes],
-            blocked=value.blocked, orders_waiting=value.orders_waiting,
-            orders_open=value.orders_open, orders_done=value.orders_done,
-            emergency_stop=value.emergency_stop,
-            blocked_edges=[node for edge in value.blocked_edges for node in edge],
-            zone_robots=[robot for robot, _ in value.in_zones],
-            zone_spots=array('I', [spot for _, spot in value.in_zones]),
-            paused=list(value.paused), drained=list(value.drained), queue_bound=value.queue_bound,
-            silent=[last.robot for last in value.silent],
-            silent_nodes=[last.node for last in value.silent],
-            silent_x=[last.x_m for last in value.silent],
-            silent_y=[last.y_m for last in value.silent], group_id=self.group_id,
-            alarm=told(value.alarm), in_escape_routes=list(value.in_escape_routes),
-            stretches=value.stretches, busy=array('I', value.busy),
-            street_loads=array('B', value.street_loads))
-
-    def read_view(self, msg: FleetStatus) -> FleetView:
-        """Return the fleet's status."""
-        self._site(msg)
-        pairs_up(msg, 'robots', msg.robots, msg.modes)
-        pairs_up(msg, 'zone_robots', msg.zone_robots, msg.zone_spots)
-        if len(msg.coordinators) > 64:
-            refuse(msg, 'coordinators', f'{len(msg.coordinators)}; at most 64 are allowed')
-        return FleetView(
-            count(msg, 'term', msg.term), an_id(msg, 'leader_id', msg.leader_id),
-            count(msg, 'commit_index', msg.commit_index), msg.site_hash,
-            tuple(an_id(msg, 'coordinators', c) for c in msg.coordinators),
-            tuple(robot_name(msg, robot) for robot in msg.robots),
-            tuple(member(msg, 'modes', Mode, mode) for mode in msg.modes),
-            self._nodes(msg, 'blocked', msg.blocked), msg.orders_waiting, msg.orders_open,
-            count(msg, 'orders_done', msg.orders_done), msg.emergency_stop,
-            self._edges(msg, 'blocked_edges', msg.blocked_edges),
-            tuple(zip((robot_name(msg, robot) for robot in msg.zone_robots),
-                      self._nodes(msg, 'zone_spots', msg.zone_spots))),
-            short_texts(msg, 'paused', msg.paused, LIST_MAX),
-            tuple(robot_name(msg, robot) for robot in msg.drained), msg.queue_bound,
-            self._last_places(msg), count(msg, 'group_id', msg.group_id),
-            short_text(msg, 'alarm', msg.alarm),
-            tuple(robot_name(msg, robot) for robot in msg.in_escape_routes),
-            msg.stretches, self._busy(msg), bytes(msg.street_loads))
-
-    def _busy(self, msg):
-        """Return the ways along two-way streets that robots take."""
-        if len(msg.busy) and max(msg.busy) >= 2 * msg.stretches:
-            refuse(msg, 'busy', f'{max(msg.busy)}: there are {msg.stretches} stretches')
-        return tuple(msg.busy)
-
-    def _last_places(self, msg):
-        """Return where robots were last that the leader does not hear."""
-        for values in (msg.silent_nodes, msg.silent_x, msg.silent_y):
-            pairs_up(msg, 'silent', msg.silent, values)
-        return tuple(
-            LastPlace(robot_name(msg, robot), node, within(msg, 'silent_x', x_m, -FAR_M, FAR_M),
-                      within(msg, 'silent_y', y_m, -FAR_M, FAR_M))
-            for robot, node, x_m, y_m in zip(
-                msg.silent, self._nodes(msg, 'silent_nodes', msg.silent_nodes), msg.silent_x,
-                msg.silent_y))
 
     # -- stops ----------------------------------------------------------------------------------
 

@@ -49,8 +49,15 @@ class TimedPlanner:
 
     def route(self, *args: Any, **kwargs: Any) -> Any:
         """Return the planner's route."""
+        return self._timed(self._planner.route, *args, **kwargs)
+
+    def table_ahead(self, *args: Any) -> Any:
+        """Return the planner's table for a route with a look ahead."""
+        return self._timed(self._planner.table_ahead, *args)
+
+    def _timed(self, plan: Any, *args: Any, **kwargs: Any) -> Any:
         began = perf_counter()
-        result = self._planner.route(*args, **kwargs)
+        result = plan(*args, **kwargs)
         self._histogram.observe(perf_counter() - began)
         return result
 

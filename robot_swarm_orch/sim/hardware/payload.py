@@ -65,10 +65,10 @@ class PayloadDevice:
             return 'no load to drop'
         return ''
 
-    def advance(self, now_s: float) -> None:
-        """Go on with the running action."""
+    def advance(self, now_s: float) -> bool:
+        """Go on with the running action; return whether one runs still."""
         if self._status != LoadStatus.RUNNING:
-            return
+            return False
         action = self._request.action
         if action == LoadAction.CHARGE:
             if self._world.charge(self._robot, now_s - self._charged_s):
@@ -87,6 +87,7 @@ class PayloadDevice:
                 self._note('inspect')
             elif action in (LoadAction.ACT, LoadAction.REPEATABLE_ACT):
                 self._note('act')
+        return self._status == LoadStatus.RUNNING
 
     @property
     def mass_kg(self) -> float:

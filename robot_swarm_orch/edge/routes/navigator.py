@@ -1,0 +1,115 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+One robot's route, by what its leader tells of the others: how full streets are, and who comes.
+
+Where the leader tells the ways of all, the robot looks ahead (`look_ahead.py`) when it sets out,
+and again each time that it has got somewhat nearer to its goal. So it changes its mind a finite
+number of times, and arrives: by the clock, it could put off a meeting for ever by driving round a
+block. What it has been given already stays part of its way.
+"""
+
+from bisect import bisect_left
+from math import inf
+from typing import Collection, Mapping, Optional, Tuple
+
+from robot_swarm_orch.edge.base import Track
+from robot_swarm_orch.edge.kinematics import speeding_up_s
+from robot_swarm_orch.edge.routes.look_ahead import Outlook, Table
+from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.types import FleetView, Nodes, Odometry, Ways
+
+_NEARER_S = 2.0
+"""A robot looks ahead again when the rest of its way has become shorter by so much [s]."""
+
+_WAYS_LAST_S = 4.0
+"""Ways that were told longer ago than this say nothing [s]."""
+
+
+class Navigator:
+    """Finds the routes of one robot on one version of a site."""
+
+    def __init__(self, robot: str, planner: Planner):
+        """Know nothing of the others."""
+        self.planner = planner.for_robot(robot)
+        self._robot, self._loads = robot, b''
+        self._ways, self._own, self._told_s = Ways(), -1, -inf
+        self._table: Optional[Table] = None
+        self._left_s = inf  # by that table, when the robot looked ahead last
+
+    def hear(self, now_s: float, view: FleetView) -> None:
+        """Take in what the leader tells of the others, if that is of this version of the site."""
+        if view.site_hash != self.planner.site.hash:
+            return
+        if len(view.street_loads) == self.planner.graph.count:
+            self._loads = view.street_loads
+        if view.ways.counts:
+            self._ways, self._told_s = view.ways, now_s
+            self._own = bisect_left(view.robots, self._robot)
+
+    def _outlook(self, now_s: float) -> Optional[Outlook]:
+        age_s = now_s - self._told_s
+        return Outlook(self._ways, self._own, age_s) if age_s <= _WAYS_LAST_S else None
+
+    def route(self, now_s: float, body: Odometry, track: Track, start: int, yaw_rad: float,
+              goal: int, penalties: Mapping[int, float],
+              barred: Collection[Tuple[int, int]]) -> Nodes:
+        """
+        Return the nodes from a node of the track to a goal, both included; () if there is no way.
+
+        start: the index of that node; the robot gets there with a heading. The rest is as
+        `Planner.table` has it.
+        """
+        planner, node, outlook = self.planner, track.nodes[start], self._outlook(now_s)
+        self._table, self._left_s = None, inf
+        if outlook is not None and node != goal:
+            self._table = planner.table_ahead(goal, penalties, barred, self._loads)
+            route = planner.look_ahead.way(self._table, outlook, planner.ways_out(node, yaw_rad),
+                                           self._after_s(body, track, start))
+            if len(set(route)) == len(route):
+                return route
+        return planner.route(node, yaw_rad, goal, penalties or None, barred, self._loads)
+
+    def avoid(self, penalties: Mapping[int, float], barred: Collection[Tuple[int, int]]) -> None:
+        """Take in that other things are in the way than when the route was found."""
+        if self._table is not None:
+            self._table = self.planner.table_ahead(self._table.goal, penalties, barred,
+                                                   self._loads)
+            self._left_s = inf
+
+    def revised(self, now_s: float, body: Odometry, track: Track, given: int) -> Nodes:
+        """Return the track's nodes, maybe with a better way behind the node of index `given`."""
+        nodes, table, outlook = track.nodes, self._table, self._outlook(now_s)
+        site, graph = self.planner.site, self.planner.graph
+        if (table is None or outlook is None or table.goal != nodes[-1]
+                or not 0 < given < len(nodes) - 1 or not site.is_edge(*nodes[given - 1:given + 1])
+                or not all(map(site.is_street, nodes[:given + 1], nodes[1:]))):
+            return nodes
+        arc = graph.arc(nodes[given - 1], nodes[given])
+        if not table.to_go_s[arc] < self._left_s - _NEARER_S:
+            return nodes
+        self._left_s = table.to_go_s.item(arc)
+        way = self.planner.look_ahead.way(table, outlook, graph.steps_from(arc),
+                                          self._after_s(body, track, given), nodes[given:])
+        return _better(nodes, way and nodes[:given] + way)
+
+    def revised_at_rest(self, now_s: float, body: Odometry, track: Track) -> Nodes:
+        """Return the nodes of a track at whose first one the robot stands, or of a better way."""
+        nodes, table, outlook = track.nodes, self._table, self._outlook(now_s)
+        if table is None or outlook is None or table.goal != nodes[-1] or len(nodes) < 2:
+            return nodes
+        return _better(nodes, self.planner.look_ahead.way(
+            table, outlook, self.planner.ways_out(nodes[0], body.pose.yaw_rad),
+            self._after_s(body, track, 0), nodes))
+
+    def _after_s(self, body: Odometry, track: Track, index: int) -> float:
+        """Return about when the robot gets to a node of its track [s from now]."""
+        nodes, robot = track.nodes[:index + 1], self.planner.robot
+        way_m = sum(track.roadmap.edge(a, b).length_m for a, b in zip(nodes, nodes[1:]))
+        return ((way_m - track.offset_m(body.pose.x_m, body.pose.y_m)) / robot.speed_mps
+                + speeding_up_s(body.motion.speed_mps, robot.speed_mps, robot.acceleration_mps2))
+
+
+def _better(nodes: Nodes, found: Nodes) -> Nodes:
+    """Return a way that was found, unless it is none, the same, or comes to a node twice."""
+    return found if found and found != nodes and len(set(found)) == len(found) else nodes
