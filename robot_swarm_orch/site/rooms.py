@@ -5,8 +5,8 @@ Where robots may leave the derived directions of streets (`streets.py`): everywh
 
 Most two-way streets lead one way by derivation, which costs detours where few robots drive. A
 robot that knows that nobody comes along a street may as well drive against its direction. Not so
-in rooms, small parts of the floor with a single way in: there everybody meets everybody at the
-door, and directions are what keeps them out of each other's way.
+in rooms, small parts of the floor that hang on the rest by single streets: there everybody meets
+everybody at the door, and directions are what keeps them out of each other's way.
 """
 
 from typing import Set, Tuple

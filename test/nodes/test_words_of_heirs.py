@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What robots and leader say of heirs, queues, ways and full streets comes through the wire whole."""
+"""What is said of heirs, queues, ways and full streets comes through the wire whole."""
 
 from dataclasses import replace
 from math import inf, nan

@@ -81,6 +81,15 @@ def test_of_two_equal_ways_a_robot_takes_the_one_that_nobody_crosses_just_then(c
     assert way(OPEN, start, goal, told(across, start_s=12.0), pi / 4, known=known) == known
 
 
+def test_no_crowd_drives_a_robot_into_a_node_that_is_blocked():
+    start, goal = AGAINST[0], AGAINST[-1]
+    beside = {node: 600.0 for node in range(SIDE * SIDE) if node not in AGAINST}
+    found = DIRECTED.look_ahead.way(
+        DIRECTED.table_ahead(goal, beside, (), b''),
+        Outlook(told(*[AGAINST[::-1]] * 200), -1, 0.0), DIRECTED.ways_out(start, 0.0), 0.0)
+    assert found == AGAINST
+
+
 walks = st.lists(st.lists(st.integers(0, SIDE * SIDE + 3), max_size=20).map(tuple), min_size=1,
                  max_size=12)
 nodes = st.integers(0, SIDE * SIDE - 1)

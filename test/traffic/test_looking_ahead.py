@@ -6,11 +6,20 @@ from dataclasses import replace
 
 from grid_fleet import Fleet, street
 import pytest
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.queues import Queues
+from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
-from robot_swarm_orch.edge.routes import navigator
+from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle
+from robot_swarm_orch.edge.base import Track
+from robot_swarm_orch.edge.roadmap import roadmap_of
+from robot_swarm_orch.edge.routes import navigator, way_finder
+from robot_swarm_orch.edge.routes.look_ahead import LookAhead
 from robot_swarm_orch.edge.routes.navigator import Navigator
-from robot_swarm_orch.types import Ways
+from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Blockage, FleetView, Odometry, Pose, STANDSTILL, Ways
 
 LONG = 30
 HALL = [cell for y in range(4) for cell in street(LONG, y)]
@@ -77,11 +86,67 @@ def haunted(monkeypatch):
     return fleet
 
 
-def test_a_robot_arrives_though_it_hears_of_somebody_on_whichever_way_it_takes(monkeypatch):
-    fleet, routes = haunted(monkeypatch), set()
-    fleet.until(lambda: routes.add(getattr(fleet.robots['r0'].outputs, 'route', ())[-12:])
+def test_a_robot_changes_its_mind_only_when_it_has_got_nearer_and_so_arrives(monkeypatch):
+    fleet, way, left_s = haunted(monkeypatch), LookAhead.way, []
+
+    def watched(self, table, outlook, first, after_s, known=()):
+        if known:
+            nodes = fleet.robots['r0'].agent.track.nodes
+            left_s.append(table.to_go_s[fleet.planner.graph.arc(nodes[-len(known) - 1], known[0])])
+        return way(self, table, outlook, first, after_s, known)
+    monkeypatch.setattr(LookAhead, 'way', watched)
+    fleet.until(lambda: fleet.errands.reached, 150.0)
+    assert len(left_s) > 5
+    assert all(before - after > 2.0 for before, after in zip(left_s, left_s[1:]))
+
+
+def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatch):
+    fleet, sideways = haunted(monkeypatch), set()
+    fleet.until(lambda: fleet.world.x[0] > 3.0)
+    agent = fleet.robots['r0'].agent
+    route = agent.track.nodes
+    shut = {(a, b) for a in range(len(HALL)) for b in fleet.site.successors[a]
+            if 22 <= HALL[a][0] == HALL[b][0] < 28} - set(zip(route, route[1:]))
+    monkeypatch.setattr(WayBook, 'of', lambda *_, of=WayBook.of: (
+        of(*_) if agent.way._blocked_edges else Ways((), bytes(1), (0.0,))))
+    fleet.operate(Blockage((), tuple(sorted(shut)), True))
+    fleet.until(lambda: agent.way._blocked_edges)
+    fleet.until(lambda: sideways.update(zip(agent.track.nodes, agent.track.nodes[1:]))
                 or fleet.errands.reached, 150.0)
-    assert len(routes) > 15, 'it did change its mind'
+    assert len(sideways) > LONG + 10 and not sideways & shut
+
+
+@pytest.mark.parametrize('thinks_again', [True, False])
+def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch, thinks_again):
+    fleet = Fleet(street(12) + street(12, 1), [((0, 0), (11, 0))], against_cost_s=0.01)
+    others = []
+    monkeypatch.setattr(WayBook, 'of', lambda *_: Ways(
+        tuple(others), bytes((0, len(others))), (0.0, 0.0)))
+    monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [0])
+    monkeypatch.setattr(Traffic, '_why_not', lambda self, wish, why_not=Traffic._why_not: (
+        Obstacle(0, 'ring') if node(fleet, 1, 0) in wish.next_unit else why_not(self, wish)))
+    if not thinks_again:
+        monkeypatch.setattr(way_finder, '_STUCK_S', 1e9)
+    fleet.run(5.0)
+    others += [node(fleet, x, 0) for x in range(6, -1, -1)]
+    fleet.run(10.0)
+    assert (fleet.world.y[0] > 1.0) == thinks_again
+
+
+def test_a_better_way_adds_no_doorway():
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0], 'd': [3, 3], 'e': [0, 3], 'f': [6, 3]},
+        'edges': [list(pair) for pair in ('ab', 'bc', 'ae', 'ed', 'df', 'fc')],
+        'devices': {'gate': {'nodes': ['d']}}, 'against_cost_s': 0.01})
+    planner = Planner(site, RobotConfig())
+    guide, body = Navigator('r0', planner), Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0)
+    guide.hear(0.0, FleetView(1, 'c1', 1, site.hash, (), ('r0', 'r1'), (), (), 0, 0, 0,
+                              ways=Ways((2, 1, 0), bytes((0, 3)), (0.0, 0.0))))
+    track = Track(roadmap_of(site), planner.robot, (0,))
+    track.nodes = guide.route(0.0, body, track, 0, 0.0, 2, {}, ())
+    assert track.nodes == guide.revised_at_rest(0.0, body, track) == (0, 1, 2)
+    assert 3 in planner.look_ahead.way(guide._table, guide._outlook(0.0),
+                                       planner.ways_out(0, 0.0), 0.0), 'though it is quicker'
 
 
 def test_what_a_robot_holds_stays_part_of_its_way(monkeypatch):

@@ -29,6 +29,9 @@ _HEAD_ON_S, _HEAD_ON_WITHIN_S = 14.0, 12.0
 """What a node costs that another robot passes the other way at the same time; and how long before
 or after that it costs nothing any more [s]."""
 
+_NODE_MAX_S = 2.0 * _HEAD_ON_S
+"""What others make one node cost at most: no crowd is worse than a way that is blocked [s]."""
+
 _OPPOSITE = -0.9
 """Directions whose cosine is below this are opposite."""
 
@@ -181,7 +184,7 @@ class LookAhead:
                 cost_s += _CROSSING_SHARE * max(0.0, self._across_s - apart_s)
             elif at_s > comes_s:
                 wait_s = max(wait_s, self._behind_s - apart_s)
-        return cost_s, wait_s
+        return min(cost_s, _NODE_MAX_S), wait_s
 
     def _nodes(self, table: Table, reached: Dict[int, Tuple[float, float, int]],
                last: int) -> Nodes:

@@ -93,6 +93,7 @@ class WayFinder:
         if goal < 0:
             track.nodes = track.nodes[:committed + 1]
             self._waiting_since_s = None
+            self._navigator.rest()
             return
         if self.no_way and now_s < self._look_again_s:
             return
