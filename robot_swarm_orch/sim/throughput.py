@@ -20,7 +20,7 @@ from robot_swarm_orch.site import load_site
 
 
 def main(arguments=None) -> int:
-    """Run a fleet in virtual time and print what it did; return 1 if a judge found something."""
+    """Run a fleet in virtual time and print what it did; return 1 if anything went wrong."""
     parser = argparse.ArgumentParser(description='a whole fleet in virtual time')
     parser.add_argument('--site', default='config/site.yaml', help='site file')
     parser.add_argument('--robots', type=int, default=100)
@@ -39,9 +39,10 @@ def main(arguments=None) -> int:
     cluster = Cluster(site, chosen.robots, chosen.seed, ClusterOptions(
         network=network, world=WorldOptions(physics=chosen.physics,
                                             slippery_patches=chosen.slippery_patches)))
-    started = perf_counter()
+    started, stuck = perf_counter(), set()
     while cluster.now_s < chosen.duration - STEP_S / 2:
         cluster.run(min(10.0, chosen.duration - cluster.now_s))
+        stuck.update(cluster.stuck())
         if 0.0 < chosen.kill_leader_at <= cluster.now_s:
             chosen.kill_leader_at = 0.0
             leader = cluster.leader()
@@ -62,7 +63,8 @@ def main(arguments=None) -> int:
                                 for name in cluster.client.done_s})
     violations = cluster.judges.violations()
     print(f'violations: {len(violations)}', *violations[:20], sep='\n  ')
-    return 1 if violations else 0
+    print(f'robots that stood for more than a minute on their way: {len(stuck)}', *sorted(stuck))
+    return 1 if violations or stuck else 0
 
 
 def _progress(cluster) -> str:

@@ -8,8 +8,8 @@ from grid_fleet import Fleet, street
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.hindrances import Hindrances
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
-from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
 from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle
 from robot_swarm_orch.edge.base import Track
@@ -123,7 +123,7 @@ def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch
     monkeypatch.setattr(WayBook, 'of', lambda *_: Ways(
         tuple(others), bytes((0, len(others))), (0.0, 0.0)))
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [0])
-    monkeypatch.setattr(Traffic, '_why_not', lambda self, wish, why_not=Traffic._why_not: (
+    monkeypatch.setattr(Hindrances, 'why_not', lambda self, wish, why_not=Hindrances.why_not: (
         Obstacle(0, 'ring') if node(fleet, 1, 0) in wish.next_unit else why_not(self, wish)))
     if not thinks_again:
         monkeypatch.setattr(way_finder, '_STUCK_S', 1e9)

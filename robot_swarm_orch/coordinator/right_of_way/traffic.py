@@ -36,8 +36,8 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 11. *Pushing.* Robots that wait for each other all the same, or for one who has nothing to do, are
     told to make way (`pushing.py`); newcomers are not (`pauses.py`).
 
-What keeps a robot from its next unit is said by one rule, `_why_not`. It gives nodes by it, and
-keeps its answer for people (`obstacle`).
+What keeps a robot from its next unit is said by one rule (`hindrances.py`). Nodes are given by it,
+and its answer is kept for people (`obstacle`).
 
 A row is due when it would free a node, give one, or when the robot still wants a node that it owns
 (so the grant was lost).
@@ -48,9 +48,11 @@ from math import hypot
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.by_hand import ByHand
-from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
+from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.heirs import Heirs
+from robot_swarm_orch.coordinator.right_of_way.hindrances import Hindrances
+from robot_swarm_orch.coordinator.right_of_way.limits import Limits
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.rings import Rings
@@ -58,9 +60,8 @@ from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
 from robot_swarm_orch.coordinator.right_of_way.survey import Survey
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
-from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle, Wish
+from robot_swarm_orch.coordinator.right_of_way.wish import Wish
 from robot_swarm_orch.coordinator.state.pauses import Pauses
-from robot_swarm_orch.site.parts import part_named
 from robot_swarm_orch.types import incarnation_of, Reason
 
 _QUEUE_S = 0.1
@@ -95,12 +96,9 @@ class Traffic:
         the site, if they are worked out already.
         """
         self.keeper = keeper
-        self._pauses = pauses or Pauses()
-        self._area_nodes = {}  # of areas that are paused, or were
         self._site = site
         cost_s, admit = ((self._distance_m, None) if travel is None
                          else (travel.least_s, travel.admit))
-        self._advisor = Advisor(site, self._open_neighbours, cost_s, admit, self._barred_to)
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
         self._following_m = _FOLLOWING_S * robot.speed_mps
         self._units = units or Units(site)
@@ -108,11 +106,15 @@ class Traffic:
         self._areas = Areas(site, keeper.owner)
         self._by_hand = ByHand(site)
         self._devices = devices or Devices(site, 0, robot, coordinator, 0.0)
-        self._open_doors = frozenset()
+        limits = self._limits = Limits(site, keeper, pauses or Pauses(), self._areas,
+                                       self._devices)
+        self._advisor = Advisor(site, limits.open_neighbours, cost_s, admit, limits.barred_to)
         self._junction = self._units.junction
         self._wishes = {}
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._rings = Rings(keeper, self._by_hand, self._wishes, self._claims)
+        self._hindrances = Hindrances(site, keeper, self._survey, self._claims, self._rings,
+                                      self._areas, limits, self._advisor)
         self.heirs = Heirs(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = WayBook(site, robot, self._units, self._survey, self._wishes)
         self.queues, self.loads = Queues(self._wishes), StreetLoads(self._units, self.ways.edges)
@@ -158,7 +160,7 @@ class Traffic:
         self._claims.begin(promised)
         self.heirs.begin()
         self._areas.count(promised)
-        self._open_doors = self._devices.open_nodes(now_s)
+        self._hindrances.open_doors = self._devices.open_nodes(now_s)
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
         needy = [wish for wish in pending
@@ -215,7 +217,7 @@ class Traffic:
         """Return the prefix of the wanted nodes to give now; None if there is nothing to say."""
         wanted, before = wish.report.wanted, wish.count
         while self._is_short(wish):
-            wish.obstacle = self._why_not(wish)
+            wish.obstacle = self._hindrances.why_not(wish)
             if wish.obstacle is None:
                 if self.heirs.awaited(wish):
                     break
@@ -228,118 +230,9 @@ class Traffic:
             return wanted[:wish.count]
         return None
 
-    def _why_not(self, wish):
-        """Return what keeps a robot from its next unit (Obstacle), None if it may have it."""
-        number, unit = wish.number, wish.next_unit
-        first = wish.report.wanted[wish.count]
-        if self.is_paused(number) or self._is_in_paused_area(unit):
-            return Obstacle(first, 'paused')
-        if self._advisor.holds_back(number):
-            return Obstacle(first, 'plan')
-        if not unit:
-            return Obstacle(wish.report.wanted[-1], 'junction')
-        shut = self._shut_ahead(wish)
-        if shut is not None:
-            return Obstacle(shut, 'shut')
-        barred = self._barred_ahead(wish)
-        if barred is not None:
-            return Obstacle(barred, 'barred')
-        if self._areas.closed_to(number, unit):
-            return Obstacle(next(node for node in unit if self._areas.closed_to(number, (node,))),
-                            'area')
-        return self._why_not_free(wish) or self._why_ring(wish) or self._why_door(wish)
-
-    def _why_not_free(self, wish):
-        """Return the first node of a robot's next unit that is not free for it, as Obstacle."""
-        number = wish.number
-        for node in wish.next_unit:
-            holder = self._claims.holder(node)
-            if holder == NOBODY:
-                return Obstacle(node, 'shut')
-            if holder not in (None, number):
-                return Obstacle(node, 'blocked' if node in self.keeper.blocked else 'held', holder)
-            promised = self._claims.promised.get(node, number)
-            if promised != number:
-                return Obstacle(node, 'promised', promised)
-        return None
-
-    def _why_ring(self, wish):
-        """Return the next node as Obstacle if giving a free unit would close a ring."""
-        if (self._junction[wish.end] or wish.number in self._advisor.to
-                or not self._would_ring(wish)):
-            return None
-        return Obstacle(wish.next_unit[0], 'ring')
-
-    def _why_door(self, wish):
-        """Return the first doorway of a robot's next unit that is not open, as Obstacle."""
-        guards = self._site.guards
-        entered = guards[wish.end].cabin if wish.end in guards else frozenset()
-        for node in wish.next_unit:
-            if node not in guards or node in entered:
-                continue
-            if node not in self._open_doors and not self._survey.is_at(wish.report.pose, node):
-                return Obstacle(node, 'device')
-            entered |= guards[node].cabin  # which is open at one level, and rides to the next
-        return None
-
     def is_paused(self, number):
         """Return whether a robot is paused, or is in an area that is."""
-        return (self._pauses.holds(self.keeper.names[number])
-                or self._is_in_paused_area(self.keeper.owned[number]))
-
-    def _is_in_paused_area(self, nodes):
-        """Return whether one of these nodes is in an area that is paused."""
-        return bool(self._pauses.areas) and any(
-            not self._nodes_of(name).isdisjoint(nodes) for name in self._pauses.areas)
-
-    def _nodes_of(self, area):
-        """Return the nodes of an area, none if the site no longer has it."""
-        if area not in self._area_nodes:
-            part = part_named(area, self._site)
-            self._area_nodes[area] = frozenset() if part is None else part.nodes
-        return self._area_nodes[area]
-
-    def _shut_ahead(self, wish):
-        """Return where the first edge of a robot's next unit leads that is blocked, or None."""
-        shut = self.keeper.shut_edges
-        edges = shut and self._survey.edges_ahead(wish)
-        return next((edge[1] for edge in edges if edge in shut), None)
-
-    def _barred_to(self, number):
-        """Return the nodes where a robot may not be."""
-        return self._site.barred_to(self.keeper.names[number])
-
-    def _barred_ahead(self, wish):
-        """Return the first node of a robot's next unit where it may not be, or None."""
-        barred = self._barred_to(wish.number)
-        if not barred:
-            return None
-        return next((node for node in (wish.end, *(b for _, b in self._survey.edges_ahead(wish)))
-                     if node in barred), None)
-
-    def _open_neighbours(self, node):
-        """
-        Return where a robot can make way to: not into what is shut or full.
-
-        In a free zone that is another spot, not a door, which is no place to wait. Nor is a
-        doorway, so that it is what lies behind.
-        """
-        zone, following = self._site.free_zone_at(node), self._site.successors[node]
-        if zone is not None and len(zone.spots) > 1:
-            following = [spot for spot in zone.spots if spot != node]
-        if self._site.devices:
-            following = [after for after in following if after not in self._site.guards]
-            following += [after for (before, after), way in self._site.passages.items()
-                          if before == node and self._devices.closed.isdisjoint(way)
-                          and self._site.rides.keys().isdisjoint(zip(way, way[1:]))]
-        return [after for after in following
-                if (node, after) not in self.keeper.shut_edges
-                and not self._is_in_paused_area((after,))
-                and not self._areas.leads_into_full(node, after)]
-
-    def _would_ring(self, wish):
-        """Return whether standing at the end of its next unit would close a ring."""
-        return self._rings.would_close(wish.number, wish.unit[1], self._survey.after_next(wish))
+        return self._limits.is_paused(number)
 
     def _follow(self, wish):
         """
@@ -357,15 +250,15 @@ class Traffic:
                      or not self._site.guards.keys().isdisjoint(unit[:free])):
             return False  # nobody waits in a doorway
         if (not all(self._claims.is_being_left(node, number) for node in unit[free:])
-                or self._would_ring(wish)):
+                or self._hindrances.would_ring(wish)):
             return False
         if free:
             self._give(number, unit[:free])
             wish.count += free
             wish.ahead_m += self._units.edges[wish.end, unit[free - 1]][0]
             wish.end, wish.next_unit = unit[free - 1], unit[free:]
-            wish.obstacle = self._why_not_free(wish)
-        is_heir = self._why_door(wish) is None and self.heirs.name(wish)
+            wish.obstacle = self._hindrances.why_not_free(wish)
+        is_heir = self._hindrances.why_door(wish) is None and self.heirs.name(wish)
         if free or is_heir:
             self._claims.promise(number, unit[free:])
             self._areas.promise(number, unit[free:])
@@ -404,8 +297,7 @@ class Traffic:
         return (self._is_one_place(report.held, end) and now_s - wish.moved_s >= _STANDS_S
                 and now_s - wish.heard_s < _PROMISE_S
                 and not self._advisor.is_involved(wish.number)
-                and not self.is_paused(wish.number)
-                and self.keeper.names[wish.number] not in self._pauses.newcomers
+                and self._limits.may_be_pushed(wish.number)
                 and report.safety in (Reason.NONE, Reason.AUTHORITY)
                 and (report.goal >= 0 or not report.order_id)
                 and (not wish.count or report.wanted[:1] == ())
