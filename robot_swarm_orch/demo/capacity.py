@@ -18,7 +18,7 @@ MOST, LEAST = 100, 5
 _FILLED = 0.5
 # A robot costs about so many times its ticks, messages and simulation included; coordinators, page
 # and judges take as much as so many ticks a period, however few robots there are.
-_PER_TICK, _BESIDE = 10.5, 190.0
+_PER_TICK, _BESIDE = 11.0, 200.0
 _ROBOTS, _JOIN_S, _SLICE_S, _SLICES = 8, 1.5, 0.1, 12
 
 

@@ -249,7 +249,7 @@ class RobotAgent:
                 self.counters.refuse('grant_other_group')
         floor = self.where.floor
         if inputs.view is not None and self.book.knows(inputs.view.site_hash):
-            self.way.hear(inputs.now_s, inputs.view)
+            self.way.hear(inputs.view, inputs.now_s)
             if floor is not None:
                 floor.company.hear_view(inputs.view, inputs.now_s)
         if floor is not None and floor.has_lapsed(

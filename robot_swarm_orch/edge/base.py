@@ -138,7 +138,8 @@ class Track:
         self.nodes = tuple(nodes)
         self.slack_m = OVERSHOOT_SHARE * config.position_error_m
         self._first: Tuple[Any, ...] = (None,)
-        self._horizon = self._run = self._first
+        self._horizon: Tuple[Any, ...] = (None,)
+        self._run: Tuple[Any, ...] = (None,)
 
     @property
     def first(self) -> Optional[Edge]:

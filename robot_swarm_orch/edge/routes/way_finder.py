@@ -55,8 +55,8 @@ class WayFinder:
         self._waiting_since_s = self._look_again_s = None
         self._patience_s = config.replan_after_s
 
-    def hear(self, now_s: float, view: FleetView) -> None:
-        """Take in what the leader says is blocked, and where others drive."""
+    def hear(self, view: FleetView, now_s: float = -inf) -> None:
+        """Take in what the leader says is blocked; with a time also where others drive."""
         self._blocked = frozenset(view.blocked)
         self._navigator.hear(now_s, view)
         self._told_edges = view.blocked_edges
