@@ -33,6 +33,8 @@ _STANDS_M = 0.001
 # A horizon that would end on a junction is extended by at most this many nodes beyond it.
 _BEYOND_JUNCTION = 4
 
+Run = Tuple[Tuple[Edge, ...], Optional[Edge]]
+
 
 @dataclass(frozen=True)
 class Progress:
@@ -137,9 +139,10 @@ class Track:
         self.config = config
         self.nodes = tuple(nodes)
         self.slack_m = OVERSHOOT_SHARE * config.position_error_m
-        self._first: Tuple[Any, ...] = (None,)
-        self._horizon: Tuple[Any, ...] = (None,)
-        self._run: Tuple[Any, ...] = (None,)
+        # Each after what it was worked out for.
+        self._first: Tuple[Nodes, Optional[Edge]] = ((), None)
+        self._horizon: Tuple[Nodes, int, List[int]] = ((), 0, [])
+        self._run: Tuple[Nodes, FrozenSet[int], Run] = ((), frozenset(), ((), None))
 
     @property
     def first(self) -> Optional[Edge]:
@@ -294,13 +297,13 @@ class Track:
         held on the first edge alone.
         """
         if self._run[0] is not self.nodes or self._run[1] != held:
-            self._run = self.nodes, frozenset(held), *self._find_run(held)
-        nodes, _, edges, next_edge = self._run
+            self._run = self.nodes, frozenset(held), self._find_run(held)
+        edges, next_edge = self._run[2]
         if edges and not (edges[0].lock <= held or self._may_go_on(held.union(leaving), x_m, y_m)):
-            edges, next_edge = (), edges[0]
-        return Base(nodes[0], edges, next_edge, self.slack_m)
+            return Base(self.nodes[0], (), edges[0], self.slack_m)
+        return Base(self.nodes[0], edges, next_edge, self.slack_m)
 
-    def _find_run(self, held: FrozenSet[int]) -> Tuple[Tuple[Edge, ...], Optional[Edge]]:
+    def _find_run(self, held: FrozenSet[int]) -> Run:
         """Return the run's edges if the first one may be driven, and the edge after them."""
         site = self.roadmap.site
         edges: List[Edge] = []
