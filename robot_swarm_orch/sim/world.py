@@ -210,8 +210,7 @@ class World:
         if self.options.pose_noise_m:
             bound = self.options.pose_noise_m
             self._pose_error = self._noise.uniform(-bound, bound, (2, len(self.robots)))
-        if self._working:
-            self._work()
+        self._work()
         moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
         for robot in np.flatnonzero(moving != self._moving):
             self.note('moves' if moving[robot] else 'rests', robot)

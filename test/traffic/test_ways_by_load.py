@@ -45,9 +45,10 @@ def test_robots_plan_by_the_loads_that_their_leader_tells(monkeypatch):
     assert heard[0] == b'' and any(heard[1])
 
 
-def leavers(is_dead=False):
+def leavers(is_dead=False, **more):
     """Return how many of 14 robots that start in a queue take to the street beside it."""
-    fleet = Fleet(street(40) + street(40, 1), [((13 - n, 0), (39 - n, 0)) for n in range(14)])
+    fleet = Fleet(street(40) + street(40, 1), [((13 - n, 0), (39 - n, 0)) for n in range(14)],
+                  **more)
     if is_dead:
         fleet.kill_robot('r0')
     left = set()
@@ -59,6 +60,10 @@ def test_nobody_leaves_a_queue_that_moves_since_the_leader_says_so(monkeypatch):
     assert leavers() == 0
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [])
     assert leavers() >= 5
+
+
+def test_nor_do_robots_that_look_ahead():
+    assert leavers(against_cost_s=20) == 0
 
 
 def test_robots_leave_a_queue_whose_head_has_broken_down():

@@ -44,7 +44,7 @@ class WayBook:
         None on a site whose streets have no derived directions: there a robot seldom has a choice
         of ways in the next seconds.
         """
-        if not self._site.against or len(numbers) > _ROBOTS_MAX:
+        if not (self._site.against and self._site.against_cost_s) or len(numbers) > _ROBOTS_MAX:
             return Ways()
         nodes: List[int] = []
         counts, starts_s = bytearray(), []
