@@ -54,7 +54,10 @@ def test_the_slider_reaches_no_further_than_the_gateway_remembers(page):
     with ServedFleet(2) as served:
         open_desk(page, served)
         page.wait_for_function('() => Number(desk.past.slider.min) < 0')
-        assert page.evaluate('desk.past.present + Number(desk.past.slider.min)'
-                             ' - desk.past.oldest') == pytest.approx(0.0, abs=1.0)
+        # Frames come between two drawings, and the slider follows with the next: so draw, then ask
+        assert page.evaluate(
+            '() => { const { past } = desk; past.step(past.shownAt);'
+            ' return past.present + Number(past.slider.min) - past.oldest; }'
+        ) == pytest.approx(0.0, abs=0.51)
         page.evaluate('desk.past.enter(desk.past.present - 500)')  # as if it had reached further
         page.wait_for_function('() => desk.past.fleet.robots.length === 2')
