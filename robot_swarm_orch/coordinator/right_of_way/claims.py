@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who has which node once the rows that a traffic decision has made so far are applied."""
 
-from typing import Dict, Iterable, List, Optional
+from typing import Dict, Iterable, List, Optional, Set
 
 from robot_swarm_orch.coordinator.right_of_way.by_hand import ByHand
 from robot_swarm_orch.coordinator.right_of_way.wish import Wish
@@ -20,12 +20,14 @@ class Claims:
         self._keeper, self._by_hand, self._wishes = keeper, by_hand, wishes
         self._given: Dict[int, int] = {}
         self._freed: set = set()
+        self._waited_for: Set[int] = set()
         self.promised: Dict[int, int] = {}  # node -> the robot for which it is kept
 
     def begin(self, promised: Dict[int, int]) -> None:
         """Begin a decision."""
         self._given.clear()
         self._freed.clear()
+        self._waited_for.clear()
         self.promised = promised
 
     def free(self, nodes: Iterable[int]) -> None:
@@ -67,7 +69,17 @@ class Claims:
         """Return whether nothing but its owner keeps others from a node."""
         return node not in self._keeper.shut_nodes and node not in self._by_hand.holder
 
-    def is_being_left(self, node: int, number: int) -> bool:
+    def wait_for(self, nodes: Iterable[int]) -> None:
+        """Let nobody whose turn comes later in this decision follow another onto these nodes."""
+        self._waited_for.update(nodes)
+
+    def not_to_follow_onto(self, number: int, nodes: Iterable[int]) -> List[int]:
+        """Return those of some nodes that are not being left, or for which another waits."""
+        return [node for node in nodes if not self._is_being_left(node, number)
+                or node in self._waited_for and self.promised.get(node) != number
+                and self.holder(node) != number]
+
+    def _is_being_left(self, node: int, number: int) -> bool:
         """Return whether a node's holder will leave it without being given anything more."""
         promised = self.promised.get(node)
         if promised is not None and promised != number:

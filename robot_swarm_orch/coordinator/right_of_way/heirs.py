@@ -4,11 +4,10 @@
 Whom the leader names the heir of a node, so that it can move up behind the node's owner.
 
 An heir is named only behind a robot that owns the way on, so it will not wait long. For all other
-rules of the policy the node then counts as given. Nobody becomes heir of a node for which another
-robot has waited longer: a convoy would else keep a crossing for ever from one that cannot follow.
+rules of the policy the node then counts as given.
 """
 
-from typing import Dict, Optional, Set, Tuple
+from typing import Dict, Optional, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.survey import Survey
@@ -32,7 +31,6 @@ class Heirs:
         """Begin a decision."""
         self.named: Tuple[Tuple[int, int], ...] = ()
         self.declining: Tuple[int, ...] = ()
-        self._waited_for: Set[int] = set()
 
     def hear(self, wish: Wish) -> bool:
         """Note an heir that declines; return whether it and the log differ, so a row is due."""
@@ -53,10 +51,9 @@ class Heirs:
     def name(self, wish: Wish) -> bool:
         """Name a robot the heir of its next node, which is being left; False if it can't be."""
         node = wish.next_unit[0]
-        if not (self.are_named and wish.report.follows and node not in self._waited_for
+        if not (self.are_named and wish.report.follows
                 and self._site.may_move_up(wish.end, node) and self._leads_on(wish, node)
                 and self._survey.is_plain_ahead(wish)):
-            self._waited_for.update(wish.next_unit)
             return False
         self.named += ((wish.number, node),)
         self._survey.step(wish, as_heir=True)

@@ -1,14 +1,19 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which robots wait in a queue that moves. They are told so, and do not look for another way.
+Who waits for whom: which queues move, and whose turn it is where queues join.
 
 A robot sees its neighbours stand, but not why. The leader knows who waits for whom up to the head
-of the queue, and whether that one drives, or has just begun to work at its place.
+of the queue, and whether that one drives, or has just begun to work at its place. Those in a queue
+that moves are told so, and do not look for another way.
+
+If two streets took turns wherever they join, a street would get half as much for each one that
+joins it further on. So a robot that has waited long lends its turn to all that it waits for, as a
+task lends its priority to the holder of a lock: the next gap then travels all the way back to it.
 """
 
 from math import inf
-from typing import Dict, List
+from typing import Dict, List, Mapping
 
 from robot_swarm_orch.coordinator.right_of_way.wish import Wish
 from robot_swarm_orch.types import Reason
@@ -20,6 +25,12 @@ _MOVES_S = 3.0
 _WORKS_S = 20.0
 """Who works at a place for longer is no longer waited for [s]."""
 
+_PATIENT_S = 20.0
+"""Who has waited longer for one node is in no queue that moves, whatever its head does [s]."""
+
+_LENDS_S = 10.0
+"""Who has wanted its next node for this long lends its turn [s]."""
+
 
 class Queues:
     """Follows who waits for whom."""
@@ -28,6 +39,23 @@ class Queues:
         """Look at what the traffic policy knows, as it changes."""
         self._wishes, self._told_s = wishes, -inf
 
+    def lent_s(self, now_s: float, owner: Mapping[int, int]) -> Dict[int, float]:
+        """Return by robot since when the first has waited who lends it a turn, itself included."""
+        lent: Dict[int, float] = {}
+        lenders = sorted((wish.since_s, wish.number) for wish in self._wishes.values()
+                         if wish.obstacle is not None and now_s - wish.since_s >= _LENDS_S)
+        for since_s, lender in lenders:
+            ahead = [lender]
+            while ahead:
+                wish = self._wishes.get(ahead.pop())
+                if wish is None or wish.number in lent:
+                    continue
+                lent[wish.number] = min(since_s, wish.since_s)
+                if wish.obstacle is not None:
+                    ahead += [owner[node] for node in (wish.obstacle.node, *wish.next_unit)
+                              if node in owner]
+        return lent
+
     def to_tell(self, now_s: float) -> List[int]:
         """Return the robots that are to hear now that their queue moves."""
         if now_s - self._told_s < _TELL_S:
@@ -35,7 +63,7 @@ class Queues:
         self._told_s = now_s
         return [wish.number for wish in self._wishes.values()
                 if wish.obstacle is not None and now_s - wish.moved_s > _MOVES_S
-                and self._moves(now_s, wish)]
+                and now_s - wish.since_s <= _PATIENT_S and self._moves(now_s, wish)]
 
     def _moves(self, now_s: float, wish: Wish) -> bool:
         """Return whether the head of a robot's queue gets on; a ring has no head."""

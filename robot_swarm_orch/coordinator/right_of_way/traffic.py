@@ -10,12 +10,14 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     nobody's way. So nobody waits on a junction, and nobody enters an edge without its lock set.
     One exception keeps traffic close: the first nodes of a unit are given when whoever holds the
     others has authority to leave them. They are promised to the follower, and it goes first.
-    Of the first of them it becomes the heir, and moves up behind its owner (`heirs.py`).
+    Of the first of them it becomes the heir, and moves up behind its owner (`heirs.py`). But
+    nobody follows onto a node for which another has waited longer: a convoy would keep it for ever.
 2.  *Look-ahead.* A robot gets units until the way ahead of it suffices for cruising speed: the
     braking distance, plus what it covers while reports, commits and grants travel. No more, so
     that the space between robots stays everybody's.
 3.  *Who first.* Whoever is in an escape route; then who has wanted its next node for longest; then
-    the order's priority; then the lower number. An escape route is crossed in one go.
+    the order's priority; then the lower number. Who has waited long lends its turn to those ahead
+    of it (`queues.py`). An escape route is crossed in one go.
 4.  *No closed rings.* A unit is not given if its end would close a ring of robots each waiting for
     the place of the next. One free place in a ring keeps all of it moving (for one-way streets
     see also E. Roszkowska and S. A. Reveliotis, "On the liveness of guidepath-based,
@@ -161,11 +163,13 @@ class Traffic:
         self.heirs.begin()
         self._areas.count(promised)
         self._hindrances.open_doors = self._devices.open_nodes(now_s)
+        lent_s = self.queues.lent_s(now_s, self.keeper.owner)
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
         needy = [wish for wish in pending
                  if wish.number in freeing or wish.awaits or self._needs_more(wish)]
-        needy.sort(key=lambda wish: (wish.end not in self._site.escape, wish.since_s,
+        needy.sort(key=lambda wish: (wish.end not in self._site.escape,
+                                     lent_s.get(wish.number, wish.since_s), wish.since_s,
                                      -wish.priority, wish.number))
         rows = []
         for wish in needy:
@@ -249,8 +253,9 @@ class Traffic:
                      or self.heirs.awaited(wish)
                      or not self._site.guards.keys().isdisjoint(unit[:free])):
             return False  # nobody waits in a doorway
-        if (not all(self._claims.is_being_left(node, number) for node in unit[free:])
-                or self._hindrances.would_ring(wish)):
+        kept = self._claims.not_to_follow_onto(number, unit[free:])
+        self._claims.wait_for(kept)  # their holders may be let on before the next robot's turn
+        if kept or self._hindrances.would_ring(wish):
             return False
         if free:
             self._give(number, unit[:free])
@@ -258,7 +263,10 @@ class Traffic:
             wish.ahead_m += self._units.edges[wish.end, unit[free - 1]][0]
             wish.end, wish.next_unit = unit[free - 1], unit[free:]
             wish.obstacle = self._hindrances.why_not_free(wish)
-        is_heir = self._hindrances.why_door(wish) is None and self.heirs.name(wish)
+        is_open = self._hindrances.why_door(wish) is None
+        is_heir = is_open and self.heirs.name(wish)
+        if is_open and not is_heir:
+            self._claims.wait_for(unit[free:])
         if free or is_heir:
             self._claims.promise(number, unit[free:])
             self._areas.promise(number, unit[free:])
