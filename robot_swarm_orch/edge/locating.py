@@ -6,7 +6,6 @@ from typing import Iterable, List, Tuple
 
 from robot_swarm_orch.edge.kinematics import wrap_rad
 from robot_swarm_orch.edge.roadmap import Roadmap
-from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, Pose
 
 # How far a robot may stray from a node, or from its edge, by slip or a late command, and still
@@ -32,7 +31,7 @@ def locate(roadmap: Roadmap, held: Iterable[int], pose: Pose, tolerance_m: float
             return (node,)
     best: Tuple[float, ...] = ()
     chosen: Nodes = ()
-    for a, b in _edges_at(site, real):
+    for a, b in _edges_at(roadmap, real):
         edge = roadmap.edge(a, b)
         along = edge.along_m(pose.x_m, pose.y_m)
         if (0.0 <= along <= edge.length_m
@@ -52,9 +51,9 @@ def node_below(roadmap: Roadmap, pose: Pose) -> Nodes:
                  and roadmap.off_node_m(node, pose.x_m, pose.y_m) <= STRAY_M), ())
 
 
-def _edges_at(site: Site, nodes: Iterable[int]) -> List[Tuple[int, int]]:
+def _edges_at(roadmap: Roadmap, nodes: List[int]) -> List[Tuple[int, int]]:
     """Return, in both directions and sorted, the edges that meet one of `nodes`."""
-    ends = set(nodes)
-    pairs = {(a, b) for a in range(site.real_count) for b in site.successors[a]
-             if (a in ends or b in ends) and site.is_street(a, b)}
+    site = roadmap.site
+    pairs = {(a, b) for a in nodes for b in site.successors[a] if site.is_street(a, b)}
+    pairs |= {(a, b) for b in nodes for a in roadmap.into(b)}
     return sorted(pairs | {(b, a) for a, b in pairs})

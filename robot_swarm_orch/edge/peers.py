@@ -38,10 +38,11 @@ class PeerTable:
         if known is not None and (peer.heard_s < known.heard_s or (
                 peer.boot_id == known.boot_id and peer.seq <= known.seq)):
             return False
-        if known is not None:
+        square = _square(peer)
+        if known is not None and peer.robot not in self._squares.get(square, ()):
             self._remove(known)
         self._peers[peer.robot] = peer
-        self._squares.setdefault(_square(peer), {})[peer.robot] = (
+        self._squares.setdefault(square, {})[peer.robot] = (
             complex(peer.pose.x_m, peer.pose.y_m), peer)
         return True
 

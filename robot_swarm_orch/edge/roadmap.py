@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A site seen as edges, each with what is needed of it at every tick."""
 
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from math import atan2, hypot, sqrt
 from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
-import numpy as np
-
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes
+from scipy.spatial import cKDTree
 
 
 class Spot(NamedTuple):
@@ -87,7 +86,6 @@ class Roadmap:
         self.site = site
         self.points = tuple(map(tuple, site.xy.tolist()))
         self._edges: Dict[Tuple[int, int], Edge] = {}
-        self._longest_m: Optional[float] = None
         self._into: Optional[Dict[int, List[int]]] = None
 
     def edge(self, a: int, b: int) -> Edge:
@@ -142,16 +140,19 @@ class Roadmap:
 
     def _edges_near(self, x_m: float, y_m: float, gap_m: float) -> Iterator[Tuple[int, int]]:
         """Yield the streets, in both directions, that may come within a gap of a point."""
-        site = self.site
-        away = np.hypot(*(site.xy[:site.real_count] - (x_m, y_m)).T)
-        if self._longest_m is None:
-            self._longest_m = max(site.edge_length_m(a, b) for a in range(site.real_count)
-                                  for b in site.successors[a])
-        for a in np.flatnonzero(away < gap_m + self._longest_m).tolist():
+        site, (nodes, longest_m) = self.site, self._index
+        for a in nodes.query_ball_point((x_m, y_m), gap_m + longest_m):
             for b in site.successors[a]:
                 if site.is_street(a, b):
                     yield a, b
                     yield b, a
+
+    @cached_property
+    def _index(self) -> Tuple[cKDTree, float]:
+        """Return the nodes by where they are, and the length of the longest edge [m]."""
+        site = self.site
+        return cKDTree(site.xy[:site.real_count]), max(
+            site.edge_length_m(a, b) for a in range(site.real_count) for b in site.successors[a])
 
 
 @lru_cache(maxsize=8)

@@ -170,8 +170,7 @@ def locate_round(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pos
     """Return the edge beside which a robot stands in a corner that it holds; () if in none."""
     owned, site, corners = frozenset(held), roadmap.site, corners_of(roadmap, config)
     best, chosen = -inf, ()  # type: float, Nodes
-    for a, b in ((a, b) for a in range(site.real_count) for b in owned.intersection(
-            site.successors[a]) if site.is_street(a, b)):
+    for a, b in sorted((a, b) for b in owned for a in roadmap.into(b)):
         for corner in (corners.at(a, b, c) for c in owned.intersection(site.successors[b])):
             if corner is None:
                 continue
