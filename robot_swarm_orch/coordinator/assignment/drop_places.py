@@ -214,7 +214,7 @@ class DropPlaces:
         return (self._state.slots.why_taken(place, order.order_id)
                 or self._why_blocked(place, self._node_of(order.robot))
                 or self.out_of_order.get(place)
-                or ('' if self._site.takes_load(place, order.present.load_id) else
+                or ('' if self._site.takes_load(place, order.load_of_leg) else
                     f'{place} takes no load of its kind'))
 
     def _refuge(self, order, node, chosen):

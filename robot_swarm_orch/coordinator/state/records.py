@@ -124,6 +124,11 @@ class OrderRecord:
         return leg_under_way(self)
 
     @property
+    def load_of_leg(self) -> str:
+        """Return the id of the load of the leg that is under way."""
+        return (self if self.kind == OrderKind.MOVE else self.present).load_id
+
+    @property
     def leg_kind(self) -> int:
         """Return the kind of the leg that is under way."""
         return self.present.kind if self.kind == OrderKind.SEQUENCE else self.kind
