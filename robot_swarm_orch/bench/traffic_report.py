@@ -23,7 +23,7 @@ _ROWS = (
     ('longest rest [s]', 'longest_wait_s', '.1f'),
     ('stuck robots', 'robots_stuck', 'd'),
     ('safe stops / robot h', 'safe_stops_per_robot_hour', '.2f'),
-    ('traffic, of a core', 'leader_traffic_share', '.4f'))
+    ('cores for traffic', 'leader_traffic_share', '.4f'))
 
 
 def broken_bounds(figures: dict) -> List[str]:
@@ -104,7 +104,7 @@ def peer_lines(report: dict) -> List[str]:
         tables['breadth_first_s'], tables['dijkstra_s'], report['decision_s']))
     lines.append(
         f'a traffic decision: {decision_ms:.2f} ms of processor time (p50), '
-        f'{peers["decision_in_tables"]:.1f} tables of distances on this map by Dijkstra of SciPy '
+        f'{peers["decision_in_tables"]:.1f} times one search of this map by Dijkstra of SciPy '
         f'{tables["version"]} ({shortest_ms:.2f} ms; breadth first {breadth_ms:.2f} ms)')
     return lines + [f'not compared: {text}' for text in peers['not_compared']]
 
@@ -127,7 +127,7 @@ def _pibt_lines(report, pibt):
              '.2f'),
             ('decision or step, p99 [ms]', 1e3 * decision['p99'], 1e3 * pibt['decision_s']['p99'],
              '.2f'),
-            ('of a core', report['leader_traffic_share'], pibt['core_share'], '.4f')):
+            ('cores for deciding', report['leader_traffic_share'], pibt['core_share'], '.4f')):
         lines.append(f'  {title:30}{ours:10{form}}{theirs:10{form}}')
     lines.append(
         f'  a decision is {pibt["decision_ratio"]:.2f} of a step of pypibt (p50), whose tables of '

@@ -8,9 +8,11 @@ How many orders a fleet carries out in virtual time, and what that costs.
 """
 
 import argparse
+import gc
 import sys
 from time import perf_counter
 
+from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, STEP_S
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.sim.hardware.physics import PHYSICS
@@ -33,12 +35,17 @@ def main(arguments=None) -> int:
     parser.add_argument('--physics', choices=sorted(PHYSICS), default='kinematic')
     parser.add_argument('--slippery-patches', type=int, default=0)
     parser.add_argument('--kill-leader-at', type=float, default=0.0, help='virtual second')
+    parser.add_argument('--coordinators', type=int, choices=(1, 3, 5), default=3)
+    parser.add_argument('--no-lasers', action='store_true',
+                        help='cast no rays: quicker, where nothing but robots is in the way')
     chosen = parser.parse_args(arguments)
     site = load_site(chosen.site)
     network = NetworkOptions(delay_s_mean=chosen.delay, loss_ratio=chosen.loss)
+    voters = tuple(f'c{number + 1}' for number in range(chosen.coordinators))
     cluster = Cluster(site, chosen.robots, chosen.seed, ClusterOptions(
-        network=network, world=WorldOptions(physics=chosen.physics,
-                                            slippery_patches=chosen.slippery_patches)))
+        network=network, coordinator=CoordinatorConfig(voters=voters),
+        scans=not chosen.no_lasers, robot=RobotConfig(scan_required=not chosen.no_lasers),
+        world=WorldOptions(physics=chosen.physics, slippery_patches=chosen.slippery_patches)))
     started, stuck = perf_counter(), set()
     while cluster.now_s < chosen.duration - STEP_S / 2:
         cluster.run(min(10.0, chosen.duration - cluster.now_s))
@@ -49,12 +56,9 @@ def main(arguments=None) -> int:
             cluster.kill_replica(leader)
             print(f'{cluster.now_s:7.1f} s: killed the leader {leader}')
         if round(cluster.now_s) % 50 == 0:
-            print(_progress(cluster), flush=True)
+            print(f'{_progress(cluster)}; after {perf_counter() - started:.0f} s', flush=True)
     wall_s = perf_counter() - started
-    hours = (chosen.duration - chosen.settle) / 3600.0
-    rate = cluster.client.done_between(chosen.settle, chosen.duration) / hours
-    ghost = orders_per_hour_ghost(site, chosen.robots, chosen.seed)
-    print(f'orders/h {rate:.0f}, ghost {ghost:.0f}, ratio {rate / ghost:.3f}')
+    print(_rate(cluster, chosen.settle, chosen.duration))
     per_tick_us = 1e6 * cluster.cpu_s['agents'] / max(1, cluster.agent_ticks)
     print(f'wall {wall_s:.0f} s; agent tick {per_tick_us:.0f} us; shares of virtual time: '
           + ', '.join(f'{name} {spent / chosen.duration:.3f}'
@@ -65,6 +69,15 @@ def main(arguments=None) -> int:
     print(f'violations: {len(violations)}', *violations[:20], sep='\n  ')
     print(f'robots that stood for more than a minute on their way: {len(stuck)}', *sorted(stuck))
     return 1 if violations or stuck else 0
+
+
+def _rate(cluster: Cluster, from_s: float, until_s: float) -> str:
+    """Return a line about the orders that were done in a span, beside the ghost bound."""
+    if until_s <= from_s:
+        return f'orders/h: not counted in a run no longer than --settle {from_s:g}'
+    rate = 3600.0 * cluster.client.done_between(from_s, until_s) / (until_s - from_s)
+    ghost = orders_per_hour_ghost(cluster.site, len(cluster.robots), cluster.seed)
+    return f'orders/h {rate:.0f}, ghost {ghost:.0f}, ratio {rate / ghost:.3f}'
 
 
 def _progress(cluster) -> str:
@@ -78,4 +91,5 @@ def _progress(cluster) -> str:
 
 
 if __name__ == '__main__':
+    gc.set_threshold(50_000, 50, 100)  # as the processes of a fleet have it
     sys.exit(main())
