@@ -13,6 +13,7 @@ import sys
 from time import perf_counter
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, STEP_S
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.sim.hardware.physics import PHYSICS
@@ -35,22 +36,22 @@ def main(arguments=None) -> int:
     parser.add_argument('--physics', choices=sorted(PHYSICS), default='kinematic')
     parser.add_argument('--slippery-patches', type=int, default=0)
     parser.add_argument('--kill-leader-at', type=float, default=0.0, help='virtual second')
-    parser.add_argument('--coordinators', type=int, choices=(1, 3, 5), default=3)
+    parser.add_argument('--coordinators', type=int, choices=(1, 3, 5), default=3,
+                        help='how many vote (default: 3)')
     parser.add_argument('--no-lasers', action='store_true',
                         help='cast no rays: quicker, where nothing but robots is in the way')
     chosen = parser.parse_args(arguments)
-    site = load_site(chosen.site)
-    network = NetworkOptions(delay_s_mean=chosen.delay, loss_ratio=chosen.loss)
-    voters = tuple(f'c{number + 1}' for number in range(chosen.coordinators))
-    cluster = Cluster(site, chosen.robots, chosen.seed, ClusterOptions(
-        network=network, coordinator=CoordinatorConfig(voters=voters),
-        scans=not chosen.no_lasers, robot=RobotConfig(scan_required=not chosen.no_lasers),
-        world=WorldOptions(physics=chosen.physics, slippery_patches=chosen.slippery_patches)))
+    if chosen.robots < 1 or not chosen.duration > 0.0:
+        parser.error('--robots and --duration have to be more than 0')
+    try:
+        cluster = _cluster(chosen)
+    except SwarmError as error:
+        parser.error(str(error))
     started, stuck = perf_counter(), set()
     while cluster.now_s < chosen.duration - STEP_S / 2:
         cluster.run(min(10.0, chosen.duration - cluster.now_s))
         stuck.update(cluster.stuck())
-        if 0.0 < chosen.kill_leader_at <= cluster.now_s:
+        if 0.0 < chosen.kill_leader_at <= cluster.now_s and cluster.leader():
             chosen.kill_leader_at = 0.0
             leader = cluster.leader()
             cluster.kill_replica(leader)
@@ -69,6 +70,16 @@ def main(arguments=None) -> int:
     print(f'violations: {len(violations)}', *violations[:20], sep='\n  ')
     print(f'robots that stood for more than a minute on their way: {len(stuck)}', *sorted(stuck))
     return 1 if violations or stuck else 0
+
+
+def _cluster(chosen: argparse.Namespace) -> Cluster:
+    """Return the fleet that the command line asks for."""
+    voters = tuple(f'c{number + 1}' for number in range(chosen.coordinators))
+    return Cluster(load_site(chosen.site), chosen.robots, chosen.seed, ClusterOptions(
+        network=NetworkOptions(delay_s_mean=chosen.delay, loss_ratio=chosen.loss),
+        coordinator=CoordinatorConfig(voters=voters),
+        scans=not chosen.no_lasers, robot=RobotConfig(scan_required=not chosen.no_lasers),
+        world=WorldOptions(physics=chosen.physics, slippery_patches=chosen.slippery_patches)))
 
 
 def _rate(cluster: Cluster, from_s: float, until_s: float) -> str:

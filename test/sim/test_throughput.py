@@ -5,6 +5,7 @@
 from pathlib import Path
 import re
 
+import pytest
 from robot_swarm_orch.sim import throughput
 from robot_swarm_orch.sim.cluster import Cluster
 
@@ -26,3 +27,12 @@ def test_a_run_fails_and_names_the_robots_that_stand_for_want_of_a_leader(capsys
     monkeypatch.setattr(Cluster.stuck, '__defaults__', (10.0,))
     assert throughput.main([*CHEAP, '--duration', '30', '--kill-leader-at', '10']) == 1
     assert 'on their way: 3 r001 r002 r003' in capsys.readouterr().out
+
+
+@pytest.mark.parametrize('words, cause', [
+    ('--duration 0', '--duration'), ('--robots 0', '--robots'), ('--site nope.yaml', 'nope.yaml'),
+    ('--loss 2', 'loss_ratio')])
+def test_what_can_not_be_run_is_refused_with_its_cause(words, cause, capsys):
+    with pytest.raises(SystemExit, match='2'):
+        throughput.main([*FLEET, *words.split()])
+    assert cause in capsys.readouterr().err.splitlines()[-1]

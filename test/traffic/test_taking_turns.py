@@ -7,6 +7,7 @@ from itertools import pairwise
 from floor_rig import Floor
 from grid_fleet import Fleet, PITCH_M, street
 import pytest
+from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.site import load_site
 
 # A one-way lane from w1 to e3. A street from s to n crosses it at x, and p is a pocket beside e1.
@@ -39,8 +40,8 @@ def test_a_convoy_does_not_claim_from_the_junction_before_it_what_a_pocket_waits
     assert floor.decide() == {0: ('e1',), 1: ()}
 
 
-@pytest.mark.parametrize('waited_s, first', [(5.0, 1), (15.0, 2)])
-def test_who_has_waited_long_lends_its_turn_to_the_robot_ahead(waited_s, first):
+@pytest.mark.parametrize('waited_s, first', [(5.0, 1), (15.0, 2), (150.0, 1)])
+def test_who_has_waited_long_but_not_in_vain_lends_its_turn_to_the_robot_ahead(waited_s, first):
     floor = Floor(SITE, 'w1', 's', 'w2')
     floor.want(0, ['w2'], goal='w2')
     assert floor.decide() == {}
@@ -49,6 +50,19 @@ def test_who_has_waited_long_lends_its_turn_to_the_robot_ahead(waited_s, first):
         floor.want(number, ['x', 'e1'], goal='e1')
         floor.now_s += 0.1
     assert floor.decide() == {first: ('x', 'e1')}
+
+
+def test_a_robot_that_is_paused_lends_no_turn_to_those_who_drive_past():
+    pauses = Pauses()
+    pauses.robots.add('r0')
+    floor = Floor(SITE, 'w1', 's', 'w2', pauses=pauses)
+    floor.want(0, ['w2'], goal='w2')
+    floor.decide()
+    floor.now_s += 15.0
+    for number in (1, 2):
+        floor.want(number, ['x', 'e1'], goal='e1')
+        floor.now_s += 0.1
+    assert floor.decide() == {1: ('x', 'e1')}
 
 
 def test_the_far_end_of_a_lane_gets_on_although_six_full_streets_join_it():

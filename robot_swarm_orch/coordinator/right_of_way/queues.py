@@ -28,8 +28,11 @@ _WORKS_S = 20.0
 _PATIENT_S = 20.0
 """Who has waited longer for one node is in no queue that moves, whatever its head does [s]."""
 
-_LENDS_S = 10.0
-"""Who has wanted its next node for this long lends its turn [s]."""
+_LENDS_S, _IN_VAIN_S = 10.0, 120.0
+"""Who has wanted its next node for this long lends its turn; for so long, no gap will help [s]."""
+
+_TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan'))
+"""Obstacles that a gap ends. Before others a robot would lend its turn to all who drive past."""
 
 
 class Queues:
@@ -43,7 +46,8 @@ class Queues:
         """Return by robot since when the first has waited who lends it a turn, itself included."""
         lent: Dict[int, float] = {}
         lenders = sorted((wish.since_s, wish.number) for wish in self._wishes.values()
-                         if wish.obstacle is not None and now_s - wish.since_s >= _LENDS_S)
+                         if wish.obstacle is not None and wish.obstacle.kind in _TRAFFIC
+                         and _LENDS_S <= now_s - wish.since_s < _IN_VAIN_S)
         for since_s, lender in lenders:
             ahead = [lender]
             while ahead:
@@ -51,7 +55,7 @@ class Queues:
                 if wish is None or wish.number in lent:
                     continue
                 lent[wish.number] = min(since_s, wish.since_s)
-                if wish.obstacle is not None:
+                if wish.obstacle is not None and wish.obstacle.kind in _TRAFFIC:
                     ahead += [owner[node] for node in (wish.obstacle.node, *wish.next_unit)
                               if node in owner]
         return lent
