@@ -51,9 +51,8 @@ def main(arguments=None) -> int:
     while cluster.now_s < chosen.duration - STEP_S / 2:
         cluster.run(min(10.0, chosen.duration - cluster.now_s))
         stuck.update(cluster.stuck())
-        if 0.0 < chosen.kill_leader_at <= cluster.now_s and cluster.leader():
+        if 0.0 < chosen.kill_leader_at <= cluster.now_s and (leader := cluster.leader()):
             chosen.kill_leader_at = 0.0
-            leader = cluster.leader()
             cluster.kill_replica(leader)
             print(f'{cluster.now_s:7.1f} s: killed the leader {leader}')
         if round(cluster.now_s) % 50 == 0:

@@ -16,7 +16,7 @@ from math import inf
 from typing import Dict, List, Mapping
 
 from robot_swarm_orch.coordinator.right_of_way.wish import Wish
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import Nodes, Reason
 
 _TELL_S = 1.0
 _MOVES_S = 3.0
@@ -43,11 +43,10 @@ class Queues:
         self._wishes, self._told_s = wishes, -inf
 
     def lent_s(self, now_s: float, owner: Mapping[int, int]) -> Dict[int, float]:
-        """Return by robot since when the first has waited who lends it a turn, itself included."""
+        """Return the oldest turn, as a `since_s`, of each robot that lends one or is lent one."""
         lent: Dict[int, float] = {}
         lenders = sorted((wish.since_s, wish.number) for wish in self._wishes.values()
-                         if wish.obstacle is not None and wish.obstacle.kind in _TRAFFIC
-                         and _LENDS_S <= now_s - wish.since_s < _IN_VAIN_S)
+                         if _LENDS_S <= now_s - wish.since_s < _IN_VAIN_S and _gap_for(wish))
         for since_s, lender in lenders:
             ahead = [lender]
             while ahead:
@@ -55,9 +54,7 @@ class Queues:
                 if wish is None or wish.number in lent:
                     continue
                 lent[wish.number] = min(since_s, wish.since_s)
-                if wish.obstacle is not None and wish.obstacle.kind in _TRAFFIC:
-                    ahead += [owner[node] for node in (wish.obstacle.node, *wish.next_unit)
-                              if node in owner]
+                ahead += [owner[node] for node in _gap_for(wish) if node in owner]
         return lent
 
     def to_tell(self, now_s: float) -> List[int]:
@@ -79,3 +76,10 @@ class Queues:
             wish = self._wishes[wish.obstacle.holder]
         works = wish.report.safety == Reason.PAYLOAD
         return now_s - wish.moved_s <= (_WORKS_S if works else _MOVES_S)
+
+
+def _gap_for(wish: Wish) -> Nodes:
+    """Return the nodes that others have to leave for a robot; () if it waits for no traffic."""
+    if wish.obstacle is None or wish.obstacle.kind not in _TRAFFIC:
+        return ()
+    return (wish.obstacle.node, *wish.next_unit)

@@ -11,7 +11,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     One exception keeps traffic close: the first nodes of a unit are given when whoever holds the
     others has authority to leave them. They are promised to the follower, and it goes first.
     Of the first of them it becomes the heir, and moves up behind its owner (`heirs.py`). But
-    nobody follows onto a node for which another has waited longer: a convoy would never end.
+    nobody follows onto a node for which another has waited longer, or a convoy would keep it.
 2.  *Look-ahead.* A robot gets units until the way ahead of it suffices for cruising speed: the
     braking distance, plus what it covers while reports, commits and grants travel. No more, so
     that the space between robots stays everybody's.
@@ -163,7 +163,7 @@ class Traffic:
         self.heirs.begin()
         self._areas.count(promised)
         self._hindrances.open_doors = self._devices.open_nodes(now_s)
-        lent_s = self.queues.lent_s(now_s, self.keeper.owner)
+        lent_s = self.queues.lent_s(now_s, self.keeper.owner)  # `_look` forgets the obstacles
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
         needy = [wish for wish in pending

@@ -3,7 +3,7 @@
 """What the fleet state is made of: orders, robots, open commands; and what a batch changed."""
 
 from dataclasses import dataclass, field
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple, Union
 
 from robot_swarm_orch.codec import register
 from robot_swarm_orch.coordinator.state.legs import leg_under_way
@@ -124,9 +124,14 @@ class OrderRecord:
         return leg_under_way(self)
 
     @property
+    def _as_leg(self) -> Union['OrderRecord', Leg]:
+        """Return what has the fields of that leg: a MOVE is its own, and saves making one."""
+        return self if self.kind == OrderKind.MOVE else self.present
+
+    @property
     def load_of_leg(self) -> str:
         """Return the id of the load of the leg that is under way."""
-        return (self if self.kind == OrderKind.MOVE else self.present).load_id
+        return self._as_leg.load_id
 
     @property
     def leg_kind(self) -> int:
@@ -142,8 +147,7 @@ class OrderRecord:
         """Return the name of the 'pick', 'drop' or 'set_down' place of this leg, '' if open."""
         if which == 'set_down':
             return self.refuge
-        # Most orders are their only leg; this is asked often.
-        leg = self if self.kind == OrderKind.MOVE else self.present
+        leg = self._as_leg
         return self.source or leg.pick if which == 'pick' else self.target or leg.drop
 
     def said_of(self, command: OpenCommand) -> Tuple[str, Parameters]:
@@ -152,7 +156,7 @@ class OrderRecord:
 
         What was said of the pick holds where the load stood, also when it is put back there.
         """
-        leg = self if self.kind == OrderKind.MOVE else self.present
+        leg = self._as_leg
         if command.kind in _WORKS:
             return leg.work.action, leg.work.parameters
         if command.kind not in (CommandKind.PICK, CommandKind.DROP):
