@@ -230,9 +230,8 @@ class Demo:
                 self._invite(now_s)
             if steady:
                 for name, at_s in zip(('begin', 'end'), steady):
-                    if t >= at_s:
-                        evidence.steady_metrics.setdefault(
-                            name, evidence.observation.all_metrics())
+                    if t >= at_s and name not in evidence.steady_metrics:
+                        evidence.steady_metrics[name] = evidence.observation.all_metrics()
         if steady:
             evidence.steady_metrics.setdefault('end', evidence.observation.all_metrics())
         evidence.trouble += [f'there was no time for the fault {fault}'
