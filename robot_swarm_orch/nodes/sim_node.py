@@ -175,7 +175,10 @@ class SimNode(Host):
         self.pulse = Pulse(options.step_s, self._step)
 
     def dismantle(self) -> None:
-        """Stop time and close everything."""
+        """Close everything; the truth first, since a large fleet may be killed before the end."""
+        if self._truth is not None:
+            self._truth.close()
+            self._truth = None
         if self._cameras is not None:
             self._cameras.close()
             self._cameras = None
@@ -184,9 +187,6 @@ class SimNode(Host):
             robot.node.destroy_node()
             self.traffic.opened(-1)
         self._robots = []
-        if self._truth is not None:
-            self._truth.close()
-            self._truth = None
 
     def _step(self) -> None:
         """Run one step of the world; while inactive its time stands still."""
