@@ -9,6 +9,7 @@
     autostart: true  # configure and activate at start, without a lifecycle manager
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
+    in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs

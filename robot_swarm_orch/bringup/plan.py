@@ -24,6 +24,8 @@ import yaml
 
 PARTICIPANTS_MAX = 119  # of one domain on one host, see config/fastdds_one_host.xml
 EDGE_NICE, VIZ_NICE, GATEWAY_NICE = (KINDS[kind].nice for kind in ('edge', 'viz', 'gateway'))
+BATCH_ROBOTS = 10
+"""So many robots tick at a time `in_batches`, as in a process that simulates more."""
 RVIZ_PIXELS, RVIZ_BANNER_M = (1280, 930), 6.0  # its view, and what stands above the site
 
 
@@ -280,7 +282,8 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
     on_pose = bool(plan.sim_parameters.get('wheel_odometry'))
     return _process(plan, 'edge', own, {
         'robots': list(robots), 'pose_source': 'pose' if on_pose else 'odom',
-        'odom_is_map_pose': not on_pose, 'nice': EDGE_NICE, 'tick_phase': (number - 1) / of},
+        'odom_is_map_pose': not on_pose, 'nice': EDGE_NICE, 'tick_phase': (number - 1) / of,
+        'in_batches': len(robots) > BATCH_ROBOTS},
         name='edge' if of == 1 else f'edge_{number}')
 
 
@@ -290,7 +293,8 @@ def sim_process(plan: FleetPlan) -> ProcessSpec:
            **plan.robot_parameters}
     # The simulation is the source of time: it must not wait for itself.
     return _process(plan, 'sim', own,
-                    {'use_sim_time': False, 'publish_clock': plan.use_sim_time},
+                    {'use_sim_time': False, 'publish_clock': plan.use_sim_time,
+                     'in_batches': len(plan.robots) > BATCH_ROBOTS},
                     yielding=plan.yielding - {'use_sim_time'})
 
 

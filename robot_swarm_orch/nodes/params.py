@@ -111,6 +111,9 @@ class HostParams:
     autostart: bool = param(True, 'configure and activate at start, without a lifecycle manager')
     executor: str = param('single', "rclpy's executor: single, multi or events")
     nice: int = param(0, 'niceness of all threads: the higher, the more others go first', 0, 19)
+    in_batches: bool = param(
+        False, 'for simulations, cheaper but some milliseconds later: threads that wake wait for '
+        'a core, and the robots of a process tick several at a time')
     metrics_port: int = param(
         0, 'port of the Prometheus endpoint of this process; 0: none', 0, 65535)
     metrics_address: str = param(

@@ -51,6 +51,14 @@ def test_robots_whose_odometry_is_their_wheels_take_their_pose_from_the_localisa
     assert not edge.parameters['odom_is_map_pose']
 
 
+@pytest.mark.parametrize('robots, per_process, batched', [
+    (10, 50, []), (40, 20, ['sim', 'edge_1', 'edge_2']), (20, 1, ['sim'])])
+def test_only_processes_that_simulate_many_robots_work_in_batches(robots, per_process, batched):
+    plan = simulated_fleet(default_site_file(), robots, data_dir='/data',
+                           robots_per_process=per_process)
+    assert [one.name for one in processes(plan) if one.parameters.get('in_batches')] == batched
+
+
 def test_a_process_draws_the_fleet_when_asked_to_and_gives_way_to_all_others():
     plan = simulated_fleet(default_site_file(), 3, data_dir='/data', viz=True,
                            viz_parameters={'rate_hz': 2.0})

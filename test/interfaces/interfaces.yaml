@@ -341,6 +341,7 @@ parameters:
     executor: string, default 'single', read-only
     fleet_keys: string, default '', read-only
     heartbeat_s: double, default 0.05, 0.005 to 1.0, read-only
+    in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
@@ -576,6 +577,7 @@ parameters:
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
+    in_batches: bool, (given by the test), read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
@@ -797,6 +799,7 @@ parameters:
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
+    in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
@@ -995,6 +998,7 @@ parameters:
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     horizon: integer, default 8, 1 to 64, read-only
+    in_batches: bool, (given by the test), read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
@@ -1100,6 +1104,7 @@ parameters:
     executor: string, default 'single', read-only
     fleet_keys: string, default '', read-only
     forget_s: double, default 10.0, 1.0 to 3600.0, read-only
+    in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only

@@ -23,6 +23,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.body_host import BodyHost  # noqa: E402
 from robot_swarm_orch.nodes.robot.fleet_ears import Shared  # noqa: E402
+from robot_swarm_orch.nodes.robot.fleet_robot import tick_together  # noqa: E402
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot  # noqa: E402
 from robot_swarm_orch.nodes.robot.robot_health import samples_of  # noqa: E402
 from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
@@ -197,6 +198,39 @@ def test_a_tick_that_raises_halts_the_robot_for_good():
     assert len(rig.seen) == asked and 'lost count' in rig.robot.halted
     told = rig.endpoints.outlets['safety_state'].sent[-1]
     assert told.stopped and 'lost count' in told.detail
+
+
+def test_robots_that_tick_together_all_hear_then_all_decide_then_all_tell():
+    rigs, done = [Rig(), Rig()], []
+    for name, rig in zip('ab', rigs):
+        def noting(what, result, name=name):
+            return lambda *_: done.append(f'{name} {what}') or result
+        rig.endpoints.inboxes['odom'].newest_bytes = noting('hears', None)
+        rig.robot.agent.tick = noting('decides', rig.answer)
+        rig.endpoints.outlets['cmd_vel'].send = noting('tells', None)
+    tick_together([rig.robot for rig in rigs], Shared(True, {}, (), None), pytest.fail)
+    assert done == ['a hears', 'b hears', 'a decides', 'b decides', 'a tells', 'b tells']
+
+
+def test_a_robot_that_fails_among_others_stands_and_they_drive_on():
+    rigs, failed, fast = [Rig(), Rig(), Rig()], [], t.Motion(1.0, 0.0)
+    for rig, answer in zip(rigs, (Outputs(fast), ValueError('lost count'), Outputs(fast))):
+        rig.answer = answer
+    for _ in range(2):
+        tick_together([rig.robot for rig in rigs], Shared(True, {}, (), None),
+                      lambda *what: failed.append(what))
+    assert failed == [(rigs[1].robot, rigs[1].answer)]
+    assert [rig.speeds for rig in rigs] == [[fast] * 2, [t.STANDSTILL] * 2, [fast] * 2]
+
+
+def test_the_time_of_a_decision_is_without_what_other_robots_take_meanwhile(monkeypatch):
+    rigs = [Rig(), Rig()]
+    rigs[0].thinking_s, rigs[1].thinking_s = 0.5, 0.002
+    monkeypatch.setattr('robot_swarm_orch.nodes.robot.fleet_robot.perf_counter',
+                        lambda: sum(rig.now_s for rig in rigs))
+    tick_together([rig.robot for rig in rigs], Shared(True, {}, (), None), pytest.fail)
+    took_s = [rig.metrics.histogram('decision_s').total for rig in rigs]
+    assert took_s == pytest.approx([0.5, 0.002])
 
 
 def test_a_driver_that_moves_the_robot_by_other_means_is_stopped_when_its_agent_fails():

@@ -105,14 +105,27 @@ def _init(args: Optional[List[str]]) -> None:
 
 
 def step_back(nice: int) -> None:
-    """
-    Give `nice` to all threads of this process.
-
-    It belongs to threads, and the middleware's began before the parameters were known.
-    """
-    for thread in map(int, os.listdir('/proc/self/task')):
+    """Give `nice` to all threads of this process."""
+    for thread in _threads():
         with contextlib.suppress(ProcessLookupError):  # it may have ended meanwhile
             os.setpriority(os.PRIO_PROCESS, thread, nice)
+
+
+def wait_for_cores() -> None:
+    """
+    Let no thread of this process take a core from another one when it wakes (sched(7)).
+
+    Else each message interrupts its sender, for the middleware's thread that receives it.
+    """
+    for thread in _threads():
+        with contextlib.suppress(OSError):  # it has ended, or a sandbox has one policy for all
+            if os.sched_getscheduler(thread) == os.SCHED_OTHER:
+                os.sched_setscheduler(thread, os.SCHED_BATCH, os.sched_param(0))
+
+
+def _threads() -> List[int]:
+    """Return the ids of all threads: the middleware's began before the parameters were known."""
+    return [int(thread) for thread in os.listdir('/proc/self/task')]
 
 
 def _spin(host: Any, stop: _Stop) -> None:
@@ -125,6 +138,8 @@ def _spin(host: Any, stop: _Stop) -> None:
                 raise host.failure or ConfigError('the node could not be started, see above')
     if host.shared.nice:
         step_back(host.shared.nice)
+    if host.shared.in_batches:
+        wait_for_cores()
     due_s = 0.0
     while not stop.asked and time.monotonic() < host.final_s + LAST_WORDS_S:
         if host.pulse is None:

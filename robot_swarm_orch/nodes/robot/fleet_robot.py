@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 from time import perf_counter
 from types import SimpleNamespace
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
@@ -101,20 +101,29 @@ class FleetRobot:
 
     def tick(self, shared: Shared) -> None:
         """Run one control period."""
+        for _ in self.phases(shared):
+            pass
+
+    def phases(self, shared: Shared) -> Iterator[None]:
+        """Run one control period; pause when the robot has heard, and when it has decided."""
         if self.halted:
             self.stand()
             for stop in self._stops(shared):  # whoever starts this robot again must know of it
                 self.agent.latch.hear(stop)
             self._keep()
             return
-        began = perf_counter()
         try:
+            began = perf_counter()
             self.inputs = self._inputs(shared)
+            hearing_s = perf_counter() - began
+            yield
+            began = perf_counter()
             outputs = self.agent.tick(self.inputs)
         except Exception as error:
             self.halt(error)
             raise
-        self._decision.observe(perf_counter() - began)
+        self._decision.observe(hearing_s + perf_counter() - began)
+        yield
         self._tell(outputs)
         self._keep()
 
@@ -242,3 +251,22 @@ class FleetRobot:
         if not self.program.is_hushed(self._times()[0]):
             with suppress(Exception):  # the driver may be what halted the robot
                 self.agent.stand()
+
+
+def tick_together(robots: Iterable[FleetRobot], shared: Shared,
+                  failed: Callable[[FleetRobot, Exception], None]) -> None:
+    """
+    Run one control period of some robots: all hear, then all decide, then all tell.
+
+    A core does the same thing ten times in a row much sooner than three things in turns. `failed`
+    hears of each robot whose tick raises; the others go on.
+    """
+    under_way = {robot: robot.phases(shared) for robot in robots}
+    while under_way:
+        for robot, phases in list(under_way.items()):
+            try:
+                next(phases)
+            except StopIteration:
+                del under_way[robot]
+            except Exception as error:  # which ends its phases
+                failed(robot, error)

@@ -7,9 +7,10 @@ import secrets
 import time
 from time import perf_counter
 from types import SimpleNamespace
-from typing import Any, Iterable, Optional
+from typing import Any, Optional, Sequence
 
 from rclpy.node import Node
+from robot_swarm_orch.bringup.plan import BATCH_ROBOTS
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.atlas import Atlas, Chart
@@ -24,7 +25,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
 from robot_swarm_orch.nodes.robot.fleet_ears import FleetEars, Shared
-from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
+from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.telemetry.event_log import ERROR
@@ -82,7 +83,7 @@ class RobotHost(BodyHost):
         check(not too_large, f'this robot is {too_large}; correct the parameters if it is '
               'smaller, else it needs a site that is drawn for it')
 
-    def _due(self, shared: Shared, now_s: float) -> Iterable[FleetRobot]:
+    def _due(self, shared: Shared, now_s: float) -> Sequence[FleetRobot]:
         """Return the robots that tick now, and hear what is shared."""
         return self._hosted
 
@@ -132,19 +133,20 @@ class RobotHost(BodyHost):
                 charts = self._ears.charts()
                 for robot in self._hosted:
                     robot.agent.charts = charts
-            for robot in self._due(shared, now_s):
-                try:
-                    robot.tick(shared)
-                except Exception as error:
-                    self.event_log.event('robot_halted', ERROR, robot_id=robot.robot,
-                                         reason=repr(error))
-                    if self.aftermath is not None:
-                        self.aftermath.faulted(error)
+            due, at_once = self._due(shared, now_s), BATCH_ROBOTS if self.shared.in_batches else 1
+            for first in range(0, len(due), at_once):
+                tick_together(due[first:first + at_once], shared, self._halted)
             places = [robot.place for robot in self._hosted if robot.place]
             if self._company is not None:
                 for agent in (robot.agent for robot in self._hosted):
                     places += agent.floor.must_hear(agent.track)
             self._fleet.zones.move(places, now_s)
+
+    def _halted(self, robot: FleetRobot, error: Exception) -> None:
+        """Tell of a robot whose tick has raised."""
+        self.event_log.event('robot_halted', ERROR, robot_id=robot.robot, reason=repr(error))
+        if self.aftermath is not None:
+            self.aftermath.faulted(error)
 
     def gather(self) -> None:
         """Add how long the robots have waited for nodes."""

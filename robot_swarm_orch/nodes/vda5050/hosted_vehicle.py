@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 from types import SimpleNamespace
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.edge.agent import RobotAgent
@@ -51,11 +51,11 @@ class HostedVehicle(FleetRobot):
     def _ros_s(self) -> float:
         return self._times()[1] * 1e-9
 
-    def tick(self, shared: Shared) -> None:
+    def phases(self, shared: Shared) -> Iterator[None]:
         """Run one control period, and tell the vehicle what comes of it."""
         held = len(self.agent.book.held)
         try:
-            super().tick(shared)
+            yield from super().phases(shared)
             self.vehicle.go_over(self.agent.site)
         finally:
             told = self._say()

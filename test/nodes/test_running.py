@@ -1,0 +1,35 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""How the threads of a node's process share the cores."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+
+PROGRAM = """
+import os, threading
+from robot_swarm_orch.nodes.process.running import wait_for_cores
+
+def thread():
+    made = threading.Thread(target=threading.Event().wait, daemon=True)
+    made.start()
+    return made.native_id
+
+before, idle = thread(), thread()
+os.sched_setscheduler(idle, os.SCHED_IDLE, os.sched_param(0))
+wait_for_cores()
+print(*map(os.sched_getscheduler, (0, before, thread(), idle)))
+"""
+
+
+@pytest.mark.skipif(os.sched_getscheduler(0) != os.SCHED_OTHER,
+                    reason='the tests themselves run by another policy than the usual one')
+def test_threads_of_before_and_after_wait_for_cores_but_one_with_a_policy_of_its_own_keeps_it():
+    ran = subprocess.run([sys.executable, '-c', PROGRAM], capture_output=True, text=True)
+    if 'OSError' in ran.stderr or 'PermissionError' in ran.stderr:
+        pytest.skip('this system lets no thread choose its policy')
+    assert list(map(int, ran.stdout.split())) == [os.SCHED_BATCH] * 3 + [os.SCHED_IDLE], ran.stderr
