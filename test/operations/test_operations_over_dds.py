@@ -43,6 +43,13 @@ def table(fleet):
     return {**told, 'coordinators': {row['coordinator']: row for row in told['coordinators']}}
 
 
+def parked(fleet):
+    """Return the robots that stand in the ring's pockets, which end at y = -2 m."""
+    _, said = swarm(fleet, 'robots', '--json')
+    return [row['robot'] for row in (json.loads(said) if said.startswith('[') else ())
+            if row.get('speed_mps') == 0.0 and row['y_m'] < -1.9]
+
+
 def until(look, holds, patience_s=60.0):
     """Look again and again until what is seen holds; return it."""
     end_s = time.monotonic() + patience_s
@@ -127,9 +134,7 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
     with running(fleet):
         assert until(lambda: swarm(fleet, 'order', 'desk', '--pick', 'shelf'),
                      lambda answer: answer[0] == 0)[0] == 0
-        until(lambda: swarm(fleet, 'robots', '--json')[1], lambda said: '"order": ""' in said
-              and '"speed_mps": 0.0' in said)
-        time.sleep(5.0)  # both drive to their parking places, and stand at nodes
+        until(lambda: parked(fleet), lambda robots: len(robots) == 2)
         for name in IDS:
             fleet.end(f'coordinator_{name}', signal.SIGKILL)
         shutil.copytree(tmp_path / 'coordinator_c2', tmp_path / 'backup')
