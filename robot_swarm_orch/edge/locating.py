@@ -46,9 +46,8 @@ def locate(roadmap: Roadmap, held: Iterable[int], pose: Pose, tolerance_m: float
 
 def node_below(roadmap: Roadmap, pose: Pose) -> Nodes:
     """Return the track of a robot that somebody put onto a node, whoever holds it; () if none."""
-    site = roadmap.site
-    return next(((node,) for node in site.points if site.free_zone_at(node) is None
-                 and roadmap.off_node_m(node, pose.x_m, pose.y_m) <= STRAY_M), ())
+    return next(((node,) for node in roadmap.points_near(pose.x_m, pose.y_m, STRAY_M)
+                 if roadmap.site.free_zone_at(node) is None), ())
 
 
 def _edges_at(roadmap: Roadmap, nodes: List[int]) -> List[Tuple[int, int]]:

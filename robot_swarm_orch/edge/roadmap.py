@@ -3,7 +3,7 @@
 """A site seen as edges, each with what is needed of it at every tick."""
 
 from functools import cached_property, lru_cache
-from math import atan2, hypot, sqrt
+from math import atan2, hypot, isfinite, sqrt
 from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.site import Site
@@ -115,6 +115,13 @@ class Roadmap:
         """Return how far a point is from a node [m]."""
         x, y = self.points[node]
         return hypot(x_m - x, y_m - y)
+
+    def points_near(self, x_m: float, y_m: float, reach_m: float) -> List[int]:
+        """Return the nodes within a reach of a point at which a robot can stand, ascending."""
+        if not isfinite(x_m + y_m):
+            return []
+        nodes, _ = self._index
+        return sorted(filter(self.site.is_point, nodes.query_ball_point((x_m, y_m), reach_m)))
 
     def clear(self, held: AbstractSet[int], x_m: float, y_m: float, gap_m: float) -> bool:
         """
