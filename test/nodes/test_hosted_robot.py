@@ -200,6 +200,16 @@ def test_a_tick_that_raises_halts_the_robot_for_good():
     assert told.stopped and 'lost count' in told.detail
 
 
+def test_a_robot_that_cannot_tell_what_it_decided_is_halted_too():
+    rig = Rig()
+    rig.answer = Outputs(t.Motion(1.0, 0.0), acks=('no ack',))
+    with pytest.raises(AttributeError):
+        rig.tick()
+    rig.answer = Outputs(t.Motion(1.0, 0.0))
+    rig.tick()
+    assert rig.robot.halted and rig.speeds[1:] == [t.STANDSTILL] * 2
+
+
 def test_robots_that_tick_together_all_hear_then_all_decide_then_all_tell():
     rigs, done = [Rig(), Rig()], []
     for name, rig in zip('ab', rigs):

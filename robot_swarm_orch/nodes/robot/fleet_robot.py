@@ -119,12 +119,12 @@ class FleetRobot:
             yield
             began = perf_counter()
             outputs = self.agent.tick(self.inputs)
+            self._decision.observe(hearing_s + perf_counter() - began)
+            yield
+            self._tell(outputs)
         except Exception as error:
             self.halt(error)
             raise
-        self._decision.observe(hearing_s + perf_counter() - began)
-        yield
-        self._tell(outputs)
         self._keep()
 
     def _keep(self) -> None:
