@@ -10,6 +10,7 @@ there is no `ros2 launch`. Nothing here imports ROS.
 
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
+import json
 from pathlib import Path
 import re
 from types import MappingProxyType
@@ -70,6 +71,9 @@ class ProcessSpec:
                      '-r', f'__ns:={self.namespace}']
         for ours, theirs in self.remappings:
             arguments += ['-r', f'{ours}:={theirs}']
+        for name, value in self.parameters.items():
+            if self.parameter_files and name in self.yielding:  # first, since the last word counts
+                arguments += ['-p', f'{name}:={json.dumps(value)}']
         for path in (*self.parameter_files, parameter_file):
             arguments += ['--params-file', path]
         return arguments
@@ -156,8 +160,8 @@ def simulated_fleet(site_file: str, robots: int, **options) -> FleetPlan:
                               if site.footprint_of(robot) < site.footprint_radius_m}
     options.setdefault('site_id', site.name)
     size, given = _size_for(site), options.pop('robot_parameters', {})
-    # Nobody asked for it, so robots of a parameter file are as large as that says.
-    options['yielding'] = frozenset(options.get('yielding', ())) | size.keys() - given.keys()
+    unasked = {*size, 'in_batches'} - given.keys()  # so a parameter file has the last word
+    options['yielding'] = frozenset(options.get('yielding', ())) | unasked
     return FleetPlan(site_file=site_file, robots=ids, simulate=True,
                      robot_parameters={**size, **given}, **options)
 
@@ -280,21 +284,19 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
                         name=f'{kind}_{robots[0]}', namespace=f'/{robots[0]}', node=kind,
                         remappings=plan.remappings)
     on_pose = bool(plan.sim_parameters.get('wheel_odometry'))
-    return _process(plan, 'edge', own, {
+    return _process(plan, 'edge', {'in_batches': len(robots) > BATCH_ROBOTS, **own}, {
         'robots': list(robots), 'pose_source': 'pose' if on_pose else 'odom',
-        'odom_is_map_pose': not on_pose, 'nice': EDGE_NICE, 'tick_phase': (number - 1) / of,
-        'in_batches': len(robots) > BATCH_ROBOTS},
+        'odom_is_map_pose': not on_pose, 'nice': EDGE_NICE, 'tick_phase': (number - 1) / of},
         name='edge' if of == 1 else f'edge_{number}')
 
 
 def sim_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that simulates the robots' bases, lasers, payloads and batteries."""
     own = {'robot_count': len(plan.robots), 'seed': plan.seed, 'truth_path': plan.truth_path,
-           **plan.robot_parameters}
+           'in_batches': len(plan.robots) > BATCH_ROBOTS, **plan.robot_parameters}
     # The simulation is the source of time: it must not wait for itself.
     return _process(plan, 'sim', own,
-                    {'use_sim_time': False, 'publish_clock': plan.use_sim_time,
-                     'in_batches': len(plan.robots) > BATCH_ROBOTS},
+                    {'use_sim_time': False, 'publish_clock': plan.use_sim_time},
                     yielding=plan.yielding - {'use_sim_time'})
 
 
@@ -343,10 +345,11 @@ _Quoting.add_representer(str, lambda dumper, text: dumper.represent_scalar(
 
 
 def write_parameters(spec: ProcessSpec, folder: Path) -> str:
-    """Write a process's parameters as a ROS parameter file and return its path."""
+    """Write the ROS parameter file that a process reads last, and return its path."""
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f'{spec.name}.yaml'
-    content = {'/**': {'ros__parameters': {**spec.parameters, **spec.firm}}}
+    content = {'/**': {'ros__parameters': spec.firm if spec.parameter_files
+                       else dict(spec.parameters)}}
     path.write_text(yaml.dump(content, Dumper=_Quoting, sort_keys=True), encoding='utf-8')
     return str(path)
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from robot_swarm_orch.bringup import (
     default_site_file, FleetPlan, groups, one_host_environment, processes, scrape_targets,
-    share_dir, simulated_fleet, write_parameters)
+    share_dir, sim_process, simulated_fleet, write_parameters)
 from robot_swarm_orch.errors import ConfigError, SiteError
 import yaml
 
@@ -57,6 +57,31 @@ def test_only_processes_that_simulate_many_robots_work_in_batches(robots, per_pr
     plan = simulated_fleet(default_site_file(), robots, data_dir='/data',
                            robots_per_process=per_process)
     assert [one.name for one in processes(plan) if one.parameters.get('in_batches')] == batched
+
+
+def test_whether_a_simulation_works_in_batches_is_left_to_whoever_says_so():
+    plan = simulated_fleet(default_site_file(), 20, data_dir='/data',
+                           sim_parameters={'in_batches': False})
+    sim, edge = processes(plan)[-2:]
+    assert not sim.parameters['in_batches']
+    assert edge.parameters['in_batches'] and 'in_batches' not in edge.firm
+
+
+@pytest.mark.dds
+@pytest.mark.parametrize('said, counts', [('in_batches: false', False), ('step_s: 0.02', True)])
+def test_what_nobody_asked_for_counts_unless_a_file_says_otherwise(tmp_path, said, counts):
+    rclpy = pytest.importorskip('rclpy', reason='ROS is not installed')
+    (tmp_path / 'mine.yaml').write_text(f'/**:\n  ros__parameters:\n    {said}\n')
+    plan = simulated_fleet(default_site_file(), 20, data_dir='/data',
+                           sim_files=(str(tmp_path / 'mine.yaml'),))
+    spec, context = sim_process(plan), rclpy.Context()
+    rclpy.init(args=spec.arguments(write_parameters(spec, tmp_path)), context=context)
+    try:
+        node = rclpy.create_node('sim', context=context)
+        assert node.declare_parameter('in_batches', not counts).value is counts
+        node.destroy_node()
+    finally:
+        context.shutdown()
 
 
 def test_a_process_draws_the_fleet_when_asked_to_and_gives_way_to_all_others():
