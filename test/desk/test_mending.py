@@ -14,6 +14,7 @@ from live_fleet import HALL, LiveFleet, ServedFleet
 from looks import choose, open_desk
 from playwright.sync_api import expect
 import pytest
+from robot_swarm_orch.coordinator.state.saga import IN_DOUBT
 from robot_swarm_orch.types import LoadReading, LoadStatus, Mode, Reason
 
 DEAD, DOUBTFUL, LADEN, EMPTY, OTHER = ROBOTS = tuple(f'r{number:03}' for number in range(1, 6))
@@ -226,6 +227,8 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
             served, DOUBTFUL).index else LoadReading('', LoadStatus.IDLE, False)
         cluster.restart_robot(DOUBTFUL)
     served.do(restart)
+    # The robot says it at once; the log has it when the leader has asked for its command again.
+    served.until(lambda: any(one.state in IN_DOUBT for one in served.state().live.values()))
     choose(desk, DOUBTFUL)
     reads(desk, 'nobody can tell whether')
     press(desk, 'Say where the load is')
