@@ -249,9 +249,10 @@ class Track:
         off = roadmap.off_node_m(node, x_m, y_m) if node in held else inf
         if off <= tolerance_m:
             return True
-        if (edge is not None and abs(edge.left_m(x_m, y_m)) <= tolerance_m
-                and held.issuperset(edge.touched(edge.along_m(x_m, y_m)))):
-            return True
+        if edge is not None and abs(edge.left_m(x_m, y_m)) <= tolerance_m:
+            along = edge.along_m(x_m, y_m)
+            if along >= 0.0 and held.issuperset(edge.touched(along)):
+                return True
         strays = off <= STRAY_M or (
             speed_mps < STRAY_MPS and edge is not None and edge.b in held
             and abs(edge.left_m(x_m, y_m)) <= STRAY_M

@@ -62,6 +62,15 @@ def test_a_body_is_inside_at_a_held_node_or_on_an_edge_it_holds(held, x, inside)
     assert not track(range(6)).inside(frozenset(held), x, 0.4, 0.1)
 
 
+@pytest.mark.parametrize('held, behind_m, inside', [
+    ((1, 2), 0.09, True), ((1, 2), 0.2, False), ((0, 1, 2), 0.2, True), ((1, 2), 1.0, False)])
+def test_a_body_in_line_with_an_edge_but_behind_its_start_is_not_on_it(held, behind_m, inside):
+    """So stands who left a curve for another way: the node behind it is not free yet."""
+    t = track(range(1, 6))
+    x_m, y_m = t.roadmap.points[1]
+    assert t.inside(frozenset(held), x_m - behind_m, y_m, 0.1) == inside
+
+
 def test_a_robot_that_rolls_past_its_node_by_a_little_does_not_drive_on_unheld_nodes():
     t = track(range(6))
     held = frozenset((0,))
