@@ -241,9 +241,10 @@ class Track:
         """
         Return whether a body centred here is inside the nodes held.
 
-        It is within the tolerance of `nodes[0]`, or of the edge ahead of whose lock set all is
-        held that the body has not left; or it has strayed a little from `nodes[0]`, or creeps
-        beside that edge, but is in nobody's way and nobody may come in its own.
+        It is within the tolerance of `nodes[0]`, or of the edge ahead, not behind its start, and
+        holds all of that edge's lock set that it has not left; or it has strayed a little from
+        `nodes[0]`, or creeps beside that edge, but is in nobody's way and nobody may come in its
+        own.
         """
         roadmap, node, edge = self.roadmap, self.nodes[0], self.first
         off = roadmap.off_node_m(node, x_m, y_m) if node in held else inf

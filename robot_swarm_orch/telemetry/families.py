@@ -93,7 +93,8 @@ FAMILIES: Tuple[Family, ...] = (
            'From the last word of the leader before to the first commit of this one.',
            'new leader', {'failover_s': ()}, (), FAILOVERS_S),
     Family('decision_seconds', HISTOGRAM,
-           'Decisions of a robot: from what it heard to its velocity (robot), its route (route); '
+           'Decisions of a robot: from what it heard to its velocity, without the turns of others '
+           '(robot), its route (route); '
            'of the leader: who may drive where (traffic), who gets which order (allocation), '
            'both with all that goes with them (leader).', 'edge nodes, leader',
            {'decision_s': ('robot',), 'route_s': ('route',), 'traffic_s': ('traffic',),
