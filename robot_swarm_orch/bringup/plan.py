@@ -19,6 +19,7 @@ from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.kinds import kind_of, KINDS, parameter_names
+from robot_swarm_orch.simtime.state import speed_text
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.spelling import is_id, is_ros_name
 import yaml
@@ -126,6 +127,9 @@ class FleetPlan:
     vda5050_parameters: Mapping[str, object] = field(default_factory=dict)
     vda5050_files: Tuple[str, ...] = ()  # parameter files for the master control of VDA 5050
     fleet_keys: str = ''  # folder with the keys of all of them; empty: words are not signed
+    simulation_time: bool = False  # whether a simulated fleet follows the simulator's clock
+    speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible
+    frames: bool = True  # whether simulated robots that share a process exchange frames
 
     def __post_init__(self):
         """Check what would only fail later, in some process."""
@@ -134,6 +138,10 @@ class FleetPlan:
         check(bool(self.robots or self.coordinators or self.viz or self.gateway or self.vda5050
                    or self.device or self.perception),
               'a fleet needs robots or coordinators')
+        check(self.simulate or not self.simulation_time,
+              'only a simulated fleet can follow simulation time')
+        check(self.simulation_time or self.speed == 1.0,
+              'a fleet in real time has no other speed than 1: leave one of the two out')
         check(len(set(self.robots)) == len(self.robots), 'a robot id appears twice')
         wrong = [robot for robot in self.robots if not is_ros_name(robot)]
         check(not wrong, f'{", ".join(map(repr, wrong))} can be no id of a robot: a letter, then '
@@ -184,17 +192,28 @@ def groups(robots: Tuple[str, ...], per_process: int) -> Tuple[Tuple[str, ...], 
                  for i in range(count))
 
 
+def hosted_groups(plan: FleetPlan) -> Tuple[Tuple[str, ...], ...]:
+    """Return the robots of each edge process."""
+    alike: Dict[Optional[float], Tuple[str, ...]] = {}  # one process has one size of robots
+    for robot in plan.robots:
+        size_m = plan.robot_sizes.get(robot)
+        alike[size_m] = (*alike.get(size_m, ()), robot)
+    return tuple(group for some in alike.values()
+                 for group in groups(some, plan.robots_per_process if plan.simulate else 1))
+
+
+def frame_groups(plan: FleetPlan) -> list:
+    """Return the parameter `frame_groups`: the robots of each process that has several."""
+    hosted = hosted_groups(plan) if plan.frames else ()
+    return [' '.join(group) for group in hosted if len(group) > 1]
+
+
 def processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:
     """Return every process of the fleet: coordinators first, the simulation before its robots."""
     specs = tuple(coordinator_process(plan, node_id) for node_id in plan.coordinators_here)
     if plan.simulate:
         specs += (sim_process(plan),)
-    alike: Dict[Optional[float], Tuple[str, ...]] = {}  # one process has one size of robots
-    for robot in plan.robots:
-        size_m = plan.robot_sizes.get(robot)
-        alike[size_m] = (*alike.get(size_m, ()), robot)
-    hosted = [group for some in alike.values()
-              for group in groups(some, plan.robots_per_process if plan.simulate else 1)]
+    hosted = hosted_groups(plan)
     specs += tuple(edge_process(plan, group, number, len(hosted))
                    for number, group in enumerate(hosted, 1))
     if plan.viz:
@@ -284,9 +303,12 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
                         name=f'{kind}_{robots[0]}', namespace=f'/{robots[0]}', node=kind,
                         remappings=plan.remappings)
     on_pose = bool(plan.sim_parameters.get('wheel_odometry'))
+    if len(robots) == 1:
+        plan = replace(plan, frames=False)
     return _process(plan, 'edge', {'in_batches': len(robots) > BATCH_ROBOTS, **own}, {
         'robots': list(robots), 'pose_source': 'pose' if on_pose else 'odom',
-        'odom_is_map_pose': not on_pose, 'nice': EDGE_NICE, 'tick_phase': (number - 1) / of},
+        'odom_is_map_pose': not on_pose, 'tick_phase': (number - 1) / of,
+        'nice': 0 if plan.simulation_time else EDGE_NICE},  # simulation time waits for everybody
         name='edge' if of == 1 else f'edge_{number}')
 
 
@@ -294,6 +316,8 @@ def sim_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that simulates the robots' bases, lasers, payloads and batteries."""
     own = {'robot_count': len(plan.robots), 'seed': plan.seed, 'truth_path': plan.truth_path,
            'in_batches': len(plan.robots) > BATCH_ROBOTS, **plan.robot_parameters}
+    if plan.speed != 1.0:
+        own['speed'] = speed_text(plan.speed)
     # The simulation is the source of time: it must not wait for itself.
     return _process(plan, 'sim', own,
                     {'use_sim_time': False, 'publish_clock': plan.use_sim_time},
@@ -328,6 +352,10 @@ def _process(plan: FleetPlan, kind: str, own: Mapping[str, object],
         common['log_format'] = plan.log_format
     if plan.fleet_keys:
         common['fleet_keys'] = plan.fleet_keys
+    if plan.simulation_time and kind in ('coordinator', 'edge', 'sim'):
+        common['simulation_time'] = True
+    if frame_groups(plan) and kind in ('coordinator', 'edge', 'sim', 'gateway', 'viz'):
+        common['frame_groups'] = frame_groups(plan)
     part = 'edge' if kind == 'vda5050_robot' else kind  # both are on robots
     files = plan.robot_files if part == 'edge' else getattr(plan, f'{part}_files')
     return ProcessSpec(**{

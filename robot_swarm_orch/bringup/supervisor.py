@@ -148,13 +148,16 @@ class Supervisor:
     """
 
     def __init__(self, specs: Iterable[ProcessSpec], folder: Path, environment: Dict[str, str],
-                 command: Optional[Callable[[ProcessSpec, str], List[str]]] = None):
+                 command: Optional[Callable[[ProcessSpec, str], List[str]]] = None,
+                 now_s: Callable[[], float] = time.monotonic):
         """
         Write the parameter files; start nothing yet.
 
         command(spec, parameter file): what runs a process, as a list; `module_command` if None.
+        now_s: the clock by which the moments of signals are returned.
         """
         self._command = command or module_command
+        self._now_s = now_s
         self._folder = Path(folder)
         self._environment = dict(environment)
         self._segments_before = segments()
@@ -186,11 +189,11 @@ class Supervisor:
         return self._children[name].process.pid
 
     def kill(self, *names: str) -> float:
-        """Send SIGKILL to processes, all at once; return when [s, steady clock]."""
+        """Send SIGKILL to processes, all at once; return when [s]."""
         for name in names:
             self._children[name].sample()
             self._children[name].expected = False
-        killed_s = time.monotonic()
+        killed_s = self._now_s()
         for name in names:
             self._children[name].signal(signal.SIGKILL)
         for name in names:
@@ -198,25 +201,25 @@ class Supervisor:
         return killed_s
 
     def pause(self, *names: str) -> float:
-        """Send SIGSTOP to processes; return when [s, steady clock]."""
-        paused_s = time.monotonic()
+        """Send SIGSTOP to processes; return when [s]."""
+        paused_s = self._now_s()
         for name in names:
             self._children[name].signal(signal.SIGSTOP)
         return paused_s
 
     def resume(self, *names: str) -> float:
-        """Send SIGCONT to processes; return when [s, steady clock]."""
+        """Send SIGCONT to processes; return when [s]."""
         for name in names:
             self._children[name].signal(signal.SIGCONT)
-        return time.monotonic()
+        return self._now_s()
 
     def ask_to_end(self, *names: str) -> float:
-        """Send SIGTERM to processes and don't wait; return when [s, steady clock]."""
+        """Send SIGTERM to processes and don't wait; return when [s]."""
         for name in names:
             self._children[name].sample()
             self._children[name].expected = False
             self._children[name].signal(signal.SIGTERM)
-        return time.monotonic()
+        return self._now_s()
 
     def ended_with(self, name: str) -> Optional[int]:
         """Return the exit status of the latest start of a process, None while it runs."""

@@ -15,8 +15,10 @@ from robot_swarm_orch.demo.options import DemoOptions
 from robot_swarm_orch.demo.page import free_port, has_display
 from robot_swarm_orch.demo.staging import STAGED
 from robot_swarm_orch.demo.timeline import KINDS, NETWORK_KINDS
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway import packages
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.simtime.state import parse_speed
 
 _HEAR_S = 10.0  # for a running fleet to be heard
 SKIPPED = 77  # exit status that test harnesses know for what a machine can't do
@@ -29,8 +31,9 @@ docs/demo.md explains each scenario and figure.
 scenarios:
 {scenarios}"""
 _DEMO_HELP = """\
-Run a simulated warehouse in real time over DDS: robots, coordinators, a stream of orders, and
-processes killed on purpose. A page in the browser shows it meanwhile. Ends with a report
+Run a simulated warehouse over DDS: robots, coordinators, a stream of orders, and processes killed
+on purpose. A web UI shows it meanwhile. The fleet follows the simulator's clock, so a slow machine
+runs it more slowly; --real-time keeps it on the steady clock, as on real robots. Ends with a report
 (report.txt, report.json, drawings); the exit status is 0 only if no invariant and no bound broke,
 3 if all that went wrong is that this machine is too slow for so many robots. docs/demo.md explains
 every figure."""
@@ -43,15 +46,19 @@ def add_demo(verbs) -> None:
         'demo', help=help_of('demo'), description=_DEMO_HELP,
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
-    add('--robots', type=a_count, default=None, metavar='N',
-        help='how many robots (default: as many as this machine moves in time, at most '
-        f'{chosen.robots})')
+    add('--robots', type=a_count, default=chosen.robots, metavar='N',
+        help='how many robots (default: %(default)s)')
+    pace = command.add_mutually_exclusive_group()
+    pace.add_argument('--speed', type=_a_speed, default=chosen.speed, metavar='FACTOR',
+                      help='real-time factor to aim at, such as 0.5 or 2, or max (default: 1)')
+    pace.add_argument('--real-time', action='store_true',
+                      help='run on the steady clock: a machine that is too slow ticks late')
     add('--robots-per-process', type=a_count, default=chosen.robots_per_process, metavar='N',
         help='at most so many in one process (default: %(default)s); 1 is a process each, as on '
         'real robots')
     add('--duration', type=a_positive, default=chosen.duration_s, metavar='SECONDS',
-        help='from the first order to the last (default: %(default)g); throughput needs 180 s '
-        'without faults')
+        help='simulated time from the first order to the last (default: %(default)g); throughput '
+        'needs 180 s without faults')
     add('--seed', type=int, default=chosen.seed, metavar='N',
         help='of orders and simulation (default: %(default)s)')
     add('--faults', default=chosen.faults, metavar='LIST',
@@ -134,8 +141,10 @@ def add_chaos(verbs) -> None:
 
 
 def _demo(options) -> int:
+    if options.real_time:
+        _warn_if_too_many(options.robots)
     return _run(DemoOptions(
-        robots=options.robots or _robots_in_time(), robots_measured=not options.robots,
+        robots=options.robots, simulation_time=not options.real_time, speed=options.speed,
         robots_per_process=options.robots_per_process,
         coordinators=options.coordinators, duration_s=options.duration, seed=options.seed,
         faults=options.faults, out=options.out, site_file=options.site_file,
@@ -147,10 +156,20 @@ def _demo(options) -> int:
         viewers=options.viewers, signed=options.signed, **_work(options)))
 
 
-def _robots_in_time() -> int:
-    """Return how many robots this machine moves in time."""
-    from robot_swarm_orch.demo.capacity import robots_for_this_machine
-    return robots_for_this_machine()
+def _a_speed(text: str) -> float:
+    try:
+        return parse_speed(text)
+    except ConfigError as error:
+        raise argparse.ArgumentTypeError(str(error)) from error
+
+
+def _warn_if_too_many(robots: int) -> None:
+    """Say before the start how many robots this machine runs in real time, if that is fewer."""
+    from robot_swarm_orch.demo.capacity import LEAST, MOST, robots_for_this_machine
+    fitting = robots_for_this_machine() if robots > LEAST else robots
+    if fitting < min(robots, MOST):
+        print(f'this machine runs about {fitting} robots in real time, so {robots} may tick late; '
+              'without --real-time it runs any number, more slowly', flush=True)
 
 
 def _gateway_port() -> int:

@@ -68,6 +68,8 @@ class Evidence:
     bound_s: float
     start_s: float = 0.0
     end_s: float = 0.0
+    real_s: float = 0.0  # real time from start to end, without pauses
+    cpu_s: float = 0.0  # of all processes in that time
     faults: List[FaultRecord] = field(default_factory=list)
     steady_metrics: Dict[str, Metrics] = field(default_factory=dict)  # 'begin' and 'end'
     viewers_s: Optional[float] = None  # when viewers of the page came

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.orders import OrderState
+from robot_swarm_orch.simtime.state import run_folder
 
 ENDS = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED)
 
@@ -66,14 +67,14 @@ class History:
         return found
 
 
-def read_history(data_dir: Path) -> History:
+def read_history(data_dir: Path, run: int = 0) -> History:
     """
     Return the history in the event logs below a folder, one folder for each coordinator.
 
-    Raises ChronicleRefused or ConfigError when one cannot be read.
+    run: resets of the simulation. Raises ChronicleRefused or ConfigError when one cannot be read.
     """
     history, kept = History(), []
-    for path in sorted(Path(data_dir).glob(f'*/{NAME}')):
+    for path in sorted(Path(data_dir).glob(str(run_folder('*', run) / NAME))):
         with Chronicle.of(path.parent) as chronicle:
             kept += _stretches(chronicle)
             for name, index, position, event in chronicle.order_changes((OrderState.ACCEPTED,)):

@@ -58,7 +58,7 @@ def run_demo(options: DemoOptions, make_client: Callable, network=None) -> int:
 def judge(demo: Demo, evidence: Evidence) -> int:
     """Write the report on a demo that has ended, and return the exit status."""
     truth = load_truth(demo.truth_path, evidence)
-    load_history(demo.data_dir, evidence)
+    load_history(demo.data_dir, evidence, demo.run_number)
     ghost, options = None, demo.options
     if evidence.timeline.steady and not evidence.trouble:
         print('computing the ghost bound', flush=True)
@@ -90,10 +90,10 @@ def load_truth(path: Path, evidence: Evidence) -> Truth:
     return truth
 
 
-def load_history(data_dir: Path, evidence: Evidence) -> None:
+def load_history(data_dir: Path, evidence: Evidence, run: int = 0) -> None:
     """Read the coordinators' event logs; what is wrong with them becomes trouble."""
     try:
-        evidence.history = read_history(data_dir)
+        evidence.history = read_history(data_dir, run)
     except SwarmError as error:
         evidence.trouble.append(f'no history of orders: {error}')
 

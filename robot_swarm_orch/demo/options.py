@@ -34,3 +34,5 @@ class DemoOptions:
     opens_browser: bool = False
     viewers: int = 0  # of the page, who come at half time
     signed: bool = False  # whether all words are signed, with keys made for this run
+    simulation_time: bool = False  # whether the fleet follows the simulator's clock
+    speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible

@@ -46,6 +46,7 @@ def build_report(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[floa
         'robots': options.robots,
         'robots_per_process': options.robots_per_process,
         'seed': options.seed,
+        'simulation_time': options.simulation_time,
         'duration_s': round(evidence.end_s - evidence.start_s, 3),
         'faults': [str(fault) for fault in evidence.timeline.faults],
         **_invariants(evidence, truth),
@@ -87,7 +88,7 @@ def _robots_in_time(evidence: Evidence, is_late: bool) -> Optional[int]:
     is_late: whether these were too many, whatever the cores had to spare.
     """
     taken = sum(usage.cpu_share for usage in evidence.usage.values())
-    if evidence.idle_cores is None or not taken:
+    if evidence.idle_cores is None or not taken or evidence.options.simulation_time:
         return None
     beside = sum(usage.cpu_share for name, usage in evidence.usage.items()
                  if name.startswith(('coordinator', 'gateway', 'demo')))
@@ -192,8 +193,14 @@ def _failover(evidence: Evidence, faults: List[FaultFigures]) -> dict:
 def _health(evidence: Evidence, metrics: Metrics) -> dict:
     """Return the figures that the processes keep of themselves."""
     ran_s, lost_s = (metrics.counters.get(name, 0.0) for name in ('sim_ran_s', 'sim_stalled_s'))
+    simulated_s = evidence.end_s - evidence.start_s
+    factor = ran_s / (ran_s + lost_s) if ran_s else None
+    if evidence.options.simulation_time:
+        factor = simulated_s / evidence.real_s if evidence.real_s else None
     return {
-        'real_time_factor': round(ran_s / (ran_s + lost_s), 3) if ran_s else None,
+        'real_time_factor': _rounded(factor, 3),
+        'cpu_s_per_simulated_s': (round(evidence.cpu_s / simulated_s, 3) if evidence.cpu_s
+                                  else None),
         'nuisance_stops_per_robot_hour': nuisance_stops(evidence),
         'stops': with_prefix(metrics.counters, 'stops.'),
         'tick_overrun_ratio': _rounded(evidence.observation.late_ticks(), 6),

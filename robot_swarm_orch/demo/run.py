@@ -7,6 +7,7 @@ Phases: start-up (until every robot is enrolled and under way), warm-up, steady 
 audit of orders, stop, report. The ROS side comes in as an object (`nodes/trials/demo_client.py`).
 """
 
+import inspect
 import json
 import os
 from pathlib import Path
@@ -19,6 +20,8 @@ from typing import Callable, Optional
 import psutil
 from robot_swarm_orch.bringup import (
     default_site_file, one_host_environment, processes, scrape_targets, simulated_fleet)
+from robot_swarm_orch.bringup.discovery import with_few_peers
+from robot_swarm_orch.bringup.plan import frame_groups
 from robot_swarm_orch.bringup.supervisor import (
     idle_cores, own_usage, ProcessDied, stolen_ratio, Supervisor)
 from robot_swarm_orch.client.viewers import Viewers
@@ -52,12 +55,17 @@ class Stopped(Exception):
     """A person or the system asked the demo to end."""
 
 
+class _Reset(Exception):
+    """The simulation was reset, so the demo starts again."""
+
+
 class Demo:
     """
     One run of a fleet.
 
-    make_client(site_id, node_count, observation, desk, repeats) joins ROS. network: of a
-    fleet whose coordinators have network namespaces of their own (`namespaces.Network`).
+    make_client(site_id, node_count, observation, desk, repeats) joins ROS; it also gets
+    `simulation_time` and `frame_groups` if it has these arguments. network: of a fleet whose
+    coordinators have network namespaces of their own (`namespaces.Network`).
     """
 
     def __init__(self, options: DemoOptions, make_client: Callable, out=None, network=None):
@@ -78,6 +86,7 @@ class Demo:
             data_dir=str(self.data_dir), seed=options.seed,
             truth_path=str(self.truth_path), metrics_port=options.metrics_port,
             log_format=options.log_format, gateway=bool(options.gateway_port),
+            simulation_time=options.simulation_time, speed=options.speed,
             gateway_parameters=_gateway(options, self._work), **_hardware(options))
         if options.signed:
             plan = with_keys(plan, self._work / 'keys')
@@ -86,7 +95,21 @@ class Demo:
             (self._work / 'prometheus_targets.json').write_text(
                 json.dumps(scrape_targets(specs), indent=2) + '\n', encoding='utf-8')
         self._supervisor = self._make_supervisor(specs, network)
-        observation = Observation(self.site, plan.robots)
+        self._plan, self._specs, self._network = plan, specs, network
+        self._join, self._out = make_client, out or sys.stdout
+        self._client = self._clock = None
+        self.run_number = 0  # resets of the simulation so far
+        self._prepare()
+        self._stop_asked = False
+        self._opens_browser = options.opens_browser and bool(options.gateway_port)
+        self._wishes = Wishes(self._work / WISHES)
+        self._viewers: Optional[Viewers] = None
+        self._sampled_s = self._turned_s = self._paused_s = 0.0
+
+    def _prepare(self) -> None:
+        """Make what one run from the start of the simulation has of its own."""
+        options, coordinators = self.options, self._plan.coordinators
+        observation = Observation(self.site, self._plan.robots)
         first = () if options.trip_m else short_trips(self.site, options.robots)
         desk = OrderDesk(OrderStream(self.site, options.seed, options.robots, options.backlog,
                                      options.trip_m, first), options.retries_per_s, options.seed,
@@ -96,26 +119,34 @@ class Demo:
                                  observation, desk, safe_stop_bound_s(RobotConfig(), config))
         check(not (options.signed and self.evidence.timeline.repeats_words), 'with --signed no '
               'recorded word is heard again, so leave faults out that say some')
-        self._client = None
-        self._make_client = lambda: make_client(
-            plan.site_id, self.site.node_count, observation, desk,
-            coordinators if self.evidence.timeline.repeats_words else ())
-        self._progress = Progress(out or sys.stdout, self.evidence)
-        self._injector = Injector(self._supervisor, specs, self.evidence, self._progress.tell,
-                                  lambda: self._client.late_words, network)
-        self._sampled_s = 0.0
-        self._stop_asked = False
-        self._opens_browser = options.opens_browser and bool(options.gateway_port)
-        self._wishes = Wishes(self._work / WISHES)
-        self._viewers: Optional[Viewers] = None
+        self._progress = Progress(self._out, self.evidence, self._now_s)
+        self._injector = Injector(self._supervisor, self._specs, self.evidence,
+                                  self._progress.tell, lambda: self._client.late_words,
+                                  self._network)
+
+    def _make_client(self) -> None:
+        """Join ROS."""
+        plan, evidence = self._plan, self.evidence
+        more = {'simulation_time': plan.simulation_time, 'frame_groups': frame_groups(plan)}
+        known = inspect.signature(self._join).parameters
+        self._client = self._join(
+            plan.site_id, self.site.node_count, evidence.observation, evidence.desk,
+            plan.coordinators if evidence.timeline.repeats_words else (),
+            **{name: value for name, value in more.items() if name in known})
+        self._clock = self._client.clock if plan.simulation_time else None
+
+    def _now_s(self) -> float:
+        """Return the fleet's time [s]."""
+        return time.monotonic() if self._clock is None else self._clock.now_s()
 
     def _make_supervisor(self, specs, network) -> Supervisor:
         """Return the supervisor of the processes, each in its place on the network."""
         if network is None:
-            return Supervisor(specs, self._work,
-                              one_host_environment(os.environ, self.options.domain))
+            environment = one_host_environment(os.environ, self.options.domain)
+            return Supervisor(specs, self._work, with_few_peers(environment, len(specs), self._work),
+                              now_s=self._now_s)
         return Supervisor(specs, self._work, network.environment(os.environ, self.options.domain),
-                          network.command)
+                          network.command, self._now_s)
 
     def run(self) -> Evidence:
         """
@@ -125,22 +156,17 @@ class Demo:
         """
         before = {number: signal.signal(number, self._ask_to_stop)
                   for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
-        evidence, begun_s, cpu_s = self.evidence, time.monotonic(), time.process_time()
+        begun_s, cpu_s = time.monotonic(), time.process_time()
         try:
-            self._client = self._make_client()
+            self._make_client()
             self._supervisor.start()
-            self._wait_until_ready()
-            evidence.start_s, cores = time.monotonic(), psutil.cpu_times()
-            self._go_on()
-            evidence.end_s = time.monotonic()
-            cores_now = psutil.cpu_times()
-            evidence.stolen_ratio = stolen_ratio(cores, cores_now)
-            evidence.idle_cores = idle_cores(cores, cores_now)
-            self._audit()
+            while not self._run_from_start():
+                self._start_again()
         except ProcessDied as error:
-            evidence.trouble.append(str(error))
-            evidence.end_s = evidence.end_s or time.monotonic()
+            self.evidence.trouble.append(str(error))
+            self.evidence.end_s = self.evidence.end_s or self._now_s()
         finally:
+            evidence = self.evidence
             self._progress.close()
             evidence.usage = {**self._supervisor.usage(), 'demo': own_usage(begun_s, cpu_s)}
             self._injector.leave()
@@ -156,23 +182,69 @@ class Demo:
             raise StartFailed(evidence.trouble[0])
         return evidence
 
+    def _run_from_start(self) -> bool:
+        """Run all phases up to the audit; return False if the simulation is reset meanwhile."""
+        evidence = self.evidence
+        try:
+            self._wait_until_ready()
+            evidence.start_s, cores = self._now_s(), psutil.cpu_times()
+            real_s, cpu_s = self._unpaused_s(), self._cpu_s()
+            self._go_on()
+            evidence.end_s, cores_now = self._now_s(), psutil.cpu_times()
+            evidence.real_s, evidence.cpu_s = self._unpaused_s() - real_s, self._cpu_s() - cpu_s
+            evidence.stolen_ratio = stolen_ratio(cores, cores_now)
+            evidence.idle_cores = idle_cores(cores, cores_now)
+            self._audit()
+        except _Reset:
+            return False
+        return True
+
+    def _start_again(self) -> None:
+        """Forget the run before a reset, and undo the fault that was under way."""
+        self._progress.tell('the simulation was reset: the demo starts again')
+        self.run_number, supervisor = self._clock.run, self._supervisor
+        self._injector.leave()
+        self._client.close()
+        for spec in self._specs:
+            if supervisor.runs(spec.name):
+                supervisor.resume(spec.name)
+            else:
+                supervisor.start(spec.name)
+        self._prepare()
+        self._make_client()
+
+    def _unpaused_s(self) -> float:
+        """Return a steady clock that stands still while the simulation is paused [s]."""
+        return time.monotonic() - self._paused_s
+
+    def _cpu_s(self) -> float:
+        """Return the CPU time of all processes so far, this one included [s]."""
+        return time.process_time() + sum(one.cpu_s for one in self._supervisor.usage().values())
+
     def _ask_to_stop(self, number, frame):
         """Note a signal; the loops below act on it."""
         self._stop_asked = True
 
     def _turn(self) -> float:
-        """Hear, watch and show for a moment; return the time [s, steady clock]."""
+        """Hear, watch and show for a moment; return the fleet's time [s]."""
         self._client.poll(POLL_S)
         if self._stop_asked:
             raise Stopped()
-        now_s = time.monotonic()
+        now_s, real_s = self._now_s(), time.monotonic()
+        simulation = None if self._clock is None else self._clock.simulation
+        if simulation is not None:
+            if simulation.run > self.run_number:
+                raise _Reset()
+            if simulation.paused:
+                self._paused_s += real_s - self._turned_s
+        self._turned_s = real_s
         self._injector.look(now_s)
-        if now_s - self._sampled_s >= 1.0:
-            self._sampled_s = now_s
+        if real_s - self._sampled_s >= 1.0:
+            self._sampled_s = real_s
             self._supervisor.sample()
             self._check()
             self._hear_wishes(now_s)
-            self._progress.show(now_s)
+            self._progress.show(now_s, real_s, simulation)
         return now_s
 
     def _check(self) -> None:
@@ -197,9 +269,10 @@ class Demo:
     def _wait_until_ready(self) -> None:
         """Wait until all robots are enrolled and under way."""
         observation = self.evidence.observation
-        until_s = time.monotonic() + self.options.start_timeout_s
+        until_s = self._unpaused_s() + self.options.start_timeout_s / min(1.0, self.options.speed)
         while observation.missing() or not observation.leader:
-            if self._turn() > until_s:
+            self._turn()
+            if self._unpaused_s() > until_s:
                 raise StartFailed(self._what_is_missing())
 
     def _what_is_missing(self) -> str:
@@ -223,7 +296,8 @@ class Demo:
             t = now_s - evidence.start_s
             if t >= evidence.timeline.duration_s:
                 break
-            evidence.desk.refill(now_s, time.time())
+            evidence.desk.refill(
+                now_s, time.time() if self._clock is None else 1e-9 * self._clock.ros_ns())
             self._client.send(evidence.desk.due(now_s))
             self._injector.turn(now_s)
             if self.options.viewers and t >= 0.5 * evidence.timeline.duration_s:
@@ -249,19 +323,19 @@ class Demo:
         """Let the leader count and then name every order that has not ended."""
         evidence, desk = self.evidence, self.evidence.desk
         self._progress.tell('asking for the orders that are still open')
-        closed_s = time.monotonic()
+        closed_s = self._now_s()
         while self._turn() < closed_s + SETTLE_S:
-            self._injector.turn(time.monotonic())
-            self._client.send(desk.due(time.monotonic()))
+            self._injector.turn(self._now_s())
+            self._client.send(desk.due(self._now_s()))
         view = evidence.observation.view
         if view is not None and evidence.observation.view_s > closed_s + 1.0:
             failed = len(desk.ended) - len(desk.done_s)
             evidence.counted = view.orders_waiting + view.orders_open + view.orders_done + failed
         asked = desk.open()
         desk.ask(asked)
-        asked_s = time.monotonic()
+        asked_s = self._now_s()
         while desk.unheard_since(asked, asked_s) and self._turn() < asked_s + AUDIT_S:
-            self._client.send(desk.due(time.monotonic()))
+            self._client.send(desk.due(self._now_s()))
         evidence.vouched = asked - desk.unheard_since(asked, asked_s)
 
 

@@ -37,7 +37,7 @@ def report_text(report: dict) -> str:
         *_fault_lines(report['fault_figures']),
         *_table('health', report, (
             'nuisance_stops_per_robot_hour', 'tick_overrun_ratio', 'real_time_factor',
-            'stolen_ratio')),
+            'cpu_s_per_simulated_s', 'stolen_ratio')),
         *_timings(report),
         *_viewers(report['viewers']),
         *_table('network', report['network'], report['network']),
@@ -47,7 +47,7 @@ def report_text(report: dict) -> str:
 
 def _table(title: str, values: dict, names) -> List[str]:
     """Return a titled block of figures; what was not measured says so."""
-    return [title] + [f'  {name:34}{_shown(values[name])}' for name in names] + ['']
+    return [title] + [f'  {name:34}{_shown(values.get(name))}' for name in names] + ['']
 
 
 def _fault_lines(faults: List[dict]) -> List[str]:
@@ -131,7 +131,8 @@ def _verdict(report: dict) -> List[str]:
                  *(f'  {failure}' for failure in report['failures'])]
         if fitting is not None:
             lines.append(f'It moves about {fitting} in time (--robots {fitting}), more when other '
-                         'programs have ended.')
+                         'programs have ended. Without --real-time it runs any number, '
+                         'more slowly.')
     elif not report['passed']:
         lines = ['FAILED:', *(f'  {failure}' for failure in report['failures'])]
         if any('tick_overrun_ratio' in failure for failure in report['failures']):

@@ -12,7 +12,6 @@ elect a new leader.
 """
 
 import json
-from pathlib import Path
 import random
 import secrets
 import sys
@@ -53,6 +52,7 @@ from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.wiring import Line
 from robot_swarm_orch.raft import FileStore
+from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site.versions import forget_drawings
 from robot_swarm_orch.telemetry.event_log import WARNING
 from robot_swarm_orch.telemetry.health import judge_coordinator, worst
@@ -65,10 +65,14 @@ DISCARD_PERIOD_S = 0.5
 TICKS_AT_ONCE = 2
 # Who belongs to no group says so after this long [s].
 OUTSIDE_S = 3.0
+# Simulation time waits for a step that is later than this share of the shortest election timeout.
+SLACK = 0.45
 
 
 class CoordinatorNode(Host):
     """The lifecycle host of one replica."""
+
+    uses_frames = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
@@ -80,7 +84,7 @@ class CoordinatorNode(Host):
         check_ids(self.site_id, self._config.cluster_id, *self._config.voters)
         self._replica = self._store = self._scribe = self._node = None
         self._trail = CoordinatorTrail(self.event_log)
-        self._leads, self._led_s, self._sync_worst_s = False, time.monotonic(), 0.0
+        self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal = ''
 
     # -- building -------------------------------------------------------------------------------
@@ -92,16 +96,15 @@ class CoordinatorNode(Host):
     def build(self) -> None:
         """Open the log, make the replica and the endpoints, and start to tick."""
         config, options = self._config, self._options
-        self._store = FileStore(
-            Path(options.data_dir), f'{self.site_id}/{config.cluster_id}/{config.node_id}')
+        folder = run_folder(options.data_dir, self.run)
+        self._store = FileStore(folder, f'{self.site_id}/{config.cluster_id}/{config.node_id}')
         if self._store.repaired:
             self.event_log.event('log_repaired', WARNING, reason=self._store.repaired)
-        self._scribe = Scribe(Path(options.data_dir),
-                              Bounds(options.chronicle_age_s, options.chronicle_mib << 20),
+        self._scribe = Scribe(folder, Bounds(options.chronicle_age_s, options.chronicle_mib << 20),
                               Places(frozenset(self.site.storage), frozenset(self.site.chargers)))
         seed = secrets.randbits(63) if options.seed < 0 else options.seed
         rng = random.Random(f'{seed}/{config.node_id}')
-        self._kept = KeptSite(Path(options.data_dir))
+        self._kept = KeptSite(folder)
         placement = self.site.place_robots(options.enrol_count) if options.enrol_count else ()
 
         def make(site):
@@ -109,23 +112,26 @@ class CoordinatorNode(Host):
                 config, site, self._robot, self._store, rng, Planner(site, self._robot),
                 placement=placement, observe=self._observe, perf=time.perf_counter,
                 count=self.metrics.count,
-                ros_time=lambda: 1e-9 * self._ros_time_ns(),
+                ros_time=lambda: 1e-9 * self.clock.ros_ns(),
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
                 group_id=RaftMessage.NO_GROUP + 1 + secrets.randbits(61), workshop=workshop(),
-                lifeline=Lifeline(time.monotonic, self._send_raft, self._listen))
+                lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen))
         self._replica = self._kept.opened(self.site, make)
         for name in initial_counts():
             self.metrics.count(name, 0)
         self.metrics.histogram('failover_s')  # told from 0 as well, or the first one is no change
         self._node = self.open_io()
         self._open(placement)
+        self.clock.poll()  # building took time
+        self._leads, self._led_s = False, self.clock.now_s()
         self._presence = Presence(self.site_id, config.cluster_id, config.node_id,
-                                  secrets.randbits(62), time.monotonic())
+                                  secrets.randbits(62), self.clock.now_s())
         self._has_begun = False
         self._read_due_s = self._discard_due_s = 0.0
         self._period_s = TICKS_AT_ONCE * config.tick_s
-        self._pace = Pace(self._period_s, self.metrics, 'consensus_')
-        self.pulse = Pulse(self._period_s, self._tick, self._ears, self._hear)
+        self._pace = Pace(self._period_s, self.metrics, 'consensus_', self.clock.now_s)
+        self.pulse = Pulse(self._period_s, self._tick, self._ears, self._hear, self.clock,
+                           SLACK * config.election_min_s)
 
     def _open(self, placement) -> None:
         """Open all endpoints; those of the enrolled robots too, before they are needed."""
@@ -192,10 +198,6 @@ class CoordinatorNode(Host):
 
     # -- running --------------------------------------------------------------------------------
 
-    def _ros_time_ns(self) -> int:
-        """Return the ROS time, without the objects that `now` makes of it."""
-        return self.get_clock().handle.get_now().nanoseconds
-
     def _ears(self) -> Ears:
         """Return what must be heard at once: a leader's clients wait for it, too."""
         if not (self.active and self._replica.leads):
@@ -204,7 +206,7 @@ class CoordinatorNode(Host):
 
     def _hear(self) -> None:
         """Take in the Raft messages that have come, and what people handed to a leader."""
-        now_s, replica, ears = time.monotonic(), self._replica, self._ears()
+        now_s, replica, ears = self.clock.now_s(), self._replica, self._ears()
         if not self._takes_part(now_s):
             self._raft_in.discard()
             return
@@ -216,14 +218,14 @@ class CoordinatorNode(Host):
                 self._serve(now_s, 0 if replica.is_behind else ORDERS_AT_ONCE)
             elif not ears.heard_only(self._raft_in):
                 self._door.serve(now_s, ORDERS_AT_ONCE)
-        self._send(replica.poll(time.monotonic(), hurries=True))
+        self._send(replica.poll(self.clock.now_s(), hurries=True))
 
     def _listen(self) -> None:
         """Hand the Raft messages that have come to the replica."""
         for data in self._raft_in.all_raw():
             word = self.wire.hear(self._envelopes.read, data)
             if word is not None and word[0].to == self._config.node_id:
-                self._replica.receive(time.monotonic(), *word)
+                self._replica.receive(self.clock.now_s(), *word)
 
     def _hear_presence(self, msg, now_s) -> None:
         """Take in that a coordinator is there; WireError when it is not one of this group."""
@@ -257,7 +259,7 @@ class CoordinatorNode(Host):
         if not self.active:
             return
         with self._pace:
-            now_s = time.monotonic()
+            now_s = self.clock.now_s()
             self._tell_presence(now_s)
             for msg in self._presence_in.all():
                 self.wire.hear(self._hear_presence, msg, now_s)
@@ -268,9 +270,18 @@ class CoordinatorNode(Host):
                     self._replica.speakers = self._presence.speakers(now_s)
                 self._step(now_s)
                 self._has_begun = True
-                # When an election is near, each tick counts.
-                self.pulse.period_s = (self._period_s if self._replica.hears_leader(now_s)
-                                       else self._config.tick_s)
+                self.pulse.period_s = self._pace.period_s = self._next_period_s(now_s)
+
+    def _next_period_s(self, now_s) -> float:
+        """Return the time to the next step: longest for a follower that has just had a message."""
+        config, replica = self._config, self._replica
+        if not replica.hears_leader(now_s):
+            return config.tick_s  # when an election is near, each tick counts
+        if replica.raft.leader_id == config.node_id:
+            return self._period_s
+        # It steps again before its election can be due, and `Replica.tick` counts all of that.
+        return max(self._period_s, min(config.heartbeat_s, config.election_min_s
+                                       - 2.0 * config.heartbeat_s) - config.tick_s)
 
     def _step(self, now_s) -> None:
         """Let the replica work, and read what it wants to hear."""
@@ -282,7 +293,7 @@ class CoordinatorNode(Host):
         orders_at_once = 0 if replica.is_behind else ORDERS_AT_ONCE
         if now_s >= self._read_due_s:
             # Consensus does not wait for what robots say, however much that is.
-            self._send(replica.poll(time.monotonic()))
+            self._send(replica.poll(self.clock.now_s()))
             if not replica.leads:
                 self._read_due_s = now_s + self._config.traffic_period_s
                 if now_s >= self._discard_due_s:
@@ -291,12 +302,12 @@ class CoordinatorNode(Host):
             else:
                 orders_at_once = self._read(now_s, orders_at_once)
         self._serve(now_s, orders_at_once)
-        self._send(replica.poll(time.monotonic()))
+        self._send(replica.poll(self.clock.now_s()))
 
     def _read(self, now_s, orders_at_once) -> int:
         """Read what robots say; return how many orders to take in along with it."""
         period_s, replica = self._config.traffic_period_s, self._replica
-        done, lag_s = self._talk.hear(now_s), time.monotonic() - self._read_due_s
+        done, lag_s = self._talk.hear(now_s), self.clock.now_s() - self._read_due_s
         if not done and lag_s < period_s:
             return orders_at_once
         # A reading that is not done by when the next is due counts as well: it may never be.
@@ -331,14 +342,14 @@ class CoordinatorNode(Host):
         leads = self._replica.leads
         if leads != self._leads:
             self._leads = leads
-            self._read_due_s = time.monotonic()  # a lease renews only robots that were heard
+            self._read_due_s = self.clock.now_s()  # a lease renews only robots that were heard
             self._trail.leads(self._replica.led_since, self._replica.raft.term)
             wire.grow(self._replica.state.keeper.node_count)
             if not leads:
                 self._withdraw_view()
         if outputs is NOTHING or not leads and not outputs.answers:
             return
-        wire.set_time(self._ros_time_ns())
+        wire.set_time(self.clock.ros_ns())
         wire.group_id = self._replica.raft.group_id
         if outputs.lease is not None:
             self._lease_out.send(wire.write_lease(outputs.lease))
@@ -414,7 +425,7 @@ class CoordinatorNode(Host):
             self.metrics.set('log_refused', int(bool(self.details['disk_refusal'])))
             self._gather_lead()
             if self.details['leader'] is not None:
-                self._led_s = time.monotonic()
+                self._led_s = self.clock.now_s()
             for reason, number in self.details['refused'].items():
                 self.metrics.set(f'refused.{reason}', number)
 
@@ -422,7 +433,7 @@ class CoordinatorNode(Host):
         """Return doubles (of this coordinator, fleet or robots), and what else ails this one."""
         if self._replica is None:
             return []
-        now_s = time.monotonic()
+        now_s = self.clock.now_s()
         found = self._presence.trouble(now_s)
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard())
@@ -485,7 +496,7 @@ class CoordinatorNode(Host):
         refusal = self.details['disk_refusal']
         if refusal:
             return 2, f"{self.details['role']}, silent: {refusal}"
-        leaderless_s = time.monotonic() - self._led_s if leader is None else None
+        leaderless_s = self.clock.now_s() - self._led_s if leader is None else None
         return worst([
             (0, f"{self.details['role']}, term {self.details['term']}, leader {leader}"),
             *judge_coordinator(leaderless_s, sync_worst_s, self.limits)])

@@ -18,6 +18,7 @@ from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
 from robot_swarm_orch.nodes.robot.drivers import driver_maker, make_driver
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
@@ -27,6 +28,8 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams
 
 class EdgeNode(RosBases, RobotHost):
     """The lifecycle host of one or several robots whose bases speak ROS."""
+
+    uses_frames = follows_simulation = True
 
     def __init__(self, arguments=()):
         """Declare and check parameters; raises ConfigError. `arguments`: the process's own."""
@@ -41,16 +44,23 @@ class EdgeNode(RosBases, RobotHost):
               f'the namespace is {self.get_namespace()!r}: run the node in the namespace of its '
               'robot (-r __ns:=/r001), or name the robots to host in the parameter `robots`')
         self._robots = self._options.robots or (namespace,)
+        check(bool(self._options.robots) or not self.shared.simulation_time, REAL_ROBOTS)
         self._check_size()
         driver_maker(self._options.driver)
         self._drivers = {}  # robot -> its motion driver: outlives a cleanup
 
     def _await_phase(self) -> None:
         """Wait for this process's part of the period: processes shall not tick all at once."""
-        period, phase = self._config.tick_s, self._options.tick_phase
-        if phase < 0.0:
-            phase = random.random()
-        time.sleep((phase * period - time.monotonic()) % period)
+        time.sleep((self._own_phase_s() - time.monotonic()) % self._config.tick_s)
+
+    def _own_phase_s(self) -> float:
+        phase = self._options.tick_phase
+        return (phase if phase >= 0.0 else random.random()) * self._config.tick_s
+
+    def _phase_s(self):
+        """Return the phase of the pulse in a simulated fleet, None on a robot."""
+        is_simulated = self.shared.simulation_time or self.shared.frame_groups
+        return self._own_phase_s() if is_simulated and self._options.robots else None
 
     def _host(self, robot) -> HostedRobot:
         """Return one robot with its agent."""

@@ -10,14 +10,19 @@ from launch.actions import ExecuteProcess
 from robot_swarm_orch.bringup import FleetPlan, simulated_fleet
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, count_of, files_of, fresh_dir, gateway_of, GATEWAY_OPTION, names_of)
+    common_of, count_of, files_of, fresh_dir, gateway_of, GATEWAY_OPTION, names_of, truth_of)
 from robot_swarm_orch.sim.gazebo.engine import gazebo_environment
+from robot_swarm_orch.simtime.state import parse_speed
 
 ARGUMENTS: Dict[str, Tuple[str, str]] = {
     'robots': ('10', 'how many robots there are'),
     'robots_per_process': ('50', 'at most so many in one edge node; 1 is a process a robot'),
     'voters': ('c1,c2,c3', 'ids of the coordinators, separated by commas; one, three or five'),
     'seed': ('1', 'seed of the simulation'),
+    'speed': ('1', 'real-time factor to aim at, such as 0.5 or 2, or max; a machine that is too '
+              'slow for it runs the fleet more slowly'),
+    'real_time': ('false', "keep the fleet on the steady clock instead of the simulator's: for "
+                  'latency measurements, and where real robots or devices take part'),
     'truth_path': ('', 'file that gets what really happened, as JSON lines; empty: none'),
     'robot_params_file': ('', 'parameter file of the edge nodes, see config/robot.yaml; empty: '
                           'none'),
@@ -48,6 +53,8 @@ def warehouse_of(given: Dict[str, Any], **more: Any) -> FleetPlan:
     return simulated_fleet(
         common.pop('site_file'), count_of(given, 'robots'), **common, **gateway_of(given),
         robots_per_process=count_of(given, 'robots_per_process'),
+        simulation_time='real_time' in given and not truth_of(given, 'real_time'),
+        speed=parse_speed(given.get('speed', '1')),
         coordinators=names_of(given, 'voters'), seed=count_of(given, 'seed'),
         truth_path=given['truth_path'], data_dir=given['data_dir'] or fresh_dir(),
         robot_files=files_of(given, 'params_file', 'robot_params_file'),

@@ -114,6 +114,12 @@ class HostParams:
     in_batches: bool = param(
         False, 'for simulations, cheaper but some milliseconds later: threads that wake wait for '
         'a core, and the robots of a process tick several at a time')
+    simulation_time: bool = param(
+        False, "for simulated fleets only: ticks, leases and timers follow the simulator's clock "
+        'instead of the steady one; a real robot rejects it (docs/simulation.md)')
+    frame_groups: tuple = param(
+        (), 'for simulated fleets only: the robots that share a process and exchange frames, as '
+        'one text of ids with spaces for each process; empty: no frames')
     metrics_port: int = param(
         0, 'port of the Prometheus endpoint of this process; 0: none', 0, 65535)
     metrics_address: str = param(

@@ -4,27 +4,24 @@
 The simulation node: the bases, lasers, batteries and payload devices of a whole fleet.
 
 It offers the topics that robots offer, each robot in its namespace, so the edge node cannot tell
-the difference. The world runs in real time, in steps of 20 ms. Robots take turns: in each step a
-fifth of them gets odometry and a scan, so each robot has both at 10 Hz and no step is much dearer
-than another.
+the difference. The world runs in steps of `step_s`, in real time or, with `simulation_time`, on a
+clock that this node publishes for the whole fleet. Robots take turns: in each step some of them
+get odometry and a scan, so each robot has both at 10 Hz and no step costs much more than another.
+Robots that share a process get theirs together, shortly before that process ticks.
 
 By default `odom` carries a pose in the map frame with a bounded error. With `wheel_odometry` it is
 what the wheels alone say, and the localisation speaks on `pose`, a turn late as localisers are.
 """
 
-from dataclasses import replace
 import sys
 import time
 
 from builtin_interfaces.msg import Time
-from geometry_msgs.msg import Twist
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.robot_wire import (
-    OdometryWriter, read_load_request, read_motion_bytes, ScanWriter, write_load_reading,
-    write_pose)
 from robot_swarm_orch.nodes.params import declare
+from robot_swarm_orch.nodes.process.glance import Glance
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
@@ -32,110 +29,41 @@ from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.simulation.settings import SimParams
+from robot_swarm_orch.nodes.simulation.simulated_robot import SENSOR_PERIOD_S, SimulatedRobot
+from robot_swarm_orch.nodes.simulation.time_source import TimeSource
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
 from robot_swarm_orch.sim.world import World
-from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Odometry
+from robot_swarm_orch.simtime.state import bounded_speed, Command, Control, parse_speed
 from rosgraph_msgs.msg import Clock as ClockMsg
-from sensor_msgs.msg import BatteryState
 
-SENSOR_PERIOD_S = 0.1
 SLOW_PERIOD_S = 1.0
 # The world does not make up for a longer stall: it was frozen meanwhile, like a paused film [s].
 STALL_S = 0.04
+# Steps are this much ahead of the grid on which edge nodes tick, so sensor data is fresh [s].
+LEAD_S = 0.015
+# ROS time starts here if nodes take it from /clock, where 0 means that there is none [ns].
+CLOCK_START_NS = 1_000_000_000
 
 
-class SimulatedRobot:
-    """The topics of one simulated robot."""
+def sensor_turns(robots, groups, turns: int) -> list:
+    """
+    Return the indices of the robots that get sensor data in each step of a sensor period.
 
-    def __init__(self, index: int, robot: str, node, endpoints, options: SimParams, header):
-        """Open them on the robot's own node; `header(frame_id)` makes headers."""
-        self.index, self.robot, self.node = index, robot, node
-        base = f'{robot}/{options.base_frame}'
-        self._odom_out = endpoints.outlet(node, topics.ODOM)
-        self._scan_out = endpoints.outlet(node, topics.SCAN)
-        self._battery_out = endpoints.outlet(node, topics.BATTERY_STATE)
-        self._load_out = endpoints.outlet(node, topics.LOAD_STATE)
-        self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL,
-                                           None if options.cmd_vel_stamped else Twist)
-        self._load_in = endpoints.inbox(node, topics.LOAD_COMMAND)
-        self._pose_out = self._late_pose = None
-        frame = options.map_frame
-        if options.wheel_odometry:
-            self._pose_out = endpoints.outlet(node, topics.POSE)
-            frame = f'{robot}/{options.odom_frame}'
-        self._map_frame = options.map_frame
-        self._odometry = OdometryWriter(header(frame), base)
-        self._scan = None
-        self._scan_header = header(base)
-        self._stamped = options.cmd_vel_stamped
-        self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
-        self._header = header(base)
-        self._load = None
-
-    def obey(self, world: World, wire) -> None:
-        """Hand new velocities to the base."""
-        data = self._cmd_vel_in.newest_bytes()
-        if data is not None:
-            motion = wire.hear(read_motion_bytes, data, self._stamped)
-            if motion is not None:
-                world.command(self.index, motion)
-
-    def sense(self, world: World, ranges) -> None:
-        """Publish odometry and a scan; a load state too, if it changed."""
-        if self._pose_out is None:
-            self._odom_out.send(self._odometry.write(world.odometry(self.index)))
-        else:
-            self._odom_out.send(self._odometry.write(world.wheel_odometry(self.index)))
-            self._tell_pose(world)
-        if self._scan is None:
-            laser = world.scan_value(ranges)
-            self._scan = ScanWriter(self._scan_header, len(ranges), laser.angle_min_rad,
-                                    laser.angle_step_rad, laser.range_max_m, SENSOR_PERIOD_S)
-        self._scan_out.send(self._scan.write(ranges))
-        reading = world.load(self.index)
-        if reading != self._load:
-            self._tell_load(reading)
-
-    def _tell_pose(self, world):
-        """Publish the pose of the turn before, whose odometry was heard meanwhile."""
-        if self._late_pose is not None:
-            self._pose_out.send(self._late_pose)
-        self._late_pose = write_pose(_on_its_map(world.site, world.odometry(self.index)),
-                                     self._map_frame, self._header.stamp)
-
-    def _tell_load(self, reading):
-        self._load = reading
-        self._load_out.send(write_load_reading(reading, self.robot, self._header))
-
-    def handle_load(self, world: World, wire) -> None:
-        """Hand new requests to the payload device."""
-        for msg in self._load_in.all():
-            request = wire.hear(read_load_request, msg, self.robot)
-            if request is not None:
-                world.request_load(self.index, request)
-
-    def tell_slowly(self, world: World) -> None:
-        """Publish what changes slowly: battery, and the load state again."""
-        self._battery.percentage = float(world.battery[self.index])
-        self._battery_out.send(self._battery)
-        self._tell_load(world.load(self.index))
-
-
-def _on_its_map(site: Site, seen: Odometry) -> Odometry:
-    """Return odometry as a localisation has it that goes by a map of each level."""
-    if not site.origins:
-        return seen
-    pose = seen.pose
-    level = site.levels.get(site.node_near(pose.x_m, pose.y_m), '')
-    x_m, y_m = site.origins.get(level, (0.0, 0.0))
-    return replace(seen, pose=replace(pose, x_m=pose.x_m - x_m, y_m=pose.y_m - y_m))
+    groups: the parameter `frame_groups`. Their processes tick at even intervals, in that order.
+    """
+    turn_of = {robot: number * turns // len(groups)
+               for number, group in enumerate(groups) for robot in group.split()}
+    return [np.array([index for index, robot in enumerate(robots)
+                      if turn_of.get(robot, index % turns) == turn], dtype=int)
+            for turn in range(turns)]
 
 
 class SimNode(Host):
     """The lifecycle host of a simulated fleet."""
+
+    uses_frames = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
@@ -144,18 +72,23 @@ class SimNode(Host):
         self._config = declare(self, RobotConfig)
         self._options = declare(self, SimParams)
 
+    def make_clock(self, node, endpoints):
+        """Return the source of simulation time, or the steady clock."""
+        if not self.shared.simulation_time:
+            return self.clock
+        ros_ns = CLOCK_START_NS if self._options.publish_clock else time.time_ns()
+        return TimeSource(node, endpoints, self.wire, ros_ns, parse_speed(self._options.speed))
+
     def build(self) -> None:
         """Make the world and its topics, and let time run."""
         options = self._options
         self._world = World(
             self.site, self.site.place_robots(options.robot_count), self._config, options.seed,
             options.world_options(), parse_obstacles(options.obstacles))
-        self._doors = Doors(self.site, seen_m(self._config)) if options.doors else None
         self._asked_in = self.endpoints.inbox(self, topics.DEVICE_REQUEST)
         self._doors_out = self.endpoints.outlet(self, topics.DEVICE_STATE)
-        self._truth = TruthFile(options.truth_path, self._world)
         self._clock_out = (self.endpoints.outlet(self, topics.CLOCK)
-                           if options.publish_clock else None)
+                           if options.publish_clock or self.shared.simulation_time else None)
         for index, robot in enumerate(self._world.robots):
             node = quiet_node(self, '_base', f'/{robot}')
             self.traffic.opened()
@@ -166,17 +99,66 @@ class SimNode(Host):
             from robot_swarm_orch.nodes.simulation.camera_feed import CameraFeed
             self._cameras = CameraFeed(self, [(robot.robot, robot.node) for robot in self._robots],
                                        options.camera_frames_per_s, options.seed)
-        self._turns = max(1, round(SENSOR_PERIOD_S / options.step_s))
+        turns = max(1, round(SENSOR_PERIOD_S / options.step_s))
+        self._turns = sensor_turns(self._world.robots, self.shared.frame_groups, turns)
         self._slow_turns = max(1, round(SLOW_PERIOD_S / options.step_s))
-        self._turn = 0
+        self._glance = Glance(self.context, [
+            inbox for robot in self._robots for inbox in robot.inboxes])
         self._site_watch = SiteWatch(self.endpoints, self, self.wire, self.site)
-        self._stepped_s = time.monotonic()
-        self._pace = Pace(options.step_s, self.metrics, 'sim_')
-        self.pulse = Pulse(options.step_s, self._step)
+        self._shown_paused = self._is_held = False
+        self._begin_run()
+        if self.shared.simulation_time:
+            self.clock.controls = self._controls
+        self._pace = Pace(options.step_s, self.metrics, 'sim_', self.clock.now_s, self.pulse.due_s)
+
+    def _begin_run(self) -> None:
+        """Start what a reset starts again."""
+        options = self._options
+        self._doors = Doors(self.site, seen_m(self._config)) if options.doors else None
+        self._truth = TruthFile(options.truth_path, self._world, self.clock.now_s, self.run)
+        self._stepped_s = self.clock.now_s()
+        self.pulse = Pulse(options.step_s, self._step, clock=self.clock, slack_s=options.step_s,
+                           phase_s=-LEAD_S)
+
+    def restart(self) -> None:
+        """Put the world back to its start; topics and a Gazebo server stay."""
+        self.get_logger().info('the simulation is reset')
+        self.run = self.clock.run
+        self._truth.close()
+        self._world.reset()
+        self._site_watch.go_back(self.site)
+        self._begin_run()
+
+    def _controls(self) -> list:
+        """Return what a user has asked for in the physics engine's own window."""
+        state, world = self.clock.simulation, self._world
+        if state.paused and self.active and self._stepped_s < state.limit_s <= self.clock.now_s():
+            self._advance(state.limit_s)  # the part of a step up to the pause
+        if state.paused != self._shown_paused:
+            self._shown_paused = state.paused
+            world.show_paused(state.paused)
+        asked, controls = world.poll_controls(), []
+        if asked.paused is not None:
+            controls.append(Control(Command.PAUSE if asked.paused else Command.RESUME))
+        if asked.step_s:
+            controls.append(Control(Command.STEP, asked.step_s))
+        if asked.speed is not None:
+            controls.append(Control(Command.SPEED, bounded_speed(asked.speed)))
+        return controls + [Control(Command.RESET)] * asked.reset
+
+    def _obey_in_real_time(self) -> None:
+        """Let the engine's pause freeze the bodies; its other controls need simulation time."""
+        asked = self._world.poll_controls()
+        if asked.paused is not None:
+            self._is_held = asked.paused
+        if asked.step_s or asked.speed is not None or asked.reset:
+            self.get_logger().warning('step, real-time factor and reset need simulation time: '
+                                      'start without --real-time or real_time:=true')
 
     def dismantle(self) -> None:
         """Close everything; the truth first, since a large fleet may be killed before the end."""
         if self._truth is not None:
+            self.clock.controls = list
             self._truth.close()
             self._truth = None
         if self._cameras is not None:
@@ -190,32 +172,45 @@ class SimNode(Host):
 
     def _step(self) -> None:
         """Run one step of the world; while inactive its time stands still."""
-        now_s = time.monotonic()
-        if not self.active:
+        now_s, frames = self.clock.now_s(), self.endpoints.frames
+        if not self.shared.simulation_time:
+            self._obey_in_real_time()
+        if not self.active or self._is_held:
             self._stepped_s = now_s
             return
         with self._pace:
-            world, wire = self._world, self.wire
             site = self._site_watch.look(now_s)
             if site is not None:
-                world.change_site(site)
+                self._world.change_site(site)
                 if self._doors is not None:
                     self._doors.change_site(site)
+            self._glance.look()
+            if frames is not None:
+                frames.receive()
+            sent_s = self._world.time_s + 0.5 * min(now_s - self._stepped_s, self._options.step_s)
             for robot in self._robots:
-                robot.obey(world, wire)
-            passed_s = now_s - self._stepped_s
-            self._stepped_s = now_s
-            if passed_s > STALL_S:
-                self.metrics.count('sim_stalled_s', passed_s - STALL_S)
-                passed_s = STALL_S
-            self.metrics.count('sim_ran_s', passed_s)
-            world.step(passed_s)
-            self._truth.step(now_s)
-            stamp_ns = self._tell_time()
-            self._move_doors(passed_s)
-            self._publish()
+                robot.obey(self._world, self.wire, sent_s)
+            stamp_ns = self._advance(now_s)
+            self._publish(round((self.pulse.due_s + LEAD_S) / self._options.step_s))
+            if frames is not None:
+                frames.flush()
             if self._cameras is not None:
-                self._cameras.offer(world, stamp_ns, now_s)
+                self._cameras.offer(self._world, stamp_ns, now_s)
+
+    def _advance(self, now_s: float) -> int:
+        """Move the world on to a time; return the stamp of that moment [ns]."""
+        passed_s, self._stepped_s = now_s - self._stepped_s, now_s
+        most_s = max(STALL_S, 2.0 * self._options.step_s) + 1e-6
+        if passed_s > most_s:
+            self.metrics.count('sim_stalled_s', passed_s - most_s)
+            passed_s = most_s
+        self.metrics.count('sim_ran_s', passed_s)
+        if passed_s > 0.0:
+            self._world.step(passed_s)
+        self._truth.step(now_s)
+        stamp_ns = self._tell_time(now_s)
+        self._move_doors(passed_s)
+        return stamp_ns
 
     def _move_doors(self, passed_s: float) -> None:
         """Let the doors do what they are asked for, and tell how they are."""
@@ -230,31 +225,36 @@ class SimNode(Host):
             self._doors_out.send(wire.write_device_state(state))
         world.ride(self._doors.rides)
 
-    def _tell_time(self) -> int:
-        """Set the stamp of what is published now: ROS time, or world time if it is the source."""
-        if self._clock_out is None:
-            ros_ns = self.get_clock().now().nanoseconds
-            self.wire.set_time(ros_ns)
-            return ros_ns
-        world_ns = int((self._world.time_s + 1.0) * 1e9)
-        self.wire.set_time(world_ns)
-        self._clock_out.send(ClockMsg(clock=Time(sec=world_ns // 10 ** 9,
-                                                 nanosec=world_ns % 10 ** 9)))
-        return world_ns
+    def _tell_time(self, now_s: float) -> int:
+        """Set the stamp of what is published now, and publish it on /clock if this is its source."""
+        if self.shared.simulation_time:
+            ros_ns = int(now_s * 1e9) + self.clock.simulation.ros_offset_ns
+        elif self._clock_out is not None:
+            ros_ns = int(self._world.time_s * 1e9) + CLOCK_START_NS
+        else:
+            ros_ns = self.ros_ns() - int((self.clock.now_s() - now_s) * 1e9)
+        self.wire.set_time(ros_ns)
+        if self._clock_out is not None and self._clock_out.listeners:
+            self._clock_out.send(ClockMsg(clock=Time(sec=ros_ns // 10 ** 9,
+                                                     nanosec=ros_ns % 10 ** 9)))
+        return ros_ns
 
-    def _publish(self):
-        """Publish the sensors of the robots whose turn it is."""
-        world = self._world
-        turn, slow = self._turn % self._turns, self._turn % self._slow_turns
-        self._turn += 1
-        chosen = np.arange(turn, len(self._robots), self._turns)
+    def _publish(self, step: int):
+        """Publish the sensors of the robots whose turn it is in a step."""
+        world, chosen = self._world, self._turns[step % len(self._turns)]
         if len(chosen):
             for index, ranges in zip(chosen.tolist(), world.scans(chosen)):
                 robot = self._robots[index]
                 robot.handle_load(world, self.wire)
                 robot.sense(world, ranges)
-        for index in range(slow, len(self._robots), self._slow_turns):
+        for index in range(step % self._slow_turns, len(self._robots), self._slow_turns):
             self._robots[index].tell_slowly(world)
+
+    def gather(self) -> None:
+        """Add how fast simulation time runs."""
+        super().gather()
+        if self.clock.simulation is not None:
+            self.metrics.set('sim_real_time_factor', self.clock.simulation.real_time_factor)
 
     def health(self):
         """Return how the simulation keeps up."""
@@ -262,6 +262,10 @@ class SimNode(Host):
             return 1, 'inactive'
         stalled_s = self.metrics.counters.get('sim_stalled_s', 0.0)
         word = f'{len(self._robots)} robots, {self._truth.overlaps} overlaps'
+        state = self.clock.simulation
+        if state is not None:
+            word += ', paused' if state.paused else (
+                f', real-time factor {state.real_time_factor:.2f}')
         if stalled_s > 1.0:
             return 1, f'{word}; the world lost {stalled_s:.1f} s because the cores are full'
         return (0 if self.active else 1), word

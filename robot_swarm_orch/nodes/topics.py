@@ -72,7 +72,7 @@ class Topic:
     def shown_name(self, site: str) -> str:
         """Return the name by which parameters call it: without zone, robot, coordinator."""
         return replace(self, template=self.template.removeprefix(_NAMESPACE)).name(
-            site=site, zone='', robot='', coordinator='').replace('//', '/').rstrip('/')
+            site=site, zone='', robot='', coordinator='', stream='').replace('//', '/').rstrip('/')
 
     @property
     def of_a_robot(self) -> 'Topic':
@@ -327,6 +327,22 @@ DIAGNOSTICS = Topic(
 CLOCK = Topic(
     'clock', '/clock', 'rosgraph_msgs/msg/Clock', 'simulation -> all', _best_effort(1),
     'ROS time for nodes with use_sim_time.')
+SIMULATION_TIME = Topic(
+    'simulation_time', FLEET + 'simulation/time', f'{OURS}/msg/SimulationTime',
+    'simulation -> all', _best_effort(1),
+    'The clock of a simulated fleet; each message replaces the one before.')
+SIMULATION_ACK = Topic(
+    'simulation_ack', FLEET + 'simulation/ack', f'{OURS}/msg/SimulationAck',
+    'simulated fleet -> simulation', _best_effort(512),
+    'Repeated while time stands still, so loss costs real time only; deep enough for several '
+    'ticks of every process.')
+SIMULATION_CONTROL = Topic(
+    'simulation_control', FLEET + 'simulation/control', f'{OURS}/msg/SimulationControl',
+    'operator -> simulation', _reliable(16), 'Pause, resume, step, speed and reset.')
+FRAME = Topic(
+    'frame', FLEET + 'frames/{stream}', f'{OURS}/msg/Frame', 'simulated fleet -> simulated fleet',
+    _best_effort(64),
+    "One process's messages of one tick as one sample; best effort, as their subscriptions are.")
 
 TOPICS: Tuple[Topic, ...] = (
     RAFT, PRESENCE, LEASE, ROBOT_REPORT, AUTHORITY, COMMAND, COMMAND_ACK, ROBOT_STATE,
@@ -336,7 +352,8 @@ TOPICS: Tuple[Topic, ...] = (
     SUBMIT_ORDER, OPERATE, GET_ORDER, LIST_ORDERS, GET_GROUP, GET_LOG, GET_REPORT, FIND_ORDERS,
     FIND_LOADS, ODOM, POSE, INITIAL_POSE, NEW_ESTIMATE, LEVEL, SCAN, IMAGE, BATTERY_STATE,
     CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL, MARKERS,
-    ROADMAP, MAP, TF, DIAGNOSTICS, CLOCK)
+    ROADMAP, MAP, TF, DIAGNOSTICS, CLOCK, SIMULATION_TIME, SIMULATION_ACK, SIMULATION_CONTROL,
+    FRAME)
 BY_KEY: Dict[str, Topic] = {topic.key: topic for topic in TOPICS}
 
 

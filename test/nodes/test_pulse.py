@@ -5,7 +5,7 @@
 import pytest
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.nodes.process import pulse as module  # noqa: E402,I100
+from robot_swarm_orch.nodes.process import clock as module  # noqa: E402,I100
 from robot_swarm_orch.nodes.process.pulse import Pulse  # noqa: E402
 
 

@@ -57,6 +57,8 @@ class RobotTalk:
         Answers come first and whole: orders go on by them, while a report is said again.
         """
         wire, replica, reports = self._wire, self._replica, self._reports
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.receive()
         for msg in self._acks_in.all():
             ack = wire.hear(wire.read_ack, msg)
             if ack is not None:
@@ -90,6 +92,8 @@ class RobotTalk:
     def discard(self) -> None:
         """Throw away what has come: only a leader reads it."""
         self._reports.clear()
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.discard()
         for inbox in (self._reports_in, self._bids_in, self._acks_in, self._devices_in):
             inbox.discard()
 
@@ -99,6 +103,8 @@ class RobotTalk:
             if self._open(grant.robot):
                 self._outlets[grant.robot][0].send(self._wire.write_grant(grant))
             self._replica.show_life()
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.flush()
         for command in commands:
             if self._open(command.robot):
                 self._outlets[command.robot][1].send(self._wire.write_command(command))

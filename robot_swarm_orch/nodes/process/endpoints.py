@@ -37,6 +37,7 @@ class Endpoints:
         """Make endpoints for a site; the host node carries the QoS parameters."""
         self.traffic = traffic
         self.guard = guard
+        self.frames: Any = None  # a frames.Frames, in a simulated fleet that uses them
         self._host = host
         self._site = site
         self._profiles: Dict[Tuple[str, str, str], QoSProfile] = {}
@@ -57,6 +58,8 @@ class Endpoints:
             self._profiles[topic.key, direction, own] = known
         made = kind(node, message or topic.message, topic.name(site=self._site, **parts), known,
                     self.traffic)
+        if self.frames is not None:
+            made = self.frames.wrap(made, node, topic, parts)
         self._made.append((node, made))
         return made
 

@@ -103,6 +103,11 @@ class Outlet:
         self._publish(msg)
 
     @property
+    def name(self) -> str:
+        """Return the full name of the topic."""
+        return self._handle.get_topic_name()
+
+    @property
     def listeners(self) -> int:
         """Return how many subscriptions there are to this publisher."""
         return self._publisher.get_subscription_count()
@@ -156,6 +161,15 @@ class Inbox:
     def handle(self) -> Any:
         """Return rcl's subscription, to wait for."""
         return self._handle
+
+    @property
+    def name(self) -> str:
+        """Return the full name of the topic."""
+        return self._handle.get_topic_name()
+
+    def verified(self, data: bytes) -> Optional[bytes]:
+        """Return a message that came by another path, None if this subscription rejects it."""
+        return data
 
     @property
     def parts(self) -> Tuple['Inbox']:

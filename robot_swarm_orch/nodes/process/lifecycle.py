@@ -21,7 +21,7 @@ from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
 from robot_swarm_orch.about import default_site_file
-from robot_swarm_orch.clocks import NO_CLOCK
+from robot_swarm_orch.clocks import NO_CLOCK, NO_SIMULATOR
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
@@ -29,8 +29,10 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.params import (
     check_ids, declare, HostParams, LIVE_PARAMETERS, take_own)
 from robot_swarm_orch.nodes.process.bond import bond_of
+from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.ends import Traffic
+from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings
 from robot_swarm_orch.nodes.process.refusals import Troubles
 from robot_swarm_orch.nodes.process.running import (  # noqa: F401: released as names of it
@@ -86,7 +88,9 @@ class Host(LifecycleNode):
         self.wire = Wire(self.site_id, self.site.node_count, map_frame)
         self.endpoints = Endpoints(self, self.site_id, self.traffic)
         self.steady = Clock(clock_type=ClockType.STEADY_TIME)
-        self.pulse = None
+        self.clock = SteadyClock(self._ros_clock_ns)
+        self.run = 0  # resets of the simulation that `build` has seen
+        self.pulse = self._clock_node = None
         self._troubles = Troubles(self.wire)
         self.event_log = EventLog(self.get_fully_qualified_name().lstrip('/'),
                                   self.shared.log_format)
@@ -101,6 +105,9 @@ class Host(LifecycleNode):
 
     signs = True
     """Whether it says or decides anything that is signed in a fleet with keys."""
+
+    uses_frames = False
+    """Whether it receives and flushes `endpoints.frames` in a simulated fleet that has frames."""
 
     def speaks_for(self) -> Sequence[str]:
         """Return the members whose keys it needs; none: one called like this kind of node."""
@@ -117,9 +124,19 @@ class Host(LifecycleNode):
         """Bring everything that moves to rest."""
 
     def ros_ns(self) -> int:
+        """Return the ROS time of the fleet [ns]."""
+        return self.clock.ros_ns()
+
+    def _ros_clock_ns(self) -> int:
         """Return ROS time [ns], as the node's clock does, but a hundred times in a tick."""
         clock = self.get_clock()
         return clock.now().nanoseconds if clock.ros_time_is_active else time.time_ns()
+
+    def make_clock(self, node, endpoints: Endpoints) -> SteadyClock:
+        """Return the clock of this process; its endpoints outlive a cleanup."""
+        if not self.shared.simulation_time:
+            return self.clock
+        return FollowerClock(node, endpoints, self.wire, self.get_fully_qualified_name())
 
     def part(self) -> bool:
         """Do what others wait for before the end; asked until True, for 0.5 s at most."""
@@ -158,14 +175,39 @@ class Host(LifecycleNode):
 
     # -- transitions ----------------------------------------------------------------------------
 
+    def open_clock(self) -> None:
+        """Load the keys and open the clock, unless that is done; raises ConfigError."""
+        if self._clock_node is not None:
+            return
+        if self.shared.fleet_keys and self.signs and self.endpoints.guard is None:
+            self.endpoints.guard = guarded(self, self.shared.fleet_keys, self.wire, self._kind,
+                                           self.speaks_for())
+        # The events executor would empty the subscriptions of this node.
+        self._clock_node = (self if self.shared.executor != 'events' else
+                            quiet_node(self, f'_{self.get_name()}_clock', self.get_namespace()))
+        self.clock = self.make_clock(self._clock_node, Endpoints(
+            self, self.site_id, self.traffic, self.endpoints.guard))
+
+    def restart(self) -> None:
+        """Start from empty state, because the simulation was reset."""
+        self.get_logger().info('the simulation was reset: starting from empty state')
+        self._take_down()
+        self._build()
+
+    def _build(self) -> None:
+        self.clock.poll()
+        self.run = self.clock.run
+        if self.shared.frame_groups and self.uses_frames:
+            self.endpoints.frames = Frames(self.endpoints, self._clock_node, self.wire,
+                                           self.shared.frame_groups)
+        self.build()
+
     def on_configure(self, state) -> TransitionCallbackReturn:
         """Build; a failure leaves the node unconfigured, with its reason in the log."""
         try:
             self._open_endpoint()
-            if self.shared.fleet_keys and self.signs and self.endpoints.guard is None:
-                self.endpoints.guard = guarded(self, self.shared.fleet_keys, self.wire, self._kind,
-                                               self.speaks_for())
-            self.build()
+            self.open_clock()
+            self._build()
         except Exception as error:
             self.failure = error
             if not self.shared.autostart:
@@ -240,6 +282,7 @@ class Host(LifecycleNode):
         self.active = False
         self._end_bond()
         self.stop_safely()
+        self.clock.acknowledge(inf)
         self._take_down()
         return SUCCESS
 
@@ -248,7 +291,7 @@ class Host(LifecycleNode):
         self.get_logger().info(f'the site has changed to {site.hash:016x}: beginning anew')
         self.site = site
         self.dismantle()
-        self.build()
+        self._build()
 
     def _end_bond(self):
         if self._bond is not None:
@@ -291,6 +334,8 @@ class Host(LifecycleNode):
         """Return level and word of the health, with troubles; what is new is logged too."""
         level, word = worst([self.health(), *judge_process(self._window, self.limits)])
         found = [*self.troubles(), *[(1, NO_CLOCK)] * self._lacks_clock()]
+        if isinstance(self.clock, FollowerClock) and self.clock.simulation is None:
+            found.append((2, NO_SIMULATOR))
         if self.endpoints.guard is not None:
             found += self.endpoints.guard.troubles(time.time())
         if self.aftermath is not None and self.aftermath.trouble:
@@ -351,5 +396,5 @@ class Host(LifecycleNode):
             hardware_id=self.site_id,
             values=[KeyValue(key=key, value=value) for key, value in values.items()])
         msg = DiagnosticArray(status=[status, *self.robot_statuses()])
-        msg.header.stamp = self.get_clock().now().to_msg()
+        msg.header.stamp.sec, msg.header.stamp.nanosec = divmod(self.ros_ns(), 1_000_000_000)
         self._health.send(msg)

@@ -17,9 +17,12 @@ from rclpy.executors import (
     Executor, ExternalShutdownException, MultiThreadedExecutor, SingleThreadedExecutor)
 from rclpy.lifecycle import TransitionCallbackReturn
 from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.clocks import NO_SIMULATOR
 from robot_swarm_orch.errors import ConfigError, GivesWay, StorageError
 from robot_swarm_orch.nodes.params import check_files, check_given
 from robot_swarm_orch.nodes.process.aftermath import Aftermath
+from robot_swarm_orch.nodes.process.clock import FollowerClock
+from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
 
 EXIT_CONFIG, EXIT_STORAGE, EXIT_FAILED = 2, 3, 4
 GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
@@ -27,6 +30,8 @@ GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
 
 # A node with a pulse serves its parameters and lifecycle this often [s].
 HOST_PERIOD_S = 0.05
+# A node that still waits for the simulator's clock after this long says so [s].
+SIMULATOR_LATE_S = 20.0
 # A node that is asked to end may hand over what others wait for, no longer than this [s].
 PARTING_S = 0.5
 # A node that its manager shut down answers for so long what state it is in, then it ends [s].
@@ -132,7 +137,8 @@ def _spin(host: Any, stop: _Stop) -> None:
     """Serve callbacks until asked to stop."""
     executor = _executor(host)
     executor.add_node(host)
-    if host.shared.autostart:
+    _await_clock(host, stop)
+    if host.shared.autostart and not stop.asked:
         for trigger in (host.trigger_configure, host.trigger_activate):
             if trigger() != TransitionCallbackReturn.SUCCESS:
                 raise host.failure or ConfigError('the node could not be started, see above')
@@ -140,20 +146,35 @@ def _spin(host: Any, stop: _Stop) -> None:
         step_back(host.shared.nice)
     if host.shared.in_batches:
         wait_for_cores()
-    due_s = 0.0
+    due_s, gate = 0.0, ExecutorGate(host, executor)
     while not stop.asked and time.monotonic() < host.final_s + LAST_WORDS_S:
         if host.pulse is None:
             executor.spin_once(timeout_sec=HOST_PERIOD_S)
             continue
         host.pulse.beat()
+        if host.clock.run > host.run:
+            host.restart()
         now_s = time.monotonic()
         if now_s >= due_s:
             due_s = now_s + HOST_PERIOD_S
-            executor.spin_once(timeout_sec=0.0)
+            gate.serve()
     until_s = time.monotonic() + PARTING_S
     while not host.part() and time.monotonic() < until_s:
         host.pulse.beat()
     executor.remove_node(host)
+
+
+def _await_clock(host: Any, stop: _Stop) -> None:
+    """Open the clock; a node of a simulated fleet cannot be built before it knows the time."""
+    host.open_clock()
+    late_s = time.monotonic() + SIMULATOR_LATE_S
+    while (isinstance(host.clock, FollowerClock) and host.clock.simulation is None
+           and not stop.asked):
+        time.sleep(0.02)
+        host.clock.poll()
+        if time.monotonic() > late_s:
+            late_s = inf
+            host.get_logger().warning(NO_SIMULATOR)
 
 
 def _executor(host: Any) -> Executor:

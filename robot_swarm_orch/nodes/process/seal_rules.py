@@ -5,6 +5,7 @@ Who may say what on which topic, where words are signed: one table.
 
 What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
 robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard (docs/security.md).
+A frame has no signature of its own: each message in it has that of its topic.
 """
 
 from struct import error as StructError
@@ -77,4 +78,7 @@ RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in
     (topics.EMERGENCY_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS, kept=True)),
     (topics.ROBOT_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS, kept=True)),
     (topics.ALARM, Rule(Proof.TAGS, _OPERATORS | _DEVICES, _COORDINATORS)),
+    (topics.SIMULATION_TIME, Rule(Proof.TAGS, _DEVICES, _ALL)),
+    (topics.SIMULATION_ACK, Rule(Proof.TAGS, _ROBOTS | _COORDINATORS, _DEVICES)),
+    (topics.SIMULATION_CONTROL, Rule(Proof.TAGS, _OPERATORS, _DEVICES)),
 )})

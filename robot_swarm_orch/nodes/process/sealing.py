@@ -87,6 +87,13 @@ class Guard:
         read, hear, now_ns = opener.open, self._wire.hear, time.time_ns
         return lambda data: hear(read, data, now_ns())
 
+    def signer(self, topic: Topic, parts: dict) -> Optional[Callable[[bytes], bytes]]:
+        """Return what signs messages of a topic in a session of its own, None if none are."""
+        if self._rule(topic, False) is None:
+            return None
+        seal = self._sealer(topic, parts).seal
+        return lambda data: seal(data, time.time_ns())
+
     def outlet(self, topic: Topic, parts: dict) -> Callable[..., Outlet]:
         """Return what opens a publisher of a topic."""
         if self._rule(topic, False) is None:
@@ -152,6 +159,10 @@ class SealedInbox(Inbox):
             durability=qos.durability), traffic)
         self._open, self._take_raw = open_, self._handle.take_message
         self._take = self._take_sealed
+
+    def verified(self, data: bytes) -> Optional[bytes]:
+        """Return a message that came by another path, None if this subscription rejects it."""
+        return self._open(data)
 
     def _take_sealed(self, message: type, raw: bool) -> Optional[Tuple[Any, dict]]:
         """Take the next word that counts, as rcl takes any."""

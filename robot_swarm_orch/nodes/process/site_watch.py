@@ -30,6 +30,10 @@ class SiteWatch:
         self._due_s, self._coming = 0.0, 0
         self.word: Optional[SiteWord] = None  # the newest; other threads may look at it
 
+    def go_back(self, site: Site) -> None:
+        """Note that the process has that site again, as after a reset of a simulation."""
+        self._hash, self._coming, self.word = site.hash, 0, None
+
     def look(self, now_s: float) -> Optional[Site]:
         """Return the site that the fleet has now, if it is another one than before."""
         if now_s < self._due_s:

@@ -10,22 +10,28 @@ so.
 from collections import Counter
 from dataclasses import replace
 import os
-from pathlib import Path
-import time
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple
 
 from rclpy.node import Node
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
 from robot_swarm_orch.insight.machine import hides_others
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.glance import Glance
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
+from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.robot.latch_keeper import LatchKeeper, SharedJournal
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
 from robot_swarm_orch.nodes.robot.settings import STRICTER, stricter
+from robot_swarm_orch.simtime.state import run_folder
+
+# Simulation time waits for a tick that is later than this share of its period.
+SLACK = 0.8
+REAL_ROBOTS = ('simulation_time is for robots that the simulation hosts (the parameter `robots` '
+               "of an edge node): a real robot's lease must not depend on a clock from outside. "
+               'Set it to false, and start the simulation with real_time:=true')
 
 
 class BodyHost(Host):
@@ -39,6 +45,8 @@ class BodyHost(Host):
     _config: Any = None  # a RobotConfig, once the parameters are declared
     _robots: Tuple[str, ...] = ()
     _data_dir = ''
+    follows_simulation = False
+    """Whether this kind of node can host robots on simulation time."""
 
     def __init__(self, name: str, arguments: Iterable[str] = ()):
         """
@@ -48,6 +56,7 @@ class BodyHost(Host):
         """
         super().__init__(name)
         self._config = self._limits_now = declare(self, RobotConfig, sides=STRICTER)
+        check(self.follows_simulation or not self.shared.simulation_time, REAL_ROBOTS)
         self._arguments = list(arguments)
         self._hosted: List[Any] = []
         self._nodes: List[Node] = []
@@ -81,6 +90,10 @@ class BodyHost(Host):
     def _await_phase(self) -> None:
         """Wait for this process's part of the period, so that processes take turns."""
 
+    def _phase_s(self) -> Optional[float]:
+        """Return that part of the period [s] if a pulse is to tick the robots, not a timer."""
+        return None
+
     # -- building -------------------------------------------------------------------------------
 
     def speaks_for(self) -> Tuple[str, ...]:
@@ -97,11 +110,22 @@ class BodyHost(Host):
             hosted.keeping = self._keeper.keep(hosted.agent.latch, self._journals[-1])
             self._hosted.append(hosted)
         self.metrics.set('robots', len(self._robots))
-        self._await_phase()
-        self._pace = Pace(self._period_s, self.metrics)
         self._glance = Glance(self.context, [
             inbox for robot in self._hosted for inbox in robot.inboxes])
-        self._timer = self.create_timer(self._period_s, self._tick, clock=self.steady)
+        period_s, phase_s = self._period_s, self._phase_s()
+        if phase_s is None:
+            self._await_phase()
+            self._pace = Pace(period_s, self.metrics)
+            self._timer = self.create_timer(period_s, self._tick, clock=self.steady)
+        else:
+            pulse = self.pulse = Pulse(period_s, self._tick, clock=self.clock,
+                                       slack_s=SLACK * period_s, phase_s=phase_s)
+            self._pace = Pace(period_s, self.metrics, '', self.clock.now_s, pulse.due_s)
+
+    def restart(self) -> None:
+        """Start with empty journals, because the simulation was reset."""
+        self._memories.clear()
+        super().restart()
 
     def _node(self, robot: str) -> Node:
         """Return a node in the namespace of one robot of several."""
@@ -113,8 +137,8 @@ class BodyHost(Host):
     def _journal(self, robot: str) -> SharedJournal:
         """Return a robot's journal, as it was left."""
         self._journals.append(SharedJournal(
-            FileJournal(Path(self._data_dir) / f'{robot}.journal') if self._data_dir
-            else self._memories.setdefault(robot, MemoryJournal())))
+            FileJournal(run_folder(self._data_dir, self.run) / f'{robot}.journal')
+            if self._data_dir else self._memories.setdefault(robot, MemoryJournal())))
         return self._journals[-1]
 
     def _limit(self, agent: Any) -> None:
@@ -154,12 +178,14 @@ class BodyHost(Host):
         """Command standstill to every base."""
         for robot in self._hosted:
             robot.stand()
+        if self._hosted and self.endpoints.frames is not None:
+            self.endpoints.frames.flush()
 
     # -- running --------------------------------------------------------------------------------
 
     def times(self) -> Tuple[float, int]:
-        """Return the steady clock [s] and ROS time [ns]."""
-        return time.monotonic(), self.ros_ns()
+        """Return the time of ticks and leases [s] and ROS time [ns]."""
+        return self.clock.now_s(), self.clock.ros_ns()
 
     def gather(self) -> None:
         """Add what the agents refused, and what stopped them."""
@@ -172,7 +198,7 @@ class BodyHost(Host):
 
     def troubles(self) -> list:
         """Return what the robots find wrong."""
-        now_s, hidden = time.monotonic(), hides_others(os.environ)
+        now_s, hidden = self.clock.now_s(), hides_others(os.environ)
         return [(1, f'{hidden}: set ROS_SUPER_CLIENT=TRUE')] * bool(hidden) + [
             trouble for robot in self._hosted for trouble in robot.troubles(now_s)]
 
@@ -182,7 +208,7 @@ class BodyHost(Host):
 
     def robot_statuses(self) -> list:
         """Return how each robot is."""
-        return self._statuses.of(self._hosted, time.monotonic())
+        return self._statuses.of(self._hosted, self.clock.now_s())
 
     def health(self) -> Tuple[int, str]:
         """Return the worst that is to be said of the robots."""

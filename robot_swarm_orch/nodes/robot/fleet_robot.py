@@ -17,7 +17,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Inbox, Outlet
+from robot_swarm_orch.nodes.process.ends import Inbox
 from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
@@ -74,7 +74,7 @@ class FleetRobot:
     @property
     def inboxes(self) -> list:
         """Return what the robot hears by topics of its own."""
-        return [end for end in self.ends.values() if not isinstance(end, Outlet)]
+        return [end for end in self.ends.values() if hasattr(end, 'parts')]
 
     # -- the base -------------------------------------------------------------------------------
 

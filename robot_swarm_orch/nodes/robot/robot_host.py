@@ -4,7 +4,6 @@
 
 import random
 import secrets
-import time
 from time import perf_counter
 from types import SimpleNamespace
 from typing import Any, Optional, Sequence
@@ -122,8 +121,10 @@ class RobotHost(BodyHost):
     def _tick(self) -> None:
         """Run one control period of all robots."""
         with self._pace:
-            now_s = time.monotonic()
+            now_s, frames = self.clock.now_s(), self.endpoints.frames
             self._glance.look()
+            if frames is not None:
+                frames.receive()
             shared = self._ears.hear(now_s, self.active)
             if self._ears.hear_news(now_s, self._board):
                 for robot in self._hosted:
@@ -136,6 +137,8 @@ class RobotHost(BodyHost):
             due, at_once = self._due(shared, now_s), BATCH_ROBOTS if self.shared.in_batches else 1
             for first in range(0, len(due), at_once):
                 tick_together(due[first:first + at_once], shared, self._halted)
+            if frames is not None:
+                frames.flush()
             places = [robot.place for robot in self._hosted if robot.place]
             if self._company is not None:
                 for agent in (robot.agent for robot in self._hosted):
@@ -151,7 +154,7 @@ class RobotHost(BodyHost):
     def gather(self) -> None:
         """Add how long the robots have waited for nodes."""
         super().gather()
-        now_s = time.monotonic()
+        now_s = self.clock.now_s()
         self.metrics.set('authority_waiting_s', max(
             (robot.wait.lasts_s(now_s) for robot in self._hosted), default=0.0))
 
@@ -160,4 +163,4 @@ class RobotHost(BodyHost):
         return super().troubles() + [
             (2, 'two groups of coordinators lead on this site, so no robot moves: '
              'docs/operations.md, "Two groups of one name"')
-        ] * self._ears.leaders.are_two(time.monotonic())
+        ] * self._ears.leaders.are_two(self.clock.now_s())

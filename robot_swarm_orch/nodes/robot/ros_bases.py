@@ -3,7 +3,6 @@
 """What hosts of robots whose bases speak ROS have in common."""
 
 from pathlib import Path
-import time
 from types import SimpleNamespace
 from typing import Any
 
@@ -101,4 +100,4 @@ class RosBases(BodyHost):
         """Return what the robots find wrong, and what their topics lack."""
         return [(1, self._model_trouble)] * bool(self._model_trouble) + (
             self._models.troubles() if self._models else []) + wiring_troubles(
-            self._hosted, time.monotonic()) + super().troubles()
+            self._hosted, self.clock.now_s()) + super().troubles()

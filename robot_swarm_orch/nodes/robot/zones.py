@@ -16,6 +16,9 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 
 OPEN_ALL_MAX = 16
+# The same for a process that uses frames. Beyond it states go on plain topics, since a publisher
+# could not tell which of a zone's subscribers read frames.
+OPEN_ALL_FRAMED_MAX = 128
 AHEAD_M = 5.0
 LINGER_S = 30.0
 LOOK_PERIOD_S = 1.0
@@ -32,7 +35,10 @@ class ZoneTopics:
         self._reach_m = radius_m + AHEAD_M
         self._outlets, self._inboxes, self._near_s = {}, {}, {}
         self._due_s = 0.0
-        self._all = site.zone_count <= OPEN_ALL_MAX
+        frames = endpoints.frames
+        self._all = site.zone_count <= (OPEN_ALL_MAX if frames is None else OPEN_ALL_FRAMED_MAX)
+        if frames is not None and not self._all:
+            frames.exclude(topics.ROBOT_STATE)
         if self._all:
             for zone in range(site.zone_count):
                 self._open(zone)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from robot_swarm_orch.config import check_ranges, param
+from robot_swarm_orch.simtime.state import parse_speed
 
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.world import WorldOptions
@@ -19,7 +20,9 @@ class SimParams:
     seed: int = param(1, 'seed of everything random', 0, 1 << 62)
     truth_path: str = param('', 'file that gets what really happened, as JSON lines; empty: none')
     load_s: float = param(5.0, 'time of a pick and of a drop [s]', 0.0, 3600.0)
-    step_s: float = param(0.02, 'period of the simulation [s]', 0.005, 0.1)
+    step_s: float = param(0.05, 'period of the simulation [s]', 0.005, 0.1)
+    speed: str = param(
+        '1x', 'real-time factor to aim at with simulation_time, such as 0.5x or 2x, or max')
     physics: str = param(
         'kinematic', 'how bodies move: kinematic, exactly as they are told, or mujoco or gazebo, '
         'with wheels that slip, masses and contacts (needs MuJoCo or Gazebo)')
@@ -33,7 +36,10 @@ class SimParams:
     wheel_odometry: bool = param(
         False, 'odom is what the wheels alone say, and drifts; the localisation is on pose, as on '
         'a robot, and edge nodes need pose_source: pose')
-    publish_clock: bool = param(False, 'publish the time on /clock')
+    publish_clock: bool = param(
+        False,
+        'for nodes with use_sim_time: ROS time starts at 1 s and is published on /clock; with '
+        'simulation_time it is published there in any case')
     camera_frames_per_s: float = param(
         0.0, 'camera images that all robots together get [1/s]; 0: no cameras', 0.0, 200.0)
     obstacles: tuple = param(
@@ -50,6 +56,7 @@ class SimParams:
         """Check ranges, obstacles and the world's options."""
         from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
         check_ranges(self)
+        parse_speed(self.speed)
         parse_obstacles(self.obstacles)
         self.world_options()
 

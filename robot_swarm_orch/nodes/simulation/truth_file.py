@@ -3,7 +3,7 @@
 """
 What really happened in a simulation, as JSON lines for whoever judges a run.
 
-Each line has `t`, the steady clock of this machine [s], and `event`:
+Each line has `t`, the fleet's clock [s] (simulation time, or the steady clock), and `event`:
 
     start          robots, site_hash
     moves, rests   robot                             speed above, or no longer above, 0.02
@@ -14,7 +14,9 @@ Each line has `t`, the steady clock of this machine [s], and `event`:
     end            overlaps                          the simulation ended in good order
 """
 
+from contextlib import suppress
 import json
+import os
 import time
 
 from robot_swarm_orch.errors import StorageError
@@ -27,18 +29,25 @@ POSITIONS_PERIOD_S = 1.0
 class TruthFile:
     """Judges overlaps and writes what happened; lines are flushed with each step."""
 
-    def __init__(self, path: str, world: World):
-        """Create the file; no path, no file. Raises StorageError."""
-        self._world = world
+    def __init__(self, path: str, world: World, now_s=time.monotonic, run: int = 0):
+        """
+        Create the file; no path, no file. Raises StorageError.
+
+        now_s: the fleet's clock. run: resets so far; the file of the run before is renamed.
+        """
+        self._world, self._now_s = world, now_s
         self._judge = OverlapJudge(world.robots, world.radii_m)
         self._positions_s = 0.0
         self._file = None
         if path:
+            if run:
+                with suppress(OSError):
+                    os.replace(path, f'{path}.before-reset-{run}')
             try:
                 self._file = open(path, 'w', encoding='utf-8')
             except OSError as error:
                 raise StorageError(f'cannot write truth_path {path}: {error.strerror}') from error
-        self._write([{'t': time.monotonic(), 'event': 'start', 'robots': list(world.robots),
+        self._write([{'t': now_s(), 'event': 'start', 'robots': list(world.robots),
                       'site_hash': world.site.hash}])
 
     @property
@@ -78,7 +87,7 @@ class TruthFile:
 
     def close(self) -> None:
         """Write the last line."""
-        self._write([{'t': time.monotonic(), 'event': 'end', 'overlaps': self.overlaps}])
+        self._write([{'t': self._now_s(), 'event': 'end', 'overlaps': self.overlaps}])
         if self._file is not None:
             self._file.close()
             self._file = None

@@ -7,6 +7,7 @@ It shares the cores with the fleet that it measures, so it costs little: everyth
 executor runs, and reports are read by a glance at their bytes.
 """
 
+from math import inf
 import time
 from typing import Sequence
 
@@ -19,25 +20,30 @@ from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.report_glance import glance
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.ends import Traffic
+from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.sealing import guard_of_user
 from robot_swarm_orch.nodes.trials.late_words import LateWords
 from robot_swarm_orch.types import Order
 
-LOOK_EVERY_S = 0.02
+LOOK_EVERY_S = 0.05  # leases and statuses bear their own times
 REPORTS_EVERY_S = 0.05  # their queue holds a fleet's reports of a longer time
+SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this much
 
 
 class DemoClient:
     """A node that feeds an `Observation` and an `OrderDesk`, used from one thread."""
 
     def __init__(self, site_id: str, node_count: int, observation: Observation,
-                 desk: OrderDesk, repeats: Sequence[str] = ()):
+                 desk: OrderDesk, repeats: Sequence[str] = (), simulation_time: bool = False,
+                 frame_groups: Sequence[str] = ()):
         """
         Join ROS; signals stay with the caller.
 
         `repeats`: the coordinators whose words may be said again, by `late_words`; () opens none.
+        The other two are as the nodes' parameters.
         """
         self._observation, self._desk = observation, desk
         self._wire = Wire(site_id, node_count)
@@ -47,6 +53,11 @@ class DemoClient:
                                        start_parameter_services=False, enable_rosout=False)
         self._endpoints = Endpoints(self._node, site_id, Traffic(),
                                     guard_of_user(self._wire))
+        self.clock = (FollowerClock(self._node, self._endpoints, self._wire, '/swarm_demo')
+                      if simulation_time else SteadyClock())
+        self._has_time = not simulation_time
+        if frame_groups:
+            self._endpoints.frames = Frames(self._endpoints, self._node, self._wire, frame_groups)
         self._orders = self._endpoints.outlet(self._node, topics.ORDER)
         self._batches = self._endpoints.outlet(self._node, topics.ORDERS)
         (self._leases, self._views, self._statuses, self._diagnostics, self._reports,
@@ -55,21 +66,31 @@ class DemoClient:
              topics.ROBOT_REPORT, topics.SITE))
         self._reports_due_s = 0.0
         self.late_words = LateWords(
-            self._node, self._endpoints, observation.robots, repeats) if repeats else None
+            self._node, self._endpoints, observation.robots, repeats,
+            self.clock.now_s) if repeats else None
+
+    @property
+    def has_time(self) -> bool:
+        """Return whether `clock` tells the fleet's time yet."""
+        self._has_time = self._has_time or self.clock.simulation is not None
+        return self._has_time
 
     def poll(self, for_s: float) -> None:
-        """Hear what comes within a time."""
-        until_s = time.monotonic() + for_s
+        """Hear what comes within a time; no longer in real time either."""
+        clock = self.clock
+        until_s, real_until_s = clock.now_s() + for_s, time.monotonic() + for_s
         while True:
-            self._look(time.monotonic())
-            left_s = until_s - time.monotonic()
-            if left_s <= 0.0:
+            due_s = min(until_s, clock.now_s() + LOOK_EVERY_S)
+            if clock.simulation is not None:
+                clock.acknowledge(due_s + SLACK_S, clock.run)
+            clock.wait(due_s)
+            self._look(clock.now_s())
+            if clock.now_s() >= until_s or time.monotonic() >= real_until_s:
                 return
-            time.sleep(min(LOOK_EVERY_S, left_s))
 
     def send(self, orders: Sequence[Order]) -> None:
         """Hand orders in."""
-        self._wire.set_time(self._node.get_clock().now().nanoseconds)
+        self._wire.set_time(self.clock.ros_ns())
         tied = tuple(order for order in orders if order.terms)
         if tied:
             self._batches.send(self._wire.write_batch(tied))
@@ -79,6 +100,7 @@ class DemoClient:
 
     def close(self) -> None:
         """Leave ROS."""
+        self.clock.acknowledge(inf)
         self._endpoints.close()
         self._node.destroy_node()
         rclpy.try_shutdown(context=self._context)
@@ -88,6 +110,8 @@ class DemoClient:
 
     def _look(self, now_s: float) -> None:
         """Take in all that has come."""
+        if not self.has_time:
+            return
         wire, observation = self._wire, self._observation
         for msg in self._leases.all():
             lease = wire.hear(wire.read_lease, msg)
@@ -95,7 +119,9 @@ class DemoClient:
                 observation.hear_lease(self._sent_s(msg.header.stamp, now_s), lease)
         if now_s < self._reports_due_s:
             return
-        self._reports_due_s = now_s + REPORTS_EVERY_S
+        self._reports_due_s = now_s + 0.9 * REPORTS_EVERY_S
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.receive()
         if self.late_words is not None:
             self.late_words.turn(now_s)
         for msg in self._views.all():
@@ -121,10 +147,9 @@ class DemoClient:
             self._read_diagnostics(now_s, msg)
 
     def _sent_s(self, stamp, now_s: float) -> float:
-        """Return when a message was sent [s, steady clock]; never later than it was heard."""
-        age_s = 1e-9 * (self._node.get_clock().now().nanoseconds
-                        - stamp.sec * 1_000_000_000 - stamp.nanosec)
-        return min(now_s, time.monotonic() - age_s)
+        """Return when a message was sent [s, as `now_s`]; never later than it was heard."""
+        age_s = 1e-9 * (self.clock.ros_ns() - stamp.sec * 1_000_000_000 - stamp.nanosec)
+        return min(now_s, self.clock.now_s() - age_s)
 
     def _read_diagnostics(self, now_s: float, msg) -> None:
         for status in msg.status:

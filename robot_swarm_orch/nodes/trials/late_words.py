@@ -67,8 +67,9 @@ class _Line:
 class LateWords:
     """Listens to the coordinators and repeats them; used from one thread."""
 
-    def __init__(self, node, endpoints, robots, coordinators):
-        """Open the topics of a site, of its robots and of its coordinators."""
+    def __init__(self, node, endpoints, robots, coordinators, now_s=time.monotonic):
+        """Open the topics of a site, of its robots and of its coordinators; `now_s`: the clock."""
+        self._now_s = now_s
         self._lines = [_Line(node, endpoints, topics.LEASE)]
         self._lines += [_Line(node, endpoints, topics.RAFT, coordinator=coordinator)
                         for coordinator in coordinators]
@@ -86,7 +87,7 @@ class LateWords:
 
     def say_again(self, held: list) -> SaidAgain:
         """Say held words again as the calls of `turn` come; return the growing record of it."""
-        said, now_s = SaidAgain(), time.monotonic()
+        said, now_s = SaidAgain(), self._now_s()
         ages = [now_s - word.heard_s for _, word in held]
         said.late_s = (min(ages, default=0.0), max(ages, default=0.0))
         newest = {id(line): self._newest(line) for line, _ in held}

@@ -1,0 +1,110 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The topics of one simulated robot: its base, laser, battery and payload device."""
+
+from dataclasses import replace
+
+from geometry_msgs.msg import Twist
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.robot_wire import (
+    OdometryWriter, read_load_request, read_motion_bytes, ScanWriter, write_load_reading,
+    write_pose)
+from robot_swarm_orch.nodes.simulation.settings import SimParams
+from robot_swarm_orch.sim.world import World
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Odometry
+from sensor_msgs.msg import BatteryState
+
+SENSOR_PERIOD_S = 0.1
+
+
+class SimulatedRobot:
+    """The topics of one simulated robot."""
+
+    def __init__(self, index: int, robot: str, node, endpoints, options: SimParams, header):
+        """Open them on the robot's own node; `header(frame_id)` makes headers."""
+        self.index, self.robot, self.node = index, robot, node
+        base = f'{robot}/{options.base_frame}'
+        self._odom_out = endpoints.outlet(node, topics.ODOM)
+        self._scan_out = endpoints.outlet(node, topics.SCAN)
+        self._battery_out = endpoints.outlet(node, topics.BATTERY_STATE)
+        self._load_out = endpoints.outlet(node, topics.LOAD_STATE)
+        self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL,
+                                           None if options.cmd_vel_stamped else Twist)
+        self._load_in = endpoints.inbox(node, topics.LOAD_COMMAND)
+        self._pose_out = self._late_pose = None
+        frame = options.map_frame
+        if options.wheel_odometry:
+            self._pose_out = endpoints.outlet(node, topics.POSE)
+            frame = f'{robot}/{options.odom_frame}'
+        self._map_frame = options.map_frame
+        self._odometry = OdometryWriter(header(frame), base)
+        self._scan = None
+        self._scan_header = header(base)
+        self._stamped = options.cmd_vel_stamped
+        self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
+        self._header = header(base)
+        self._load = None
+
+    @property
+    def inboxes(self) -> tuple:
+        """Return its subscriptions."""
+        return self._cmd_vel_in, self._load_in
+
+    def obey(self, world: World, wire, sent_s=None) -> None:
+        """Hand new velocities to the base; `sent_s`: when they were sent, in the world's time."""
+        data = self._cmd_vel_in.newest_bytes()
+        if data is not None:
+            motion = wire.hear(read_motion_bytes, data, self._stamped)
+            if motion is not None:
+                world.command(self.index, motion, sent_s)
+
+    def sense(self, world: World, ranges) -> None:
+        """Publish odometry and a scan; a load state too, if it changed."""
+        if self._pose_out is None:
+            self._odom_out.send(self._odometry.write(world.odometry(self.index)))
+        else:
+            self._odom_out.send(self._odometry.write(world.wheel_odometry(self.index)))
+            self._tell_pose(world)
+        if self._scan is None:
+            laser = world.scan_value(ranges)
+            self._scan = ScanWriter(self._scan_header, len(ranges), laser.angle_min_rad,
+                                    laser.angle_step_rad, laser.range_max_m, SENSOR_PERIOD_S)
+        self._scan_out.send(self._scan.write(ranges))
+        reading = world.load(self.index)
+        if reading != self._load:
+            self._tell_load(reading)
+
+    def _tell_pose(self, world):
+        """Publish the pose of the turn before, whose odometry was heard meanwhile."""
+        if self._late_pose is not None:
+            self._pose_out.send(self._late_pose)
+        self._late_pose = write_pose(_on_its_map(world.site, world.odometry(self.index)),
+                                     self._map_frame, self._header.stamp)
+
+    def _tell_load(self, reading):
+        self._load = reading
+        self._load_out.send(write_load_reading(reading, self.robot, self._header))
+
+    def handle_load(self, world: World, wire) -> None:
+        """Hand new requests to the payload device."""
+        for msg in self._load_in.all():
+            request = wire.hear(read_load_request, msg, self.robot)
+            if request is not None:
+                world.request_load(self.index, request)
+
+    def tell_slowly(self, world: World) -> None:
+        """Publish what changes slowly: battery, and the load state again."""
+        self._battery.percentage = float(world.battery[self.index])
+        self._battery_out.send(self._battery)
+        self._tell_load(world.load(self.index))
+
+
+def _on_its_map(site: Site, seen: Odometry) -> Odometry:
+    """Return odometry as a localisation has it that goes by a map of each level."""
+    if not site.origins:
+        return seen
+    pose = seen.pose
+    level = site.levels.get(site.node_near(pose.x_m, pose.y_m), '')
+    x_m, y_m = site.origins.get(level, (0.0, 0.0))
+    return replace(seen, pose=replace(pose, x_m=pose.x_m - x_m, y_m=pose.y_m - y_m))
