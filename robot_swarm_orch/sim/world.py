@@ -25,6 +25,7 @@ import numpy as np
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
@@ -127,7 +128,6 @@ class World:
         """
         if len({node for _, node in placement}) < len(placement):
             raise SiteError('two robots are placed on the same node')
-        self.site = site
         self.config = config
         self.options = options
         self.robots = tuple(robot for robot, _ in placement)
@@ -137,6 +137,14 @@ class World:
         if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
             raise SiteError(f'robots of several sizes cannot be simulated by {options.physics}: '
                             'leave out --physics')
+        self._initial = site, tuple(placement), seed, tuple(obstacles)
+        self._start(PHYSICS[options.physics])
+
+    def _start(self, make_bodies):
+        """Set up everything that changes while the world runs."""
+        site, placement, seed, obstacles = self._initial
+        config, options = self.config, self.options
+        self.site = site
         self.time_s = 0.0
         self.truth = Truth()
         self._rng = random.Random(seed)
@@ -145,7 +153,7 @@ class World:
         count = len(nodes)
         out = np.asarray([site.xy[site.successors[node][0]] - site.xy[node] for node in nodes])
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
-        self.bodies = PHYSICS[options.physics](site, config, options, poses, seed)
+        self.bodies = make_bodies(site, config, options, poses, seed)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
         self._chargers = self._chargers_of(site)
         self._at_chargers = self._find_at_chargers()
@@ -162,6 +170,24 @@ class World:
         self._touching = frozenset()
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
         self._working, self._masses_kg = set(), [0.0] * count
+
+    def reset(self) -> None:
+        """
+        Return to the state of a new world with the same arguments, site and obstacles included.
+
+        `bodies` and `truth` are new objects afterwards. A Gazebo server keeps running, with its
+        pause state, so that a window stays attached.
+        """
+        self._start(getattr(self.bodies, 'renewed', PHYSICS[self.options.physics]))
+
+    def poll_controls(self) -> Requests:
+        """Return what a user did in Gazebo since the last call; never blocks."""
+        return self.bodies.poll_controls() if self.options.physics == 'gazebo' else Requests()
+
+    def show_paused(self, paused: bool) -> None:
+        """Let Gazebo display a pause state that was set elsewhere; `step` works in both states."""
+        if self.options.physics == 'gazebo':
+            self.bodies.show_paused(paused)
 
     @property
     def x(self) -> np.ndarray:

@@ -17,13 +17,14 @@ from pathlib import Path
 import subprocess
 import sys
 import tempfile
-from typing import Any, Dict, List, Sequence, Tuple
+from typing import Any, Dict, List, Optional, Sequence, Tuple
 import weakref
 
 import numpy as np
 
 from robot_swarm_orch.errors import ConfigError, InvariantError
-from robot_swarm_orch.sim.gazebo.server import FLOORS, HEAD, PARTS
+from robot_swarm_orch.sim.gazebo.controls import Requests
+from robot_swarm_orch.sim.gazebo.server import EVENTS_FD, FLOORS, HEAD, PARTS
 
 _SERVER = str(Path(__file__).with_name('server.py'))
 _END_S = 5.0
@@ -56,10 +57,15 @@ class Engine:
 
         drive: what moves them, forces or wheels.
         """
-        with tempfile.TemporaryDirectory(prefix='swarm_gazebo_') as folder:
+        self._events, writer = os.pipe()
+        weakref.finalize(self, os.close, self._events)
+        os.set_blocking(self._events, False)
+        self._unread = b''
+        self._requests = Requests()
+        with open(writer, 'wb'), tempfile.TemporaryDirectory(prefix='swarm_gazebo_') as folder:
             path = Path(folder) / 'world.sdf'
             path.write_text(world, encoding='utf-8')
-            self._server, self.generation = _start([drive, str(path), *robots])
+            self._server, self.generation = _start([drive, str(path), *robots], writer)
         self._shape = len(robots), FLOORS[drive].WIDTH
         self._finish = weakref.finalize(self, _end, self._server)
 
@@ -69,6 +75,8 @@ class Engine:
 
         wrenches: the force x, y [N] and the torque about the vertical [N m] of each, (n, 3). With
         wheels both have two more columns: torques [N m], and speeds [rad/s], left and right.
+
+        All values are NaN from a user's reset in Gazebo until the next `load`.
         """
         self._ask(b's', wrenches)
         size = 8 * self._shape[0] * self._shape[1]
@@ -76,6 +84,41 @@ class Engine:
         if len(data) < size:
             raise self._ended()
         return np.frombuffer(data).reshape(self._shape)
+
+    def poll(self) -> Requests:
+        """Return what a user did with Gazebo's controls since the last call; never blocks."""
+        self._read_events()
+        requests, self._requests = self._requests, Requests()
+        return requests
+
+    def show_paused(self, paused: bool) -> None:
+        """Display the simulation as paused or running; steps are executed in both states."""
+        self._ask(b'h', np.array([paused]))
+
+    def load(self, world: str, time_s: float = 0.0) -> None:
+        """Replace the world by one with the same robots, in the same server process."""
+        self._say(b'l', json.dumps({'world': world, 'time_s': time_s}))
+        if not self._server.stdout.read(1):
+            raise self._ended()
+
+    def reset(self, world: str) -> None:
+        """Load a world at time zero, and drop steps and resets that have not been polled."""
+        self.load(world)
+        self._read_events()
+        self._requests = self._requests._replace(step_s=0.0, reset=False)
+
+    def _read_events(self) -> None:
+        """Add the events that have arrived to the requests of the next poll."""
+        try:
+            data = os.read(self._events, 1 << 16)
+        except BlockingIOError:
+            return
+        if not data:
+            raise self._ended()
+        *lines, self._unread = (self._unread + data).split(b'\n')
+        for fields in map(json.loads, lines):
+            fields['step_s'] = self._requests.step_s + fields.get('step_s', 0.0)
+            self._requests = self._requests._replace(**fields)
 
     def put(self, number: int, x_m: float, y_m: float, yaw_rad: float) -> None:
         """Set a robot on wheels down elsewhere when the next step begins; it keeps its speed."""
@@ -119,13 +162,16 @@ class Engine:
                               f'(status {self._server.poll()}); what it printed says why')
 
 
-def _start(arguments: List[str]) -> Tuple[Any, str]:
-    """Start a server; return it, and which Gazebo it is."""
+def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str]:
+    """Start a server that writes events to a file descriptor; return it and its Gazebo's name."""
+    passed = {} if events is None else {EVENTS_FD: events}
     python = os.environ.get('SWARM_GAZEBO_PYTHON') or sys.executable
     try:
         server = subprocess.Popen(
             [python, _SERVER, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-            env={**os.environ, **gazebo_environment()})
+            pass_fds=tuple(passed.values()),
+            env={**os.environ, **gazebo_environment(),
+                 **{name: str(number) for name, number in passed.items()}})
     except OSError as error:
         raise NoGazebo(f'SWARM_GAZEBO_PYTHON names {python}, which does not start: {error}'
                        ) from error

@@ -5,7 +5,8 @@ A Gazebo server that moves bodies as it is told: `python server.py DRIVE WORLD.s
 
 `engine.py` starts it in a process of its own, with whichever Python has Gazebo's modules: theirs
 and those of ROS may want different versions of the same libraries, and Gazebo takes the signals of
-its process over. So this file uses the standard library and Gazebo alone.
+its process over. So this file, `loop.py` and `monitor.py` use the standard library and Gazebo
+alone.
 
 It answers on what was its standard output, first with one line of JSON: `gazebo`, the generation
 that was found, or `error`. Then come requests: a letter, how many bytes follow, and these, float64
@@ -19,21 +20,34 @@ values or a text.
     c   color  number of the robot, number of the part (`PARTS`), red, green, blue; no reply
     b   bring  a model as SDF text, which is there from the next step on; no reply
     t   take   the name of a model that was brought; no reply
+    h   hold   1 or 0: display the simulation as paused or running; no reply
+    l   load   JSON with `world`, an SDF text, and `time_s`: start again from it; replies one byte
+
+What a user does with Gazebo's controls is written as lines of JSON, with fields of
+`controls.Requests`, to the file descriptor that the variable `EVENTS_FD` names. From a user's
+reset until the next load, steps are answered with NaN and changes to the scene are ignored.
 
 It ends when its standard input does, so it never outlives who started it. Commands of velocity are
 not used: Harmonic goes on with zero after the last one, for ever.
 """
 
 from array import array
+from contextlib import suppress
 from importlib import import_module
 import json
+from math import nan
 import os
+from pathlib import Path
+import select
 import signal
 import struct
 import sys
-from typing import Any, BinaryIO, List, NamedTuple, Sequence, Tuple
+import tempfile
+import time
+from typing import Any, BinaryIO, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 HEAD = struct.Struct('<cI')
+EVENTS_FD = 'SWARM_GAZEBO_EVENTS_FD'
 _WORLD = '/world/hall'
 _ANSWER_MS = 1000
 ROBOTS = 'robots'
@@ -122,31 +136,29 @@ class Floor:
     WIDTH = 3  # values of a robot in a request and in its reply
     PART = ROBOTS + '::{}::{}'  # the name of a visual, by those of its robot and part
 
-    def __init__(self, sim: Any, math: Any, world: str, names: List[str]):
-        """Load a world; `names` are those of the robots to be moved."""
+    def __init__(self, sim: Any, math: Any, names: List[str]):
+        """Prepare to move the robots with these names."""
         self._sim, self._names, self._pose = sim, names, math.Pose3d
-        self._links: List[Any] = []
         self._force, self._torque = math.Vector3d(), math.Vector3d()
-        self._wrenches = array('d')
-        self._poses = array('d', bytes(8 * self.WIDTH * len(names)))
-        self._fixture = sim.TestFixture(world)  # it lends a server's loop to Python
-        self._fixture.on_pre_update(self._push)
-        self._fixture.on_update(self._look)
-        self._fixture.finalize()
-        self._server = self._fixture.server()
-        self.step(array('d', self._poses))
+        self.forget()
 
-    def step(self, wrenches: array) -> array:
-        """Apply a force x, y and a torque to each robot for one step; return x, y and yaw."""
-        self._wrenches = wrenches
-        self._server.run(True, 1, False)
-        return self._poses
+    def forget(self) -> None:
+        """Drop what is known of a world that is being replaced."""
+        self._links: List[Any] = []
+        self.wrenches = array('d', bytes(8 * self.WIDTH * len(self._names)))  # for the next step
+        self.poses = array('d', self.wrenches)  # after the last step
 
-    def _push(self, _: Any, ecm: Any) -> None:
+    def publish(self, ecm: Any) -> None:
+        """Make a paused Gazebo send this step's poses to its GUI: removing a component does."""
+        for link in self._links[:1]:
+            link.enable_acceleration_checks(ecm, True)
+            link.enable_acceleration_checks(ecm, False)
+
+    def push(self, ecm: Any) -> None:
         """Hand everything to the physics, before each step."""
         if not self._links:
             self._find_links(ecm)
-        force, torque, given = self._force, self._torque, iter(self._wrenches)
+        force, torque, given = self._force, self._torque, iter(self.wrenches)
         for link, x, y, turn in zip(self._links, given, given, given):
             if x or y or turn:
                 force.set(x, y, 0.0)
@@ -160,9 +172,9 @@ class Floor:
             robots = sim.Model(sim.World(sim.world_entity(ecm)).model_by_name(ecm, ROBOTS))
             self._links = [sim.Link(robots.link_by_name(ecm, name)) for name in self._names]
 
-    def _look(self, _: Any, ecm: Any) -> None:
+    def look(self, ecm: Any) -> None:
         """Take over where everybody is, after each step."""
-        poses, at = self._poses, 0
+        poses, at = self.poses, 0
         for link in self._links:
             pose = link.world_pose(ecm)
             poses[at], poses[at + 1], poses[at + 2] = pose.x(), pose.y(), pose.yaw()
@@ -177,18 +189,23 @@ class RollingFloor(Floor):
     _wheels: List[Any] = []
     _puts: List[Tuple[int, Any]] = []
 
+    def forget(self) -> None:
+        """Drop what is known of a world that is being replaced."""
+        super().forget()
+        self._puts = []
+
     def put(self, number: int, x: float, y: float, yaw: float) -> None:
         """Set a robot down elsewhere when the next step begins."""
         self._puts = [*self._puts, (number, (x, y, yaw))]
 
-    def _push(self, _: Any, ecm: Any) -> None:
+    def push(self, ecm: Any) -> None:
         """Hand everything to the physics, before each step."""
         if not self._links:
             self._find_links(ecm)
         for number, (x, y, yaw) in self._puts:
             self._models[number].set_world_pose_cmd(ecm, self._pose(x, y, 0.0, 0.0, 0.0, yaw))
         self._puts = []
-        force, torque, given = self._force, self._torque, iter(self._wrenches)
+        force, torque, given = self._force, self._torque, iter(self.wrenches)
         for link, wheels, x, y, turn, *motors in zip(self._links, self._wheels, *[given] * 5):
             if x or y or turn:
                 force.set(x, y, 0.0)
@@ -208,39 +225,124 @@ class RollingFloor(Floor):
         for wheel in (wheel for wheels in self._wheels for wheel in wheels):
             wheel.enable_velocity_check(ecm, True)
 
-    def _look(self, _: Any, ecm: Any) -> None:
+    def look(self, ecm: Any) -> None:
         """Take over where everybody is and how fast wheels turn, after each step."""
         seen = array('d')
         for link, wheels in zip(self._links, self._wheels):
             pose = link.world_pose(ecm)
             seen.extend((pose.x(), pose.y(), pose.yaw()))
             seen.extend((wheel.velocity(ecm) or [0.0])[0] for wheel in wheels)
-        self._poses = seen
+        self.poses = seen
 
 
 FLOORS = {'forces': Floor, 'wheels': RollingFloor}
 
 
-def serve(floor: Floor, wishes: Wishes, names: List[str], requests: BinaryIO,
-          replies: BinaryIO) -> None:
-    """Do what is asked until nobody asks any more."""
-    while len(head := requests.read(HEAD.size)) == HEAD.size:
-        letter, size = HEAD.unpack(head)
-        data = requests.read(size)
+class Service:
+    """Executes the client's requests between the iterations of Gazebo's loop."""
+
+    def __init__(self, drive: str, world: str, names: List[str], replies: BinaryIO):
+        """Load a world file; raises ImportError without Gazebo."""
+        generation, self._sim, math = find()
+        self._names, self._replies = names, replies
+        self._floor = FLOORS[drive](self._sim, math, names)
+        self._wishes = Wishes(generation)
+        # This file runs as a script, where its package may not be importable.
+        self._monitor = import_module('monitor').Monitor(generation.transport, generation.messages)
+        self._events = int(os.environ.get(EVENTS_FD, 2))
+        self._received = bytearray()
+        self._initial = {'world': Path(world).read_text(encoding='utf-8'), 'time_s': 0.0}
+        self._wanted = self._initial  # what the next loop starts from
+        self._was_reset = False  # by the user, and the client has not loaded a world since
+        self._loop = self._load(self._initial, False)
+
+    def run(self) -> None:
+        """Serve until the client closes the standard input (EOFError)."""
+        while True:
+            self._was_reset = self._loop.run(self._serve, self._stepped)
+            if self._was_reset:
+                self._report(reset=True)
+            self._loop.close()
+            self._monitor.forget()
+            self._loop = self._load(self._wanted, self._loop.paused)
+            if self._wanted is not self._initial:
+                self._was_reset, self._wanted = False, self._initial
+                self._replies.write(b'l')
+
+    def _load(self, start: Dict[str, Any], paused: bool) -> Any:
+        """Return the loop of a new Gazebo server object."""
+        with tempfile.TemporaryDirectory(prefix='swarm_gazebo_') as folder:
+            path = Path(folder) / 'world.sdf'
+            path.write_text(start['world'], encoding='utf-8')
+            loop = import_module('loop').Loop(self._sim, str(path), self._floor, self._monitor,
+                                              self._report, paused, start['time_s'])
+        # Gazebo takes both over. The client gets a Ctrl-C too, and then closes the requests.
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+        return loop
+
+    def _report(self, **fields: Any) -> None:
+        """Send the client what a user did."""
+        os.write(self._events, json.dumps(fields).encode() + b'\n')
+
+    def _stepped(self) -> None:
+        """Reply to a step request."""
+        self._replies.write(self._floor.poses.tobytes())
+
+    def _serve(self, wait_s: float) -> bool:
+        """Execute requests for at most `wait_s`; return True as soon as one needs a step."""
+        deadline = time.monotonic() + wait_s
+        while request := self._next_request(deadline):
+            letter, data = request
+            if letter == b'h':
+                self._loop.paused = bool(array('d', data)[0])
+                break
+            if letter == b'l':
+                start = json.loads(data)
+                if not self._was_reset or start != self._initial:
+                    self._wanted = start
+                    self._loop.leave()
+                    break
+                self._was_reset = False  # the reset has loaded this world already
+                self._replies.write(b'l')
+            elif letter == b's' and self._was_reset:
+                self._replies.write((array('d', [nan]) * len(self._floor.poses)).tobytes())
+            elif letter == b's':
+                self._floor.wrenches = array('d', data)
+                return True
+            elif not self._was_reset:
+                self._change_scene(letter, data)
+        return False
+
+    def _change_scene(self, letter: bytes, data: bytes) -> None:
+        """Execute a request that has no reply."""
         if letter == b'b':
-            wishes.bring(data.decode())
-            continue
-        if letter == b't':
-            wishes.take(data.decode())
-            continue
-        values = array('d', data)
-        if letter == b's':
-            replies.write(floor.step(values).tobytes())
+            self._wishes.bring(data.decode())
+        elif letter == b't':
+            self._wishes.take(data.decode())
         elif letter == b'c':
-            wishes.paint(floor.PART.format(names[int(values[0])], PARTS[int(values[1])]),
-                         values[2:])
-        elif letter == b'p' and isinstance(floor, RollingFloor):
-            floor.put(int(values[0]), *values[1:])
+            robot, part, *color = array('d', data)
+            self._wishes.paint(
+                self._floor.PART.format(self._names[int(robot)], PARTS[int(part)]), color)
+        elif letter == b'p' and isinstance(self._floor, RollingFloor):
+            robot, *pose = array('d', data)
+            self._floor.put(int(robot), *pose)
+
+    def _next_request(self, deadline: float) -> Optional[Tuple[bytes, bytes]]:
+        """Return the letter and data of the next request, or None at the deadline."""
+        received = self._received
+        while True:
+            if len(received) >= HEAD.size:
+                letter, size = HEAD.unpack_from(received)
+                if len(received) >= HEAD.size + size:
+                    data = bytes(received[HEAD.size:HEAD.size + size])
+                    del received[:HEAD.size + size]
+                    return letter, data
+            if not select.select([0], [], [], max(0.0, deadline - time.monotonic()))[0]:
+                return None
+            if not (more := os.read(0, 1 << 16)):
+                raise EOFError
+            received += more
 
 
 def main(arguments: List[str]) -> None:
@@ -248,18 +350,16 @@ def main(arguments: List[str]) -> None:
     replies = os.fdopen(os.dup(1), 'wb', buffering=0)
     os.dup2(2, 1)  # what Gazebo prints is not for who asks
     try:
-        generation, sim, math = find()
-        floor = (FLOORS[arguments[0]](sim, math, arguments[1], arguments[2:])
-                 if arguments else None)
+        generation = find()[0]
+        service = (Service(arguments[0], arguments[1], arguments[2:], replies)
+                   if arguments else None)
     except (ImportError, RuntimeError) as error:
         replies.write(json.dumps({'error': ' '.join(str(error).split())}).encode() + b'\n')
         return
-    # Gazebo takes both over. Who asks hears a Ctrl-C too, and ends this by ending its requests.
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    signal.signal(signal.SIGTERM, signal.SIG_DFL)
     replies.write(json.dumps({'gazebo': generation.name}).encode() + b'\n')
-    if floor is not None:
-        serve(floor, Wishes(generation), arguments[2:], sys.stdin.buffer, replies)
+    if service is not None:
+        with suppress(EOFError, BrokenPipeError):
+            service.run()
     sys.stderr.flush()
     os._exit(0)  # threads of Gazebo may wait for each other when it is taken apart
 

@@ -16,6 +16,12 @@ A backend keeps one array entry for each robot, index i for robot i, and offers:
     push(robot, force_n, for_s)    push a robot with a force (x, y) [N; map frame] for a while
     silence(robots)       whose computer says nothing, (n,) bool, when that changes: for lamps
 
+A backend with a user interface of its own (Gazebo) also offers:
+
+    poll_controls()       what a user did there since the last call (`gazebo/controls.py`)
+    show_paused(paused)   display the simulation as paused or running
+    renewed(...)          new bodies, from the constructor's arguments, that keep the interface
+
 `physics.py` names them; `WorldOptions.physics` chooses.
 """
 

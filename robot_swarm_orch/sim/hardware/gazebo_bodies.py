@@ -17,11 +17,12 @@ they do so where Gazebo cannot be told of new bodies, too; there they are for ot
 
 import itertools
 from math import ceil
-from typing import Any, Dict, Tuple
+from typing import Any, Dict, Optional, Tuple
 
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.server import PARTS
 from robot_swarm_orch.sim.gazebo.world import Hull, thing_sdf, world_sdf
@@ -44,6 +45,9 @@ _GIVES_M = 0.01
 _MOVING = 0.05
 # What a lid says: its computer is silent; it drives; stands at a charger; stands.
 _LIDS = SEVERE, MODES[Mode.AUTOMATIC], PLACES[PlaceKind.CHARGER][1], IDLE
+# After a user's reset in Gazebo, bodies are frozen for this long [s]. If the simulation has not
+# been reset by then, it ignores the request, and Gazebo gets the robots back where they were.
+_RESET_GRACE_S = 1.0
 # What turns with a wheel [kg m^2].
 WHEEL_KGM2 = ROTOR_KGM2 + 0.5 * WHEEL_KG * WHEEL_RADIUS_M ** 2
 
@@ -56,8 +60,15 @@ def hull_of(chassis: Chassis) -> Hull:
 class GazeboBodies(WheeledBodies):
     """Bases on wheels; see `bodies.py` for what they offer."""
 
-    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int):
-        """Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing."""
+    _DRIVE = 'forces'
+
+    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int,
+                 engine: Optional[Engine] = None):
+        """
+        Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing.
+
+        engine: a running server to reset and use, instead of starting one.
+        """
         super().__init__(site, config, options, poses, seed)
         count = len(self.x)
         self._step_s = options.physics_step_s
@@ -71,16 +82,56 @@ class GazeboBodies(WheeledBodies):
         self._chargers = cKDTree(
             [site.xy[site.places[name].node] for name in site.chargers] or [(1e9, 1e9)])
         self._silent = np.zeros(count, dtype=bool)
-        self._looks = [(IDLE, INK)] * count  # as the world file has them
+        # 2 x index in `_LIDS` + loaded, as the world file has it; -1: unknown
+        self._looks = np.full(count, -1 if engine else 2 * _LIDS.index(IDLE))
         self._things: Dict[Any, str] = {}  # the names of what stands about, by circle
         self._numbers = itertools.count(1)
         self._carried = self._load_kg  # what is seen on the robots
-        self._gazebo = self._start(site, dict(zip(robot_ids(count), self._at.tolist())))
+        self._site = site
+        self._time_s = self._frozen_s = 0.0
+        if engine:
+            engine.reset(self._world())
+        self._gazebo: Engine = engine or Engine(self._world(), robot_ids(count), self._DRIVE)
 
-    def _start(self, site: Any, robots: Dict[str, Any]) -> Engine:
-        """Start Gazebo with robots, given by their poses."""
-        return Engine(world_sdf(site, robots, hull_of(self._chassis), self._step_s, pace=0.0),
-                      list(robots))
+    def _world(self) -> str:
+        """Return the world file with the robots where they are."""
+        return self._sdf(dict(zip(robot_ids(len(self.x)), self._at.tolist())))
+
+    def _sdf(self, robots: Dict[str, Any]) -> str:
+        """Return the world file with robots, given by their poses."""
+        return world_sdf(self._site, robots, hull_of(self._chassis), self._step_s, pace=0.0)
+
+    # Gazebo's controls
+
+    def poll_controls(self) -> Requests:
+        """Return what a user did in Gazebo since the last call."""
+        return self._gazebo.poll()
+
+    def show_paused(self, paused: bool) -> None:
+        """Display the simulation as paused or running."""
+        self._gazebo.show_paused(paused)
+
+    def renewed(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int
+                ) -> 'GazeboBodies':
+        """Return new bodies that take over this Gazebo server."""
+        return type(self)(site, config, options, poses, seed, self._gazebo)
+
+    def _freeze(self) -> None:
+        """Keep the robots at rest for a step that Gazebo skipped because a user reset it."""
+        count = len(self.x)
+        self._moving = self._felt = Moving(*np.zeros((3, count)))
+        self._set_v, self._set_w = np.zeros((2, count))
+        self._spins = np.zeros((count, 2))
+        self._frozen_s += self._step_s
+        if self._frozen_s > _RESET_GRACE_S:
+            for robot, (pose, _) in self._put.items():
+                self._at[robot] = pose
+            self._put.clear()
+            self._gazebo.load(self._world(), self._time_s)
+            for thing, name in self._things.items():
+                self._gazebo.bring(thing_sdf(name, *thing))
+            self._looks[:] = -1
+            self._frozen_s = 0.0
 
     # Moving
 
@@ -90,6 +141,7 @@ class GazeboBodies(WheeledBodies):
         self._behind_s += dt
         while self._behind_s > self._step_s - 1e-9:
             self._behind_s -= self._step_s
+            self._time_s += self._step_s
             self._step(target_v, target_w)
             rolled += self._spins * self._step_s
         self._read(rolled)
@@ -163,6 +215,9 @@ class GazeboBodies(WheeledBodies):
 
     def _find_speeds(self, there: np.ndarray, meant: Moving) -> None:
         """Take over where Gazebo has everybody; the speeds follow from the way of its step."""
+        if np.isnan(there[:1]).any():
+            self._freeze()
+            return
         way, turn = there[:, :2] - self._at[:, :2], wrapped(there[:, 2] - self._at[:, 2])
         middle = self._at[:, 2] + 0.5 * turn
         c, s = np.cos(middle), np.sin(middle)
@@ -188,14 +243,17 @@ class GazeboBodies(WheeledBodies):
     def _show(self) -> None:
         """Give robots the colours of what they do, and of what they carry."""
         moving = (np.abs(self.v) > _MOVING) | (np.abs(self.w) > _MOVING)
-        away, _ = self._chargers.query(self._at[:, :2])
-        lids = np.select([self._silent, moving, away < self._chassis.radius_m], [0, 1, 2], 3)
-        for robot, (lid, load_kg) in enumerate(zip(lids.tolist(), self._carried)):
-            look = _LIDS[lid], LOAD if load_kg else INK
-            if look != self._looks[robot]:
-                for part, color in zip(PARTS, look):
-                    self._gazebo.paint(robot, part, color)
-                self._looks[robot] = look
+        lids = np.where(self._silent, 0, np.where(moving, 1, 3))
+        resting = np.flatnonzero(lids == 3)
+        if len(resting):
+            away, _ = self._chargers.query(self._at[resting, :2])
+            lids[resting[away < self._chassis.radius_m]] = 2
+        looks = 2 * lids + (np.asarray(self._carried) != 0.0)
+        for robot in np.flatnonzero(looks != self._looks).tolist():
+            lid, loaded = divmod(int(looks[robot]), 2)
+            for part, color in zip(PARTS, (_LIDS[lid], LOAD if loaded else INK)):
+                self._gazebo.paint(robot, part, color)
+        self._looks = looks
 
     # What others do to the robots
 
@@ -216,7 +274,7 @@ class GazeboBodies(WheeledBodies):
 
     def carry(self, masses_kg: Any) -> None:
         """Take loads aboard."""
-        self._load_kg = self._carried = tuple(masses_kg)
+        self._load_kg = self._carried = np.array(masses_kg, dtype=float)
 
     def block(self, circles: Any) -> None:
         """

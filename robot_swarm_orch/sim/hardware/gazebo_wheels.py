@@ -8,7 +8,7 @@ loads are seen and weigh nothing; and oil lies where it did at the start.
 """
 
 from dataclasses import replace
-from typing import Any, Dict
+from typing import Any, Dict, Optional
 
 import numpy as np
 
@@ -24,19 +24,23 @@ _STEP_S = 0.01  # longest step that motors and contacts take
 class GazeboWheels(GazeboBodies):
     """Bases on wheels; see `bodies.py` for what they offer."""
 
-    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int):
+    _DRIVE = 'wheels'
+
+    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int,
+                 engine: Optional[Engine] = None):
         """Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing."""
         step_s = min(options.physics_step_s, _STEP_S)
-        super().__init__(site, config, replace(options, physics_step_s=step_s), poses, seed)
+        super().__init__(site, config, replace(options, physics_step_s=step_s), poses, seed,
+                         engine)
 
-    def _start(self, site: Any, robots: Dict[str, Any]) -> Engine:
-        """Start Gazebo with robots, given by their poses."""
+    def _sdf(self, robots: Dict[str, Any]) -> str:
+        """Return the world file with robots, given by their poses."""
         wheels = Wheels(self._chassis.track_m, WHEEL_KG, WHEEL_KGM2, CASTER_SHARE, GRIP,
                         dict(zip(robots, self._radii.tolist())))
         spots = [] if self._patches is None else self._patches.data.tolist()
-        return Engine(world_sdf(
-            site, robots, hull_of(self._chassis)._replace(wheels=wheels), self._step_s, pace=0.0,
-            more=oil_sdf(spots, PATCH_RADIUS_M, self._slippery)), list(robots), 'wheels')
+        return world_sdf(
+            self._site, robots, hull_of(self._chassis)._replace(wheels=wheels), self._step_s,
+            pace=0.0, more=oil_sdf(spots, PATCH_RADIUS_M, self._slippery))
 
     def _step(self, target_v: Any, target_w: Any) -> None:
         """Let Gazebo make one step."""

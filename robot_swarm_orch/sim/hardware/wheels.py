@@ -14,7 +14,7 @@ How slippery the floor is, and the wheels, follow from the seed alone.
 
 from dataclasses import dataclass
 import random
-from typing import Any, List, Sequence, Tuple
+from typing import Any, List, Tuple
 
 import numpy as np
 
@@ -69,7 +69,7 @@ class WheeledBodies:
         self._limits, self._slippery = config, options.slippery_friction
         self._chassis = Chassis(config.footprint_radius_m)
         self._set_v, self._set_w = np.zeros(count), np.zeros(count)
-        self._load_kg: Sequence[float] = (0.0,) * count
+        self._load_kg: Any = (0.0,) * count
         self._circles: Circles = ()  # what stands about
         self._pushes: List[List[Any]] = []  # seconds left, robot, force
         self.x, self.y, self.yaw = poses.T.copy()

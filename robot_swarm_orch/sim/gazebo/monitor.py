@@ -1,0 +1,153 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Reads from Gazebo's topics what its Python API does not expose: step requests, real-time factor.
+
+Part of the server process (`server.py`): it uses the standard library and Gazebo only. Without
+Gazebo's modules for messages it reports nothing.
+"""
+
+from datetime import timedelta
+from importlib import import_module
+from math import inf
+from queue import Empty, SimpleQueue
+from typing import Any, List, Optional
+
+_WORLD = '/world/hall'
+_STATS = '/stats'  # unlike the world's own topic, it is published in every iteration
+_TIMEOUT_S = 1.0
+_UNLIMITED = 1000.0  # a factor from here on means no limit; Gazebo itself ignores 0
+_TINY_STEP_S = 1e-6
+
+
+def _component_id(name: str) -> int:
+    """Return the type id of a component: the 64-bit FNV-1a hash of its registered name."""
+    value = 0xcbf29ce484222325
+    for byte in f'gz_sim_components.{name}'.encode():
+        value = (value ^ byte) * 0x100000001b3 % 2 ** 64
+    return value
+
+
+def _varint(value: int) -> bytes:
+    """Return a number as Protocol Buffers encodes it."""
+    groups = [value >> shift & 0x7f for shift in range(0, value.bit_length(), 7)]
+    return bytes([*(group | 0x80 for group in groups[:-1]), groups[-1]])
+
+
+_PHYSICS, _PHYSICS_COMMAND = _component_id('Physics'), _component_id('PhysicsCmd')
+_PHYSICS_COMMAND_BYTES = _varint(_PHYSICS_COMMAND)
+
+
+class Monitor:
+    """Subscriptions to the server in this process."""
+
+    def __init__(self, transport: str, messages: str):
+        """Subscribe, given the names of Gazebo's modules."""
+        self._messages = messages
+        self._stats: SimpleQueue = SimpleQueue()
+        self._physics: SimpleQueue = SimpleQueue()
+        self._watching = False
+        self._factors: List[float] = []  # set by the user, while own calls are under way
+        self._node: Any = None
+        try:
+            module = import_module(transport)
+            self._state = self._kind('serialized_map', 'SerializedStepMap')
+        except ImportError:
+            return
+        self._node = module.Node()
+        self._node.subscribe_raw(f'{_WORLD}/state', self._on_state,
+                                 self._state.DESCRIPTOR.full_name, module.SubscribeOptions())
+
+    def forget(self) -> None:
+        """Drop what is known of a world that has been replaced."""
+        self._physics, self._factors = SimpleQueue(), []
+
+    def watch_steps(self, watch: bool) -> None:
+        """Start or stop receiving statistics; `is_stepping` needs them."""
+        if self._node is None:
+            return
+        if watch and not self._watching:
+            self._node.subscribe(self._kind('world_stats', 'WorldStatistics'), _STATS,
+                                 self._on_stats)
+        elif self._watching and not watch:
+            self._node.unsubscribe(_STATS)
+        self._watching = watch
+
+    def is_stepping(self, real_time: timedelta) -> bool:
+        """Return whether a step request, not play, unpaused the iteration with this real time."""
+        try:
+            while self._watching:
+                stats = self._stats.get(timeout=_TIMEOUT_S)
+                if real_time == timedelta(seconds=stats.real_time.sec,
+                                          microseconds=stats.real_time.nsec // 1000):
+                    return bool(stats.stepping)
+        except Empty:
+            pass  # another server in this partition owns the topic
+        return False
+
+    def is_busy(self) -> bool:
+        """Return whether `new_speed` has a change to process."""
+        return bool(self._factors) or not self._physics.empty()
+
+    def new_speed(self, step_s: float) -> Optional[float]:
+        """
+        Return the real-time factor if the user has set one, and keep Gazebo from pacing itself.
+
+        Gazebo computes its update period, step size / factor, only when a factor is set. Setting
+        the factor with a tiny step size, then the real step size alone, leaves a period near zero
+        while the GUI displays the user's factor. It also undoes a change of the step size.
+        """
+        speed = None
+        while not self._physics.empty():
+            physics = self._physics.get()
+            factor = physics.real_time_factor
+            if factor not in self._factors:
+                self._factors.append(factor)
+                self._set_physics(max_step_size=_TINY_STEP_S, real_time_factor=factor)
+            elif physics.max_step_size != step_s:
+                self._set_physics(max_step_size=step_s)
+            elif factor != self._factors[-1]:  # an own call has overwritten a newer factor
+                self._set_physics(max_step_size=_TINY_STEP_S, real_time_factor=self._factors[-1])
+            else:
+                self._factors = []
+                if factor > 0.0:
+                    speed = factor if factor < _UNLIMITED else inf
+        return speed
+
+    def request_reset(self) -> bool:
+        """Ask Gazebo to reset the world; return whether that was possible."""
+        if self._node is None:
+            return False
+        request = self._kind('world_control', 'WorldControl')()
+        request.reset.all = True
+        self._call('control', request)
+        return True
+
+    def _on_stats(self, stats: Any) -> None:
+        """Keep the statistics of unpaused iterations."""
+        if not stats.paused:
+            self._stats.put(stats)
+
+    def _on_state(self, data: bytes, _: Any) -> None:
+        """Keep the physics parameters if Gazebo has just executed a set_physics request."""
+        if _PHYSICS_COMMAND_BYTES not in data:  # most messages are not worth parsing
+            return
+        for entity in self._state.FromString(data).state.entities.values():
+            components = {part.type: part for part in entity.components.values()}
+            command = components.get(_PHYSICS_COMMAND)
+            if command is not None and command.remove and _PHYSICS in components:
+                self._physics.put(
+                    self._kind('physics', 'Physics').FromString(components[_PHYSICS].component))
+
+    def _set_physics(self, **fields: float) -> None:
+        """Set physics parameters; Gazebo keeps those that are left out."""
+        self._call('set_physics', self._kind('physics', 'Physics')(**fields))
+
+    def _call(self, service: str, request: Any) -> None:
+        """Call a service of the server in this process, which only queues the request."""
+        self._node.request(f'{_WORLD}/{service}', request, type(request),
+                           self._kind('boolean', 'Boolean'), int(1000 * _TIMEOUT_S))
+
+    def _kind(self, file: str, name: str) -> Any:
+        """Return a message class."""
+        return getattr(import_module(f'{self._messages}.{file}_pb2'), name)
