@@ -127,5 +127,7 @@ def _send(options) -> int:
 
     def send(client, _):
         made = _clearance(options, last_place_of(client, options)) if asks else act_of_verb
+        if options.act_of is _amendment and options.deadline:
+            made = replace(made, deadline_s=client.fleet_time_s() + options.deadline)
         return act(client, options, replace(made, operator_id=operator()))
     return on_fleet(send, options)

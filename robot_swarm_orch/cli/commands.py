@@ -14,6 +14,7 @@ from typing import Any, Callable, Mapping, Tuple
 COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'demo': ('demo.add_demo', 'a simulated warehouse, faults included, with a report'),
     'chaos': ('demo.add_chaos', 'the fleet of the demo, broken on purpose, with a verdict'),
+    'sim': ('simulation.add_sim', 'pause, resume, step or reset a simulation, or set its speed'),
     'map': ('maps.add_map', 'look at, check, import and draw roadmaps'),
     'gazebo': ('gazebo.add_gazebo', 'a site as a world for Gazebo, and bridges for robots in it'),
     'site': ('site.add_site', 'which site the fleet has, and how it changes while robots drive'),

@@ -34,6 +34,16 @@ def add_domain(command) -> None:
 
 def on_fleet(show, options) -> int:
     """Return the exit status of `show(client, options)`, with a client of the fleet."""
-    from robot_swarm_orch.nodes.client.fleet_client import FleetClient
+    from robot_swarm_orch.cli.times import TypedTime
+    from robot_swarm_orch.client.simulation import PAUSED
+    from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
     with FleetClient(options.site, options.timeout) as client:
-        return show(client, options)
+        for name, value in list(vars(options).items()):
+            if isinstance(value, TypedTime):
+                setattr(options, name, value.at(client.fleet_time_s()))
+        try:
+            return show(client, options)
+        except NoAnswer as error:
+            if client.is_paused and PAUSED not in str(error):
+                raise NoAnswer(f'{error}. {PAUSED}') from error
+            raise

@@ -71,18 +71,25 @@ def _groups(text: str) -> Tuple[str, str]:
 def _report(options: Any) -> int:
     if options.out:
         check_name(options.out)
-    now_s = time.time()
-    period, group = options.by
+    if options.data:
+        span = _span(options, time.time())
+        with Hours.of(data_dir(options.data, NAME)) as hours:
+            return _show(hours.report, *span, options)
+    for option, text in (('--since', options.since), ('--until', options.until)):
+        if text and (option, text) != ('--since', 'all'):
+            _moment(option, text, time.time())  # a typo is reported without waiting for the fleet
+    from robot_swarm_orch.nodes.client.report_client import FleetHours
+    return on_fleet(lambda client, _: _show(
+        FleetHours(client).report, *_span(options, client.fleet_time_s()), options), options)
+
+
+def _span(options: Any, now_s: float) -> Tuple[float, float]:
+    """Return the times [s] that --since and --until mean at `now_s`; raises ConfigError."""
     since_s = 0.0 if options.since == 'all' else _moment('--since', options.since, now_s)
     until_s = _until(options.until, now_s)
     if since_s >= until_s:
         raise ConfigError(f'--since {_when(since_s)} is not before --until {_when(until_s)}')
-    if options.data:
-        with Hours.of(data_dir(options.data, NAME)) as hours:
-            return _show(hours.report, since_s, until_s, options)
-    from robot_swarm_orch.nodes.client.report_client import FleetHours
-    return on_fleet(lambda client, _: _show(FleetHours(client).report, since_s, until_s, options),
-                    options)
+    return since_s, until_s
 
 
 def _moment(option: str, text: str, now_s: float) -> float:

@@ -4,10 +4,11 @@
 
 import argparse
 from datetime import datetime, timedelta
+from functools import partial
 import os
 import re
 import time
-from typing import Optional
+from typing import Callable, Optional
 
 from robot_swarm_orch.repeats import rule_of
 
@@ -73,10 +74,23 @@ def coming_s(text: str, now_s: float) -> float:
     return moment_s(text, now_s)
 
 
+class TypedTime(float):
+    """A time [s since the epoch] that can be read again by another clock, such as a fleet's."""
+
+    at: Callable[[float], float]
+
+    @classmethod
+    def read(cls, reader: Callable[[str, float], float], text: str) -> 'TypedTime':
+        """Return what `text` means now on this machine; `at(now_s)` says it for another now."""
+        made = cls(reader(text, time.time()))
+        made.at = partial(reader, text)
+        return made
+
+
 def a_moment(text: str) -> float:
     """Read a time that has passed."""
     try:
-        return moment_s(text, time.time())
+        return TypedTime.read(moment_s, text)
     except ValueError:
         raise argparse.ArgumentTypeError(f'{text!r} is no time: give 10m, 2h, 1d, a time of day '
                                          'such as 13:00, or 2026-05-04T13:00') from None
@@ -85,7 +99,7 @@ def a_moment(text: str) -> float:
 def a_moment_to_come(text: str) -> float:
     """Read a moment that lies ahead [s since the epoch]."""
     try:
-        return coming_s(text, time.time())
+        return TypedTime.read(coming_s, text)
     except ValueError as error:
         raise argparse.ArgumentTypeError(f'{text!r} is no moment such as 14:30, 2h or '
                                          '2026-05-04T06:00') from error

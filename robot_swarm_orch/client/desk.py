@@ -11,6 +11,7 @@ questions are calls, which a leader alone answers. All of it runs in one asyncio
 import asyncio
 from dataclasses import dataclass, replace
 import random
+import secrets
 import time
 from typing import Callable, Optional, Protocol, Tuple
 
@@ -19,8 +20,10 @@ from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.client.reign import Reign
 from robot_swarm_orch.client.repeating import pause_s
 from robot_swarm_orch.client.rows import in_turn
+from robot_swarm_orch.client.simulation import age_scale, confirms, is_paused, PAUSED
 from robot_swarm_orch.loads import LoadSearch
 from robot_swarm_orch.refusals import code_of, coded, Refusal, words_of
+from robot_swarm_orch.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.types import (
     AuditNote, Clearance, Order, OrderState, OrderStatus, Settlement, Stranding, Unloading)
 
@@ -35,6 +38,8 @@ REPORTS_S, REPORTS_FRESH_S, REPORTS_KEPT_S = 1.5, 1.0, 10.0
 REPORTS_LINGER_S = 5.0
 # A stop is said again so often, at least so long, and at most so long [s].
 STOP_AGAIN_S, STOP_HEARING_S, STOP_PATIENCE_S = 0.1, 0.5, 2.5
+# A command to the simulator is repeated this often until it is confirmed [s].
+CONTROL_AGAIN_S = 0.05
 # Orders in one message, unless all or none are to be accepted: a leader reads so many in one go.
 AT_ONCE = 100
 # With so many more orders in a message it is said again later by one first pause.
@@ -79,6 +84,9 @@ class Radio(Protocol):
     def send_stop(self, act, robot: str) -> None:
         """Say an act on the emergency stop once."""
 
+    def send_control(self, control: Control) -> None:
+        """Publish a command to the simulator once."""
+
     def want_reports(self, wanted: bool) -> None:
         """Begin or end to hear robots' reports."""
 
@@ -105,20 +113,23 @@ def _refused(order: Order, why_not: str) -> OrderStatus:
 
 
 class Desk:
-    """A `port.FleetPort` over a radio. clock: steady, [s]."""
+    """A `port.FleetPort` over a radio. clock: steady or simulation time, for ages [s]."""
 
     def __init__(self, radio: Radio, config: Patience, clock: Callable[[], float],
                  rng: Optional[random.Random] = None, sleep=asyncio.sleep,
                  fleet_clock: Callable[[], float] = time.time, once: Tuple[type, ...] = ONCE,
-                 news_s: float = 0.0):
+                 news_s: float = 0.0, timeout_clock: Optional[Callable[[], float]] = None,
+                 simulation: Callable[[], Optional[ClockState]] = lambda: None):
         """
         Wait for words; `sleep` waits as the clock goes. fleet_clock: ROS time [s].
 
         config: a Patience, or what has its fields, as a gateway's GatewayConfig. once: acts that
         are not said again while nobody answers. news_s: how long listeners wait for `hear_news`
-        before they are told a status without facts.
+        before they are told a status without facts. timeout_clock: for time-outs [s], `clock` by
+        default; it must run during a pause. simulation: returns the simulator's state.
         """
-        self.time_s = fleet_clock
+        self.time_s, self.clock_s, self.simulation = fleet_clock, clock, simulation
+        self._timeout_s = timeout_clock or clock
         self._once, self._news_s = once, news_s
         self._index, self._acted_s = 0, float('-inf')  # newest log index heard of; last own act
         self._sleep = sleep
@@ -214,7 +225,7 @@ class Desk:
     async def operate(self, act):
         """Call the leader with an act until it answers; see FleetPort."""
         done, reason = await self._call(act, None if isinstance(act, self._once) else ACT_AGAIN_S)
-        self._acted_s = self._clock()
+        self._acted_s = self._timeout_s()
         if not done and code_of(reason) is Refusal.UNDECIDED:
             reason = words_of(reason)
             raise self._nobody(f'{reason}; whether it was done is not known: look, then repeat it',
@@ -232,10 +243,15 @@ class Desk:
         number = self._number
         self._calls[number] = future
         self._radio.explain(number, robot, order_id)
+        left_s = self._config.answer_s
+        until_s = self._timeout_s() + left_s
         try:
-            return await asyncio.wait_for(future, self._config.answer_s)
-        except asyncio.TimeoutError:
-            raise self._nobody('nothing of the fleet was heard') from None
+            while left_s > 0.0:
+                await asyncio.wait((future,), timeout=left_s)
+                if future.done():
+                    return future.result()
+                left_s = 0.0 if self.simulation() is None else until_s - self._timeout_s()
+            raise self._nobody('nothing of the fleet was heard')
         finally:
             self._calls.pop(number, None)
 
@@ -258,7 +274,7 @@ class Desk:
         """Return a question with who is to answer it; where loads are, not only a leader knows."""
         if not isinstance(question, LoadSearch):
             return question
-        is_fresh = self._clock() - self._acted_s < ACT_KNOWN_S
+        is_fresh = self._timeout_s() - self._acted_s < ACT_KNOWN_S
         return replace(question, index=self._index, by_leader=is_fresh != bool(attempt % 2))
 
     async def _insist(self, say, future, again_s, unknown=_UNKNOWN):
@@ -267,14 +283,15 @@ class Desk:
 
         unknown: what is not known then.
         """
-        wait_s = self.breaker.wait_s(self._clock())
+        wait_s = self.breaker.wait_s(self._timeout_s())
         if wait_s > 0.0:
             raise self._nobody('nobody has answered for a while', wait_s)
-        until_s, attempt = self._clock() + self._config.answer_s, 0
+        until_s, attempt = self._timeout_s() + self._config.answer_s, 0
         while not future.done():
-            left_s = until_s - self._clock()
+            left_s = until_s - self._timeout_s()
             if left_s <= 0.0:
-                self.breaker.failed(self._clock())
+                if not is_paused(self.simulation()):
+                    self.breaker.failed(self._timeout_s())
                 raise self._nobody(
                     f'nobody answered within {self._config.answer_s:g} s{unknown}')
             if attempt == 0 or again_s is not None:
@@ -290,6 +307,8 @@ class Desk:
         leader = self.leader()
         known = (f'{leader["leader"]} leads' if leader['leader']
                  else 'no leader is known: the coordinators are electing one, or are out of reach')
+        if is_paused(self.simulation()):
+            known = PAUSED
         return NoConsensus(f'{text}. {known}', leader, retry_s, reason)
 
     async def reports(self):
@@ -299,9 +318,9 @@ class Desk:
             until_s = self._wanted_since_s + REPORTS_S
             view = self.view()
             expected = set(view.robots) if view else {''}
-            while self._clock() < until_s and not all(
+            while self._timeout_s() < until_s and not all(
                     robot in self._reports
-                    and self._clock() - self._reports[robot][1] <= REPORTS_FRESH_S
+                    and self._is_recent(self._reports[robot][1], REPORTS_FRESH_S)
                     for robot in expected):
                 await self._sleep(0.02)
         finally:
@@ -320,16 +339,16 @@ class Desk:
         for longer then, and to the end if it never heard of any.
         """
         self.want_reports(True)
-        began_s, obeys = self._clock(), {}
+        began_s, since_s, obeys = self._timeout_s(), self._clock(), {}
         hearing_s = (patience_s if self._view is None
                      else REPORTS_S if self.view() is None else STOP_HEARING_S)
         try:
-            while self._clock() < began_s + patience_s:
+            while self._timeout_s() < began_s + patience_s:
                 self._radio.send_stop(act, robot)
                 await self._sleep(STOP_AGAIN_S)
-                obeys = self._obeys(act, robot, began_s)
+                obeys = self._obeys(act, robot, since_s)
                 if obeys and all(obeys.values()) and (
-                        robot or self._clock() >= began_s + hearing_s):
+                        robot or self._timeout_s() >= began_s + hearing_s):
                     break
         finally:
             self.want_reports(False)
@@ -339,6 +358,8 @@ class Desk:
         """Return for each robot that is meant whether it says that it obeys, None if unheard."""
         known = (robot,) if robot else (*(self._view.robots if self._view else ()),
                                         *self._fresh_reports())
+        if is_paused(self.simulation()) and self._clock() <= since_s:
+            return dict.fromkeys(known)  # no robot has run since, so every report is older
         return {**dict.fromkeys(known), **{
             name: report.emergency_stop == act.active
             for name, (report, heard_s) in self._reports.items()
@@ -346,15 +367,31 @@ class Desk:
 
     def _fresh_reports(self):
         """Return the reports, with when each was heard, that are not too old to be told."""
-        now_s = self._clock()
         return {robot: heard for robot, heard in self._reports.items()
-                if now_s - heard[1] <= REPORTS_KEPT_S}
+                if self._is_recent(heard[1], REPORTS_KEPT_S)}
+
+    def _is_recent(self, received_s: float, age_max_s: float) -> bool:
+        return self._clock() - received_s <= age_max_s * age_scale(self.simulation())
+
+    async def control_simulation(self, command: Command,
+                                 value: float = 0.0) -> Optional[ClockState]:
+        """Send a command to the simulator until it is confirmed; see FleetPort."""
+        control = Control(command, value, secrets.randbits(63) + 1)
+        before = state = self.simulation()
+        until_s = self._timeout_s() + self._config.answer_s
+        while before is not None and state is not None and self._timeout_s() < until_s:
+            self._radio.send_control(control)
+            await self._sleep(CONTROL_AGAIN_S)
+            state = self.simulation()
+            if state is not None and confirms(state, control, before.request_id):
+                return state
+        return None
 
     # -- what is known --------------------------------------------------------------------------
 
     def view(self):
         """Return the fleet at a glance, None if no leader was heard lately."""
-        return self._view if self._clock() - self._view_s <= VIEW_STALE_S else None
+        return self._view if self._is_recent(self._view_s, VIEW_STALE_S) else None
 
     def last_view(self):
         """Return the fleet as a leader told it last, however long ago; None if none ever did."""
@@ -370,7 +407,7 @@ class Desk:
         view, age_s = self._view, self._clock() - self._view_s
         if view is None:
             return {'leader': None, 'term': None, 'heard_ago_s': None, 'coordinators': []}
-        return {'leader': view.leader_id if age_s <= VIEW_STALE_S else None, 'term': view.term,
+        return {'leader': view.leader_id if self.view() else None, 'term': view.term,
                 'heard_ago_s': round(max(0.0, age_s), 3), 'coordinators': list(view.coordinators)}
 
     def listen(self, listener):
@@ -381,11 +418,11 @@ class Desk:
         """Count who wants reports; the radio listens while somebody does."""
         self._wanted += 1 if wanted else -1
         if wanted and self._wanted == 1:
-            if self._clock() - self._unwanted_s > REPORTS_LINGER_S - 1.0:
-                self._wanted_since_s = self._clock()
+            if self._timeout_s() - self._unwanted_s > REPORTS_LINGER_S - 1.0:
+                self._wanted_since_s = self._timeout_s()
             self._radio.want_reports(True)
         elif not self._wanted:
-            self._unwanted_s = self._clock()
+            self._unwanted_s = self._timeout_s()
             self._radio.want_reports(False)
 
     # -- what comes in --------------------------------------------------------------------------
@@ -416,6 +453,11 @@ class Desk:
     def hear_lease(self, lease) -> None:
         """Take in that somebody leads."""
         self._reign.hear_lease(lease)
+        self._look_up()
+
+    def hear_pause(self) -> None:
+        """Note that the simulation is paused, so no lease will confirm a view."""
+        self._reign.presume()
         self._look_up()
 
     def _look_up(self):

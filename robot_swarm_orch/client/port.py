@@ -7,6 +7,7 @@ from typing import Any, Dict, List, Optional, Protocol, Sequence, Tuple
 
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.loads import LoadPlace
+from robot_swarm_orch.simtime.state import ClockState, Command
 from robot_swarm_orch.types import (
     EmergencyStop, FleetView, LogLine, Order, OrderEvent, OrderStatus, Report)
 
@@ -190,6 +191,16 @@ class FleetPort(Protocol):
 
     def time_s(self) -> float:
         """Return the fleet's time, in which deadlines are [s since the epoch]."""
+
+    def clock_s(self) -> float:
+        """Return the clock for ages and durations: simulation time, else the steady clock [s]."""
+
+    def simulation(self) -> Optional[ClockState]:
+        """Return the state of the simulator's clock, None without a live simulator."""
+
+    async def control_simulation(self, command: Command,
+                                 value: float = 0.0) -> Optional[ClockState]:
+        """Send a command to the simulator; return the state that confirms it, None if none did."""
 
     def leader(self) -> dict:
         """Return what is known of who leads, as JSON can carry it."""

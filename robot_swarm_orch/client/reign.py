@@ -46,6 +46,11 @@ class Reign:
             self._views[view.leader_id] = view
             self._choose()
 
+    def presume(self) -> None:
+        """Take the newest view if no lease is known: a paused simulation sends none."""
+        if self.lease is None and self._views:
+            self.view = max(self._views.values(), key=lambda view: (view.term, view.commit_index))
+
     def _choose(self) -> None:
         lease = self.lease
         view = None if lease is None else self._views.get(lease.leader_id)

@@ -14,6 +14,7 @@ import { Painter } from './painter.js';
 import { paletteOf } from './palette.js';
 import { Past } from './past.js';
 import { Pointer } from './pointer.js';
+import { Simulation } from './simulation.js';
 
 /**
  * The desk: what is known of the fleet, what the viewer has chosen, and who shows it.
@@ -43,7 +44,8 @@ export class Desk {
     this.link = link;
     this.floor = floor;
     this.acts = new Acts(link);
-    this.orders = new Orders();
+    this.orders = new Orders(() => this.fleetTime);
+    this.simulation = new Simulation(link);
     this.present = new Fleet();
     this.past = new Past(link);
     /** @type {View | null} */
@@ -86,6 +88,11 @@ export class Desk {
     return this.past.isPast ? this.past.fleet : this.present;
   }
 
+  /** The time of the fleet [ms since the epoch]: simulation time, else this machine's. */
+  get fleetTime() {
+    return this.simulation.state && this.present.time ? 1000 * this.present.time : Date.now();
+  }
+
   // -- hearing ----------------------------------------------------------------------------------
 
   /** @param {any} word a message of /ws */
@@ -96,7 +103,9 @@ export class Desk {
       else this.link.open();  // a new line begins with a full frame
     } else if (type === 'fleet') {
       this.view = data;
-      this.viewAt = now;
+      this.viewAt = this.simulation.timeoutClock(now);
+    } else if (type === 'simulation') {
+      this.simulation.take(data);
     } else if (type === 'order') {
       this.orders.hear(data);
     } else if (type === 'gap') {
@@ -287,7 +296,7 @@ export class Desk {
     this.frames += 1;
     this.past.step(now);
     this.camera.step(at);
-    this.fleet.move(now);
+    this.fleet.move(now, this.past.isPast ? 1 : this.simulation.pace);
     this.painter.draw(this.fleet, this.scene());
     if (!this.isDrawn && this.fleet.robots.length) performance.mark('robots');  // for who measures
     this.isDrawn ||= this.fleet.robots.length > 0;
@@ -365,7 +374,7 @@ export class Desk {
     const told = await this.link.get(`/heat?minutes=${minutes}`).catch(() => null);
     if (!told || !this.heat) return;
     byId('covers', HTMLOutputElement).value = told.covers_s < 59 * minutes
-      ? `Where robots waited since this gateway began, ${lasting(told.covers_s)} ago` : 'Where robots waited';
+      ? `Where robots waited in the ${lasting(told.covers_s)} that this gateway recorded` : 'Where robots waited';
     const most = Math.max(60, ...told.nodes.map((/** @type {any} */ one) => one.waited_s));
     this.heat.fill(0);
     for (const { node, waited_s: waited } of told.nodes) this.heat[node] = Math.sqrt(waited / most);

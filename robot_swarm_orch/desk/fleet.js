@@ -61,10 +61,11 @@ export class Robot {
     this.isPlaced = true;
   }
 
-  /** Work out where it is by now [s, page's clock]. @param {number} now */
-  move(now) {
+  /** Work out where it is by now [s, page's clock]. @param {number} now
+   * @param {number} pace seconds of the fleet per real second */
+  move(now, pace) {
     const passed = Math.max(0, now - this.toldAt);
-    const way = this.speed * Math.min(passed, AHEAD_S);
+    const way = this.speed * Math.min(passed * pace, AHEAD_S);
     const left = Math.exp(-passed / FADE_S);
     this.nowX = this.x + way * Math.cos(this.yaw) + this.offX * left;
     this.nowY = this.y + way * Math.sin(this.yaw) + this.offY * left;
@@ -122,9 +123,9 @@ export class Fleet {
     this.changes += 1;
   }
 
-  /** Work out where everybody is by now. @param {number} now */
-  move(now) {
-    for (const robot of this.robots) robot.move(now);
+  /** Work out where everybody is by now. @param {number} now @param {number} [pace] */
+  move(now, pace = 1) {
+    for (const robot of this.robots) robot.move(now, pace);
   }
 
   /** The robot at a point, within a reach, null for none.

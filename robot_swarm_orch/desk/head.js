@@ -19,10 +19,13 @@ export function isStopped({ present }) {
 }
 
 /** @param {Desk} desk @param {number} now [s, page's clock] @returns {['good' | 'warn' | 'bad', string]} */
-function leading({ link, view, viewAt }, now) {
+function leading({ link, simulation, view, viewAt }, now) {
   if (!link.isOpen) return ['bad', 'gateway lost, trying again …'];
+  if (!view && simulation.state?.paused) return ['warn', 'leader unknown during the pause'];
   if (!view) return ['warn', 'no leader heard yet'];
-  if (now - viewAt > LEADER_SILENT_S) return ['warn', 'no leader: robots stand until there is one'];
+  if (simulation.timeoutClock(now) - viewAt > LEADER_SILENT_S) {
+    return ['warn', 'no leader: robots stand until there is one'];
+  }
   if (view.alarm) {
     const inside = view.in_escape_routes.length;
     return ['bad', `ALARM: ${view.alarm}; ${inside ? `${inside} still in escape routes` : 'escape routes are clear'}`];

@@ -116,7 +116,7 @@ export class Link extends EventTarget {
     this.socket?.close();
     const address = new URL('/ws', location.href);
     address.protocol = address.protocol.replace('http', 'ws');
-    address.searchParams.set('topics', 'orders,fleet,frames');
+    address.searchParams.set('topics', 'orders,fleet,frames,simulation');
     if (this.after) address.searchParams.set('after', this.after);
     const socket = new WebSocket(
       address, this.token ? ['swarm.v1', `bearer.${this.token}`] : ['swarm.v1']);

@@ -19,6 +19,7 @@ document.title = `${plan.name} – fleet`;
 const desk = new Desk(link, new Floor(plan));
 desk.acts.role = me.role;
 for (const id of ['stop', 'alarm']) byId(id, HTMLButtonElement).disabled = !desk.acts.may('operator');
+desk.simulation.button.disabled = desk.simulation.choice.disabled = !desk.acts.may('operator');
 link.addEventListener('expired', async () => {
   await signIn(link, 'Your token has expired.');
   desk.acts.role = (await insist(link, '/me')).role;
@@ -33,6 +34,6 @@ link.addEventListener('open', async () => {
 });
 link.open();
 desk.run();
-new Report(link);
+new Report(link, () => desk.fleetTime);
 if (me.demo && desk.acts.may('admin')) offerFaults(desk.acts);
 Object.assign(window, { desk });  // for whoever looks under the bonnet

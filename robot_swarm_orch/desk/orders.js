@@ -16,7 +16,9 @@ const ENDED_KEPT = 50;
 const PAGES_MAX = 20;
 
 export class Orders {
-  constructor() {
+  /** @param {() => number} clock the fleet's time [ms] */
+  constructor(clock) {
+    this.clock = clock;
     /** @type {Map<string, Order>} */
     this.live = new Map();
     /** @type {Order[]} newest first */
@@ -40,7 +42,7 @@ export class Orders {
     if (this.ended.some((one) => one.order_id === order.order_id)) return;
     this.ended.unshift(order);
     this.ended.length = Math.min(this.ended.length, ENDED_KEPT);
-    if (order.state === 'done') this.doneAt.push(Date.now());
+    if (order.state === 'done') this.doneAt.push(this.clock());
   }
 
   /** Read all that live. @param {Link} link */
@@ -61,7 +63,7 @@ export class Orders {
 
   /** Orders done in the last hour that this page saw, as a rate; null before it can be told. */
   get perHour() {
-    const now = Date.now();
+    const now = this.clock();
     this.doneAt = this.doneAt.filter((at) => now - at < 3.6e6);
     const [first] = this.doneAt;
     if (this.doneAt.length < 5) return null;

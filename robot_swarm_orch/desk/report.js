@@ -115,8 +115,9 @@ function cell(text) {
 }
 
 export class Report {
-  /** @param {import('./link.js').Link} link */
-  constructor(link) {
+  /** @param {import('./link.js').Link} link @param {() => number} clock the fleet's time [ms] */
+  constructor(link, clock) {
+    this.clock = clock;
     this.link = link;
     this.sheet = byId('report', HTMLElement);
     this.opener = byId('open-report', HTMLButtonElement);
@@ -152,7 +153,7 @@ export class Report {
 
   async read() {
     const number = this.asked += 1;
-    const now = new Date();
+    const now = new Date(this.clock());
     const [first, last, period] = RANGES[this.range.value];
     const [from, to] = [midnight(now, first), midnight(now, last)];
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC';

@@ -26,7 +26,6 @@ from robot_swarm_orch.gateway.door.tokens import Verifier
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.film import Film
 from robot_swarm_orch.gateway.given import words_of
-from robot_swarm_orch.gateway.heat import Heat
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes.acts import add_act_routes
@@ -42,6 +41,7 @@ from robot_swarm_orch.gateway.routes.orders import add_order_routes
 from robot_swarm_orch.gateway.routes.page import add_page, PAGE_PATH
 from robot_swarm_orch.gateway.routes.reports import add_report_routes
 from robot_swarm_orch.gateway.routes.sights import add_sight_routes
+from robot_swarm_orch.gateway.routes.simulation import add_simulation_routes
 from robot_swarm_orch.gateway.routes.site import add_site_routes
 from robot_swarm_orch.gateway.routes.stops import add_stop_routes
 from robot_swarm_orch.gateway.routes.streams import add_stream_routes
@@ -110,8 +110,7 @@ class Gateway:
                       generate_unique_id_function=lambda route: route.name)
         app.router.route_class = GuardedRoute
         app.state.gate = self.gate
-        names, heat = Names(site, self.gate.port), Heat(time.monotonic)
-        self.gate.port.listen(heat)
+        names = Names(site, self.gate.port)
         add_order_routes(app, self.gate, names)
         add_group_routes(app, self.gate)
         add_load_routes(app, self.gate, names, time.monotonic)
@@ -124,8 +123,9 @@ class Gateway:
         add_report_routes(app, self.gate.port)
         add_stream_routes(app, self.gate, self.hub, site, self.film)
         add_webhook_routes(app, self.couriers)
-        add_map_routes(app, site, self.film, heat, self.gate.port, bool(config.demo_dir))
+        add_map_routes(app, site, self.film, self.film.heat, self.gate.port, bool(config.demo_dir))
         add_demo_routes(app, config.demo_dir)
+        add_simulation_routes(app, self.gate)
         if config.desk:
             add_page(app)
         app.openapi = lambda: describe(app)

@@ -10,6 +10,7 @@ kept, each stretch beginning with a full frame, so that a viewer can look back.
 
 from collections import deque
 import json
+from math import inf
 from typing import Any, Dict, List, NamedTuple, Optional
 
 from robot_swarm_orch.types import FleetView, Mode, OrderStatus, Report
@@ -93,8 +94,13 @@ class Frames:
 
     # -- making ---------------------------------------------------------------------------------
 
-    def make(self, now_s: float) -> Frame:
-        """Make the next frame, at the fleet's time `now_s`, and return it."""
+    def make(self, now_s: float, age_scale: float = 1.0, is_paused: bool = False) -> Frame:
+        """
+        Make the next frame, at the fleet's time `now_s`, and return it.
+
+        age_scale: multiplies SILENT_S. While simulation time stands still nothing is recorded.
+        """
+        is_still = is_paused and self.newest is not None and self.newest.time_s == now_s
         self.number += 1
         names_before = len(self._names)
         places: List[int] = []
@@ -111,7 +117,7 @@ class Frames:
         for name in self._enrolled:
             self._number_of(name)
         for name, index in self._numbers.items():
-            if now_s - self._heard_s.get(index, -SILENT_S) > SILENT_S:
+            if now_s - self._heard_s.get(index, -inf) > SILENT_S * age_scale:
                 mode = self._enrolled.get(name)
                 self._note(index, {'is_heard': False, 'mode': (
                     mode.name.lower() if mode is not None else 'unknown')}, facts)
@@ -123,7 +129,8 @@ class Frames:
             content['facts'] = facts
         self.newest = Frame(self.number, now_s, _text(content))
         self._full = None
-        self._keep(self.newest)
+        if not is_still:
+            self._keep(self.newest)
         return self.newest
 
     def _number_of(self, name: str) -> int:
@@ -162,12 +169,18 @@ class Frames:
         kept, now_s = self._stretches, frame.time_s
         if self._kept_s <= 0.0:
             return
-        if not kept or not 0.0 <= now_s - kept[-1].first.time_s < STRETCH_S:
+        if (not kept or not 0.0 <= now_s - kept[-1].first.time_s < STRETCH_S
+                or frame.number != kept[-1].first.number + len(kept[-1].changes) + 1):
             kept.append(Stretch(self.full()))
         else:
             kept[-1].changes.append(frame)
         while len(kept) > 1 and kept[1].first.time_s < now_s - self._kept_s:
             kept.popleft()
+
+    def forget(self) -> None:
+        """Drop the recording and the newest frame: no frames will follow for a while."""
+        self._stretches.clear()
+        self.newest = self._full = None
 
     def since(self, time_s: float, until_s: float) -> List[Frame]:
         """

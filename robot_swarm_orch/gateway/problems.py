@@ -47,6 +47,7 @@ KINDS: Dict[str, Tuple[int, str]] = {
     'no-consensus': (503, 'The coordinators do not answer'),
     'not-heard': (503, 'No robot is heard'),
     'not-obeyed': (503, 'Not all robots obey'),
+    'no-simulator': (503, 'The simulator does not answer'),
     'closing': (503, 'The gateway is closing'),
 }
 

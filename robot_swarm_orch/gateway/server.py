@@ -8,11 +8,12 @@ and how many connections one address may have.
 """
 
 import asyncio
+from contextlib import suppress
 import socket
 import ssl
 import threading
 import time
-from typing import Callable, Dict
+from typing import Awaitable, Callable, Dict
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
@@ -139,6 +140,19 @@ def protocol(base, config: GatewayConfig, per_address: Dict[str, int]):
     return type('Protocol', (BoundedHeads, base), {'bounds': config, 'per_address': per_address})
 
 
+class QuietLoop:
+    """A mix-in for uvicorn's server: it wakes once a second, not ten times, and ends at once."""
+
+    on_tick: Callable[[int], Awaitable[bool]]
+    ending: asyncio.Event
+
+    async def main_loop(self) -> None:
+        """Keep the Date header current until `ending` is set."""
+        while not await self.on_tick(0) and not self.ending.is_set():
+            with suppress(asyncio.TimeoutError):
+                await asyncio.wait_for(self.ending.wait(), 1.0)
+
+
 def listen(config: GatewayConfig) -> socket.socket:
     """Return a socket that listens; raises ConfigError, as for a port that is taken."""
     try:
@@ -221,7 +235,7 @@ class WebServer:
     def _ask_to_end(self):
         """Let the gateway say good-bye before the server closes its connections."""
         self._gateway.turn_away()
-        self.loop.call_later(PARTING_S, setattr, self._server, 'should_exit', True)
+        self.loop.call_later(PARTING_S, self._server.ending.set)
 
     def _run(self):
         try:
@@ -235,7 +249,8 @@ class WebServer:
             factory = settings.get_loop_factory() or asyncio.new_event_loop
             self.loop = factory()
             asyncio.set_event_loop(self.loop)
-            self._server = self._uvicorn.Server(settings)
+            self._server = type('Server', (QuietLoop, self._uvicorn.Server), {})(settings)
+            self._server.ending = asyncio.Event()
             self.loop.run_until_complete(self._serve())
         except BaseException as error:
             self._failure = error

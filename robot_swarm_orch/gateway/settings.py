@@ -77,8 +77,10 @@ class GatewayConfig:
     pages: bool = param(True, 'serve the description of the interface at /docs, /openapi.json')
     desk: bool = param(True, 'serve the page at /desk/ from which people see and run the fleet')
     history_s: float = param(
-        600.0, 'how far the page can look back [s]; 0: robots are heard only while somebody looks',
-        0.0, 86_400.0)
+        600.0, 'how far the page can look back, and how long recording goes on after the last '
+        'viewer has left [s]; 0: nothing is recorded', 0.0, 86_400.0)
+    record_always: bool = param(
+        False, 'record the history and the heat map without viewers too; costs CPU time')
     webhooks_file: str = param(
         '', 'who is sent events of orders by HTTP (docs/gateway.md); empty: nobody')
     webhooks_dir: str = param(

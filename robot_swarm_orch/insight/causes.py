@@ -29,6 +29,8 @@ EMPTY = 0.1
 def cause_of(picture: Picture, robot: str) -> Cause:
     """Return the nearest cause of what a robot does now."""
     report = picture.reports.get(robot)
+    if report is None and picture.is_paused:
+        return simulation_paused(picture, robot)
     if report is None and not picture.is_known(robot):
         return _unknown(picture, robot)
     if report is None or picture.report_ages_s.get(robot, 0.0) > SILENT_S:
@@ -40,6 +42,12 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     if rule is not None:
         return rule(picture, report)
     return _at_work(picture, report)
+
+
+def simulation_paused(picture: Picture, subject: str) -> Cause:
+    """Return the cause that holds for every robot and order of a paused simulation."""
+    return Cause('simulation_paused', subject, 'is waiting: the simulation is paused', '',
+                 f'resume it with {picture.command("sim", "resume")}')
 
 
 def has_twin(boots: Sequence[int]) -> bool:

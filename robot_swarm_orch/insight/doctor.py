@@ -57,7 +57,7 @@ CHECKS = (
 
 def examine(facts: Facts) -> Dict[str, List[Finding]]:
     """Return {check name: its findings} of all checks that have something to look at."""
-    heard = facts.picture.is_heard
+    heard = facts.picture.is_heard and not facts.picture.is_paused
     return {check.name: check.look(facts) for check in CHECKS if heard or not check.of_fleet}
 
 

@@ -24,6 +24,9 @@ _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
 def fleet_heard(facts: Facts) -> List[Finding]:
     """Look whether the fleet is on this domain at all, under this site id."""
     picture, machine = facts.picture, facts.machine
+    if picture.is_paused:
+        return [Finding(Level.OK, 'the simulation is paused, so the fleet cannot be checked',
+                        f'resume it with {picture.command("sim", "resume")}')]
     if picture.is_heard:
         return []
     here = f'nothing of site {picture.site_id} is heard on domain {machine.domain}'

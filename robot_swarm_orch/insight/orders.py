@@ -7,7 +7,7 @@ from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import alarm_of
 from robot_swarm_orch.insight.own_causes import no_lease
 from robot_swarm_orch.insight.picture import Picture, some
-from robot_swarm_orch.insight.why import Answer, chain, sentence, unheard
+from robot_swarm_orch.insight.why import Answer, chain, explain_pause, sentence, unheard
 from robot_swarm_orch.orders import (
     AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HOLDS, NO_PLACE,
     NO_ROBOT, NOT_YET)
@@ -25,6 +25,9 @@ _UNDER_WAY = {
 def explain_order(picture: Picture, order_id: str) -> Answer:
     """Return what has become of an order, and why."""
     status = picture.statuses.get(order_id)
+    is_open = status is None or status.state in (*_UNDER_WAY, OrderState.ACCEPTED)
+    if is_open and picture.is_paused:
+        return explain_pause(picture, order_id)
     if status is None:
         return _answer(order_id, _unanswered(picture, order_id))
     if status.state in _UNDER_WAY and status.robot:

@@ -8,6 +8,7 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import (
     BARS, FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety)
@@ -66,6 +67,7 @@ class Picture:
     alive, voters: coordinators that spoke, and that are known to vote. leaders: (term, id) in the
     order in which they were heard, each change once. boots: boot ids of each robot, in the same
     manner. offsets_s: least arrival minus stamp of each sender's messages [s]. logs: cluster ids.
+    simulation: the simulator's clock, None for a fleet in real time.
     """
 
     site_id: str
@@ -92,11 +94,17 @@ class Picture:
     site: Optional[Site] = None
     lacks: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     doors: Mapping[str, str] = field(default_factory=dict)
+    simulation: Optional[ClockState] = None
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether the fleet is simulated and paused, so that robots and leader send nothing."""
+        return self.simulation is not None and self.simulation.paused
 
     @property
     def is_heard(self) -> bool:
         """Whether anything of the fleet was heard."""
-        return bool(self.reports or self.alive or self.view)
+        return bool(self.reports or self.alive or self.view or self.is_paused)
 
     @property
     def obstacles(self) -> Tuple[str, ...]:

@@ -20,7 +20,7 @@ _TROUBLE = (
     'unheard', 'peer',
     'node_held', 'node_promised', 'area_full', 'barred', 'battery', 'paused', 'drained',
     'node_kept_free', 'making_way', 'junction', 'grant', 'payload', 'driving', 'riding',
-    'starting', 'between_steps', 'newcomer', 'idle')
+    'starting', 'between_steps', 'newcomer', 'idle', 'simulation_paused')
 _RANK = {kind: rank for rank, kind in enumerate(_TROUBLE)}
 _WORK = _RANK['payload']
 
@@ -91,9 +91,13 @@ def headline(picture: Picture) -> str:
     """Return the fleet in a line: who leads, the work, the crew, the cores."""
     view, lease = picture.view, picture.lease
     parts = [f'site {picture.site_id}']
+    if picture.is_paused:
+        parts.append(f'SIMULATION PAUSED ({picture.command("sim", "resume")})')
+    elif picture.simulation is not None:
+        parts.append(f'simulation at {picture.simulation.real_time_factor:.2f}x')
     if lease is not None:
         parts.append(f'{lease.leader_id} leads, term {lease.term}')
-    else:
+    elif not picture.is_paused:
         parts.append('NO LEADER')
     if view is not None:
         if view.emergency_stop:
@@ -132,6 +136,7 @@ def to_plain(picture: Picture) -> dict:
     return {
         'site': picture.site_id, 'leader': lease.leader_id if lease else None,
         'term': lease.term if lease else None,
+        'simulation_paused': picture.is_paused,
         'orders': None if view is None else {
             'waiting': view.orders_waiting, 'open': view.orders_open, 'done': view.orders_done},
         'cores': {name: round(process.cores, 3) for name, process in picture.processes.items()},

@@ -15,7 +15,8 @@ a person ends with what to do.
 from dataclasses import asdict, dataclass
 from typing import Tuple
 
-from robot_swarm_orch.insight.causes import Cause, cause_of, has_twin, soon_held_back
+from robot_swarm_orch.insight.causes import (
+    Cause, cause_of, has_twin, simulation_paused, soon_held_back)
 from robot_swarm_orch.insight.picture import Picture
 
 # Longest chain that is told; a longer one is cut, and says so.
@@ -41,6 +42,8 @@ class Answer:
 
 def explain(picture: Picture, robot: str) -> Answer:
     """Return why a robot stands, or what it does."""
+    if picture.is_paused:
+        return explain_pause(picture, robot)
     causes, ring = chain(picture, robot)
     text = sentence(causes, ring)
     others = [word for word in picture.lacks.get(robot, {}).values() if word not in text]
@@ -52,6 +55,12 @@ def explain(picture: Picture, robot: str) -> Answer:
                        'give their word here', '', 'give one of them another site id or domain')
         causes, others = (*causes, rivals), [*others, sentence((rivals,))]
     return Answer(robot, '. Besides, '.join([text, *others]), causes, unheard(picture, causes))
+
+
+def explain_pause(picture: Picture, subject: str) -> Answer:
+    """Return the answer about a robot or an order while the simulation is paused."""
+    causes = (simulation_paused(picture, subject),)
+    return Answer(subject, sentence(causes), causes)
 
 
 def chain(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], Tuple[str, ...]]:

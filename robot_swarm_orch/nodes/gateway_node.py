@@ -11,28 +11,40 @@ fleet, and any of them any request: what must survive is in the coordinators' lo
 import sys
 import time
 
+from rclpy.node import Node
 from robot_swarm_orch.client.desk import Desk, NEWS_S
+from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.params import declare
+from robot_swarm_orch.nodes.process.clock import ObserverClock
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 
 REPORTS_PERIOD_S = 0.1
+# The period without viewers [s]. Requests and their answers wake the thread at once.
+IDLE_PERIOD_S = 0.25
 
 
 class GatewayNode(Host):
     """The lifecycle host of one gateway."""
+
+    uses_frames = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
         self._node = self._radio = self._server = self._desk = self._couriers = None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
+
+    def make_clock(self, node: Node, endpoints: Endpoints) -> ObserverClock:
+        """Follow the simulator's clock if there is one; the pulse stays in real time."""
+        return ObserverClock(node, endpoints, self.wire, self.clock.ros_ns)
 
     def build(self) -> None:
         """Open topics and the socket, and serve."""
@@ -42,15 +54,16 @@ class GatewayNode(Host):
         except ImportError as error:
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         self._node = self.open_io()
-        self._radio = Radio(self._node, self.context, self.endpoints, self.wire,
-                            lambda: self.get_clock().now().nanoseconds, self.site, True)
+        clock = self.clock
+        self._radio = Radio(self._node, self.context, self.endpoints, self.wire, clock.ros_ns,
+                            self.site, True, clock, standby=True)
 
         watch = self._site_watch = SiteWatch(self.endpoints, self._node, self.wire, self.site)
 
         def make(loop):
-            self._desk = Desk(self._radio, self._config, time.monotonic,
-                              fleet_clock=lambda: self.get_clock().now().nanoseconds * 1e-9,
-                              news_s=NEWS_S)
+            self._desk = Desk(self._radio, self._config, clock.now_s,
+                              fleet_clock=lambda: clock.ros_ns() * 1e-9, news_s=NEWS_S,
+                              timeout_clock=clock.timeout_s, simulation=lambda: clock.simulation)
             gateway = Gateway(self._desk, self.site, self._config, count=self._count,
                               site_word=lambda: watch.word)
             self._radio.attach(self._desk, loop)
@@ -60,9 +73,15 @@ class GatewayNode(Host):
         self._server.start()
         self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, its '
                                f'description at {self._server.url}/docs')
-        self._reports_due_s = 0.0
-        self.pulse = Pulse(REPORTS_PERIOD_S, self._step, lambda: self._radio.ears,
-                           lambda: self._radio.turn(time.monotonic()))
+        self.pulse = Pulse(REPORTS_PERIOD_S, self._step, lambda: self._radio.ears, self._exchange)
+
+    def _exchange(self) -> None:
+        """Send what is queued and receive what has arrived; leave the idle period if needed."""
+        self.clock.poll()
+        self._radio.active = self.active
+        self._radio.turn(self.clock.timeout_s())
+        if self.pulse.period_s == IDLE_PERIOD_S and not self._radio.is_idle:
+            self.pulse.period_s, self.pulse.due_s = REPORTS_PERIOD_S, time.monotonic()
 
     def _count(self, name) -> None:
         """Count something; only the web thread does, and only under names of its own."""
@@ -72,15 +91,16 @@ class GatewayNode(Host):
         """Do what is done a few times a second."""
         if not self._server.is_alive:
             raise RuntimeError('the web server has ended by itself')
-        now_s = time.monotonic()
-        site = self._site_watch.look(now_s)
+        site = self._site_watch.look(time.monotonic())
         if site is not None:
             self.change_site(site)
             return
-        self._radio.active = self.active
-        self._radio.turn(now_s)
+        self._exchange()
+        now_s = self.clock.timeout_s()
         self._radio.turn_reports(now_s)
         self._radio.turn_questions(now_s)
+        if self._radio.is_idle:
+            self.pulse.period_s = IDLE_PERIOD_S
 
     def dismantle(self) -> None:
         """Stop serving, then close everything."""
@@ -109,6 +129,8 @@ class GatewayNode(Host):
         leader = self._desk.leader()['leader']
         if self._couriers is not None and self._couriers.trouble:
             return 1, self._couriers.trouble
+        if is_paused(self.clock.simulation):
+            return 0, f'serving at {self._server.url}, the simulation is paused'
         return (0, f'serving at {self._server.url}, {leader} leads') if leader else (
             1, f'serving at {self._server.url}, but no leader is heard')
 

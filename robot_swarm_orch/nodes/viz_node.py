@@ -11,6 +11,8 @@ while, so that reports are not even received. Map and roadmap are latched and sa
 import sys
 import time
 
+from rclpy.node import Node
+from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import ConfigError, WireError
@@ -18,6 +20,8 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.report_glance import glance
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, write_grid
 from robot_swarm_orch.nodes.params import declare
+from robot_swarm_orch.nodes.process.clock import ObserverClock
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
@@ -36,6 +40,7 @@ class VizNode(Host):
     """The lifecycle host of a drawing."""
 
     signs = False
+    uses_frames = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
@@ -43,6 +48,10 @@ class VizNode(Host):
         super().__init__('viz')
         self._options = declare(self, VizParams)
         self._tf_type = _tf_type() if self._options.publish_tf else None
+
+    def make_clock(self, node: Node, endpoints: Endpoints) -> ObserverClock:
+        """Follow the simulator's clock if there is one; drawing stays in real time."""
+        return ObserverClock(node, endpoints, self.wire, self.clock.ros_ns)
 
     def build(self) -> None:
         """Make the scene and the publishers, and say what stands still."""
@@ -58,7 +67,7 @@ class VizNode(Host):
         self._roadmap_out = endpoints.outlet(self._node, topics.ROADMAP)
         self._tf_out = endpoints.outlet(self._node, topics.TF) if self._tf_type else None
         self._inboxes = ()
-        self._due_s, self._left_s = 0.0, None
+        self._due_s, self._left_s, self._stamp_ns = 0.0, None, 0
         self._scene_s = self.metrics.histogram('scene_s')
         self._say_what_stands(occupancy(self.site, options.map_resolution_m))
         self._site_watch = SiteWatch(endpoints, self._node, self.wire, self.site)
@@ -66,7 +75,7 @@ class VizNode(Host):
 
     def _say_what_stands(self, grid) -> None:
         """Publish map and roadmap."""
-        self.wire.set_time(self.get_clock().now().nanoseconds)
+        self.wire.set_time(self.ros_ns())
         self._map_out.send(write_grid(grid, self._header))
         self._roadmap_out.send(MarkerWriter(self._header).write(roadmap(self.site)))
 
@@ -82,7 +91,8 @@ class VizNode(Host):
 
     def _step(self) -> None:
         """Look whether somebody listens; read, and draw when it is time."""
-        now_s = time.monotonic()
+        self.clock.poll()
+        now_s, fleet_s = time.monotonic(), self.clock.now_s()
         site = self._site_watch.look(now_s)
         if site is not None:
             self.change_site(site)
@@ -95,16 +105,18 @@ class VizNode(Host):
         self._left_s = None
         if not self._inboxes:
             self._open(now_s)
-        self._read(now_s)
+        self._read(fleet_s)
         if now_s < self._due_s:
             return
         self._due_s += self._period_s * (1 + (now_s - self._due_s) // self._period_s)
-        self.wire.set_time(self.get_clock().now().nanoseconds)
+        before_ns, self._stamp_ns = self._stamp_ns, self.ros_ns()
+        self.wire.set_time(self._stamp_ns)
         if viewers:
-            self._markers_out.send(self._writer.write(self._scene.draw(now_s)))
+            self._markers_out.send(self._writer.write(self._scene.draw(fleet_s)))
             self._scene_s.observe(time.monotonic() - now_s)
             self.metrics.count('scenes', 1)
-        if followers:
+        # tf2 warns of each transform that repeats a stamp.
+        if followers and not (is_paused(self.clock.simulation) and self._stamp_ns == before_ns):
             self._tf_out.send(self._tf_type(transforms=transforms(
                 self._header, self._options.base_frame, self._scene.poses())))
 
@@ -131,6 +143,8 @@ class VizNode(Host):
     def _read(self, now_s) -> None:
         """Take in what was said."""
         scene, refused = self._scene, self.wire.counters.refuse
+        if self.endpoints.frames is not None:
+            self.endpoints.frames.receive()
         for data in self._reports_in.all_raw():
             try:
                 _, report = glance(data)

@@ -11,6 +11,7 @@ import asyncio
 import time
 
 from robot_swarm_orch.client.desk import Desk
+from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.gateway.app import Gateway
@@ -36,6 +37,7 @@ class LiveFleet(VirtualFleet):
         """Start; `speed`: seconds that pass in one of the clock's."""
         self.speed, self.wants, self._told_s = speed, False, 0.0
         self.epoch_s = time.time()
+        self.simulator = None  # a FakeSimulator, for a fleet on simulation time
         super().__init__(robots, **coordinator)
 
     def attach(self, desk):
@@ -75,6 +77,14 @@ class LiveFleet(VirtualFleet):
             if robot in ('', name):
                 self.cluster.network.send(self.clock(), 'operator', name, ('stops', act), True)
 
+    def send_control(self, control):
+        """Pass a command to the simulator."""
+        self.simulator.send_control(control)
+
+    def simulation(self):
+        """Return the simulator's state, None without one."""
+        return self.simulator and self.simulator.state
+
     def want_reports(self, wanted):
         """Tell what robots report from now on, or no more."""
         self.wants = wanted
@@ -83,7 +93,8 @@ class LiveFleet(VirtualFleet):
         """Let time pass."""
         while True:
             began_s = time.monotonic()
-            self.cluster.run(TURN_S * self.speed)
+            if not is_paused(self.simulation()):
+                self.cluster.run(TURN_S * self.speed)
             if self.wants and self.clock() >= self._told_s + REPORT_S:
                 self._told_s = self.clock()
                 super().want_reports(True)
@@ -104,7 +115,9 @@ class ServedFleet:
     def _make(self, loop, config):
         fleet = self.fleet
         self.desk = Desk(fleet, config, fleet.clock, sleep=fleet.sleep,
-                         fleet_clock=lambda: fleet.epoch_s + fleet.clock())
+                         fleet_clock=lambda: fleet.epoch_s + fleet.clock(),
+                         timeout_clock=fleet.simulator and time.monotonic,
+                         simulation=fleet.simulation)
         gateway = self.gateway = Gateway(self.desk, HALL, config)
         fleet.attach(self.desk)
         self._turning = loop.create_task(fleet.run())

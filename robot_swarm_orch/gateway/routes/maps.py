@@ -58,6 +58,7 @@ def add_map_routes(app: FastAPI, site: Site, film: Film, heat: Heat, port: Fleet
         The first frame is a full one, the others say what has changed. `oldest` is the time of the
         oldest frame that is kept, null if none is.
         """
+        await film.catch_up()
         frames = [film.frames.full()] if since is None else film.frames.since(
             since, min(since + PIECE_MAX_S, math.inf if until is None else until))
         oldest = film.frames.oldest_s
@@ -88,8 +89,9 @@ def add_map_routes(app: FastAPI, site: Site, film: Film, heat: Heat, port: Fleet
         """
         Tell at which nodes robots had to wait on their way, and for how long in all.
 
-        This gateway counts it while it runs: `covers_s` says how much of the time that is.
+        This gateway counts it while it records: `covers_s` says how much of the time that is.
         """
+        film.watch()
         return answer(ToldHeat(covers_s=round(heat.covers_s(60.0 * minutes)), nodes=[
             ToldWait(node=node, waited_s=round(waited_s, 1))
             for node, waited_s in heat.since(60.0 * minutes).most_common()

@@ -12,6 +12,7 @@ import re
 from typing import Annotated, Optional
 
 from fastapi import Body, FastAPI, Request
+from robot_swarm_orch.client.simulation import is_paused, PAUSED
 from robot_swarm_orch.gateway.door.gate import Gate, needs
 from robot_swarm_orch.gateway.door.shield import STOP_PATH
 from robot_swarm_orch.gateway.door.strict_json import BadJson, parse
@@ -101,6 +102,9 @@ async def _say(gate, names, caller, asked, is_active) -> ToldStop:
                    f'{result}, {moment(gate.wall_clock())}'
                    + (f'; not {_listed(missing)}' if missing else ''))
     about = f'{what}: {result}' + (f'. {asked.trouble}' if asked.trouble else '')
+    if (missing or not obeys) and is_paused(gate.port.simulation()):
+        raise Problem('not-heard', f'{about}. It was sent, but robots cannot confirm it now. '
+                      f'{PAUSED}', 1.0, obey=obey, missing=missing)
     if not any(does is not None for does in obeys.values()):
         raise Problem('not-heard', f'{about}. It was said for a while, but no robot is heard: '
                       'stop them by their own buttons', 1.0, obey=obey, missing=missing)

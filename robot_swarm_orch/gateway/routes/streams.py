@@ -14,12 +14,14 @@ from typing import Annotated, Optional
 
 from fastapi import FastAPI, Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
+from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.gateway.door.gate import BEARER_PROTOCOL, Gate, needs, protocols
 from robot_swarm_orch.gateway.door.shield import refuse
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.film import Film
 from robot_swarm_orch.gateway.given import EVENT_ID
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
+from robot_swarm_orch.gateway.routes.simulation import tell_simulation
 from robot_swarm_orch.gateway.told import tell_fleet, tell_robot
 from starlette.websockets import WebSocketDisconnect
 
@@ -97,7 +99,7 @@ async def _server_sent(hub, after, until_s, done):
         done()
 
 
-TOPICS = ('orders', 'robots', 'fleet', 'frames')
+TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation')
 USUAL_TOPICS = TOPICS[:3]
 
 
@@ -120,6 +122,7 @@ class _Socket:
         self._topics, self._after = wanted
         self._reader = Reader(hub, self._after, self._topics - {'orders'})
         self._told_s = {}  # robot -> when it was told last [s]
+        self._simulation = None  # (paused, speed, real-time factor) that was sent last
         self._ended = False
 
     async def run(self, until_s) -> None:
@@ -130,6 +133,10 @@ class _Socket:
         robots = bool(self._topics & {'robots', 'frames'})
         if robots:
             self._gate.port.want_reports(True)
+        if 'frames' in self._topics:
+            self._film.watch()
+        if self._hub.view is not None and is_paused(self._gate.port.simulation()):
+            self._reader.hear_view(self._hub.view)  # the next one comes after the pause
         tasks = [asyncio.ensure_future(self._speak()), asyncio.ensure_future(self._hear())]
         try:
             with self._reader:
@@ -185,7 +192,8 @@ class _Socket:
         """Wait for news; robots whose turn is not yet are told later."""
         reader = self._reader
         period_s = self._gate.config.telemetry_period_s
-        await reader.wait(period_s if reader.telemetry else KEEP_ALIVE_S)
+        polls = 'simulation' in self._topics
+        await reader.wait(period_s if reader.telemetry or polls else KEEP_ALIVE_S)
         if reader.telemetry and not reader.behind:
             await asyncio.sleep(min(period_s, 0.05))  # reports come one by one; tell many at once
 
@@ -208,7 +216,18 @@ class _Socket:
             raise
         if 'orders' not in self._topics:
             reader.at = ring.last
+        await self._send_simulation()
         return await self._send_frame() or await self._send_telemetry() or sent
+
+    async def _send_simulation(self) -> None:
+        """Send the simulator's state if it has changed; null once the simulator is gone."""
+        port = self._gate.port
+        state = port.simulation() if 'simulation' in self._topics else None
+        shown = state and (state.paused, state.speed, round(state.real_time_factor, 3))
+        if shown != self._simulation:
+            self._simulation = shown
+            data = tell_simulation(state, port.time_s()).model_dump_json() if state else 'null'
+            await self._socket.send_text(f'{{"type":"simulation","data":{data}}}')
 
     async def _send_frame(self) -> bool:
         """Send what has changed since the last frame; all, if it is not the one after that."""

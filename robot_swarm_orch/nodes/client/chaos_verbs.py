@@ -21,7 +21,7 @@ from robot_swarm_orch.demo.timeline import Fault, FREEZE, MAJORITY
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, where_else
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.types import Reason
 
 _HEAR_S, _LED_S, _BACK_S = 2.5, 30.0, 120.0
@@ -33,7 +33,7 @@ def harm(client: FleetClient, options: Any) -> int:
     watch = _Watch(client)
     if not client.wait(options.timeout, lambda: bool(watch.leader and watch.pids)):
         raise NoAnswer(f'nobody leads site {client.site_id}, so there is nothing to harm. '
-                       + where_else(client.node, client.site_id))
+                       + client.what_to_check())
     client.wait(_HEAR_S)
     faults = staged_faults(options.scenario, sorted(watch.pids), options.seed)
     away = [name for name in sorted(watch.pids) if not watch.is_here(name)]

@@ -12,8 +12,7 @@ from robot_swarm_orch.insight.group import (
     group_lines, group_rows, is_complete, leader_of, read_word)
 from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.fleet_client import (
-    FleetClient, NoAnswer, operator, where_else)
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.client.fleet_site import known_site, site_with
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.refusals import words_of
@@ -54,7 +53,7 @@ def hear_group(client: FleetClient, timeout_s: float) -> dict:
     if not client.wait(timeout_s, lambda: bool(words)):
         raise NoAnswer(
             f'no coordinator of site {client.site_id} was heard within {timeout_s:g} s. '
-            + where_else(client.node, client.site_id))
+            + client.what_to_check())
     client.wait(_EACH_S)  # those who do not belong to the group speak, too
     client.wait(_ALL_WORDS_S - _EACH_S, lambda: is_complete(words))
     return words

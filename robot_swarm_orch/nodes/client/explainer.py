@@ -42,6 +42,11 @@ class Explainer:
         """Take a question in; `turn` gives its number back with the answer."""
         self._questions[number] = Question(robot, order_id, now_s)
 
+    @property
+    def is_idle(self) -> bool:
+        """Return whether it is subscribed to nothing and has no question to answer."""
+        return self._lookout is None and not self._questions
+
     def turn(self, now_s: float) -> List[Tuple[int, Answer]]:
         """Listen; return the number and the answer of each question that can be answered."""
         if self._questions:

@@ -11,7 +11,7 @@ import asyncio
 import getpass
 from math import inf
 import re
-import time
+import sys
 from typing import Any, Callable, Coroutine, List, Optional
 import uuid
 
@@ -19,11 +19,14 @@ import rclpy
 from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.client.desk import Desk, Patience
 from robot_swarm_orch.client.port import NoConsensus
+from robot_swarm_orch.client.simulation import age_scale, is_paused, PAUSED
 from robot_swarm_orch.errors import ConfigError, SwarmError
+from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.ends import Traffic
 from robot_swarm_orch.nodes.process.qos import profile
@@ -83,6 +86,9 @@ class FleetClient:
                                       start_parameter_services=False, enable_rosout=False)
         self._executor = rclpy.executors.SingleThreadedExecutor(context=self._context)
         self._executor.add_node(self.node)
+        self._clock_endpoints = Endpoints(self.node, site_id, Traffic(), self.guard)
+        self.clock = ObserverClock(self.node, self._clock_endpoints, self.wire, self.machine_ns)
+        self._has_clock: Optional[bool] = None
 
     def __enter__(self):
         """Return the client."""
@@ -92,6 +98,7 @@ class FleetClient:
         """Leave ROS."""
         if self._desk is not None:
             self._close_port()
+        self._clock_endpoints.close()
         self._executor.shutdown(timeout_sec=1.0)
         self.node.destroy_node()
         rclpy.try_shutdown(context=self._context)
@@ -118,10 +125,13 @@ class FleetClient:
         if self._desk is None:
             self._loop = asyncio.new_event_loop()
             self._endpoints = Endpoints(self.node, self.site_id, Traffic(), self.guard)
-            self.radio = Radio(self.node, self._context, self._endpoints, self.wire, self.now_ns)
+            clock = self.clock
+            self.radio = Radio(self.node, self._context, self._endpoints, self.wire, clock.ros_ns,
+                               clock=clock)
             # Somebody waits at a terminal: every act is called again until it is answered.
-            self._desk = Desk(self.radio, Patience(self._timeout_s), time.monotonic, once=(),
-                              fleet_clock=lambda: 1e-9 * self.now_ns())
+            self._desk = Desk(self.radio, Patience(self._timeout_s), clock.now_s, once=(),
+                              fleet_clock=lambda: 1e-9 * clock.ros_ns(),
+                              timeout_clock=clock.timeout_s, simulation=lambda: clock.simulation)
             self.radio.attach(self._desk, self._loop)
             self.radio.active = True
         return self._desk
@@ -156,22 +166,36 @@ class FleetClient:
                 if error.reason:
                     raise
         asked.close()
-        raise NoAnswer(f'no leader of site {self.site_id} answered within {self._timeout_s:g} s. '
-                       + where_else(self.node, self.site_id))
+        raise self._unanswered()
+
+    def _unanswered(self) -> NoAnswer:
+        return NoAnswer(f'no leader of site {self.site_id} answered within {self._timeout_s:g} s. '
+                        + self.what_to_check())
+
+    @property
+    def is_paused(self) -> bool:
+        """Return whether the fleet is simulated and its simulation is paused."""
+        return is_paused(self.clock.simulation)
+
+    def what_to_check(self) -> str:
+        """Return the advice for a fleet that does not answer."""
+        return PAUSED if self.is_paused else where_else(self.node, self.site_id)
 
     def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
         """Hear what comes until something holds; False when the time is over before."""
-        end_s = time.monotonic() + for_s
+        end_s = self.clock.timeout_s() + for_s
         while not until():
-            left_s = end_s - time.monotonic()
+            left_s = end_s - self.clock.timeout_s()
             if left_s <= 0.0:
                 return False
             if self._desk is None:
-                self._executor.spin_once(timeout_sec=min(left_s, 0.1))
+                self._executor.spin_once(timeout_sec=min(left_s, _LOOK_EVERY_S))
+                self.clock.poll()
             else:
                 self.radio.ears.wait(min(left_s, _LOOK_EVERY_S))
                 self._executor.spin_once(timeout_sec=0.0)
-                self._turn(time.monotonic())
+                self.clock.poll()
+                self._turn(self.clock.timeout_s())
         return True
 
     def _turn(self, now_s: float) -> None:
@@ -188,16 +212,52 @@ class FleetClient:
 
     def wait_while_led(self, until: Callable[[], bool], gone_s: float = GONE_S) -> bool:
         """Hear what comes until something holds; False once nobody has led for `gone_s`."""
-        began_s = time.monotonic()
+        began_s, was_paused = self.clock.now_s(), False
         while not self.wait(1.0, until):
+            if self.is_paused and not was_paused:
+                print(f'swarm: still waiting. {PAUSED}', file=sys.stderr, flush=True)
+            was_paused = self.is_paused
             heard_ago_s = self.port.leader()['heard_ago_s']
             if min(inf if heard_ago_s is None else heard_ago_s,
-                   time.monotonic() - began_s) > gone_s:
+                   self.clock.now_s() - began_s) > gone_s * age_scale(self.clock.simulation):
                 return False
         return True
 
     def now_ns(self) -> int:
-        """Return the ROS time [ns]."""
+        """Return the fleet's ROS time [ns]; simulation time only after `meet_clock`."""
+        self.clock.poll()
+        return self.clock.ros_ns()
+
+    def fleet_time_s(self) -> float:
+        """Return the fleet's ROS time [s], once it is known which clock that is; NoAnswer."""
+        if not self.meet_clock():
+            raise self._unanswered()
+        return 1e-9 * self.now_ns()
+
+    def meet_clock(self) -> bool:
+        """
+        Wait until it is known which clock the fleet follows; False if no fleet was found.
+
+        A coordinator on simulation time opens its publisher of acknowledgements before that of
+        leases, and DDS announces them in that order.
+        """
+        def is_published(topic: topics.Topic) -> bool:
+            return self.node.count_publishers(topic.name(site=self.site_id)) > 0
+
+        def is_received() -> bool:
+            return self.clock.simulation is not None
+        if self._has_clock is None:
+            self._has_clock = self.wait(
+                self._timeout_s, lambda: is_received() or is_published(topics.LEASE))
+            if is_published(topics.SIMULATION_ACK) and not self.wait(self._timeout_s, is_received):
+                self._has_clock = None
+                raise NoAnswer(f'site {self.site_id} runs on simulation time, but its clock was '
+                               f'not received within {self._timeout_s:g} s. Does the simulator '
+                               'run?')
+        return self._has_clock
+
+    def machine_ns(self) -> int:
+        """Return this machine's ROS time [ns]; sequence numbers use it, since it never pauses."""
         return self.node.get_clock().now().nanoseconds
 
     def view(self, timeout_s: float) -> FleetView:
@@ -206,7 +266,7 @@ class FleetClient:
         if not self.wait(timeout_s, lambda: port.view() is not None):
             raise NoAnswer(
                 f'no leader of site {self.site_id} was heard within {timeout_s:g} s. '
-                + where_else(self.node, self.site_id))
+                + self.what_to_check())
         self.wait(0.3)  # of two that believe to lead for a moment the newer one counts
         return port.last_view()
 

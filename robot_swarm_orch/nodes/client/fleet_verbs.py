@@ -4,10 +4,10 @@
 
 import asyncio
 import json
-import time
 from typing import Any, Dict, List, Optional, Set
 
 from robot_swarm_orch.client.port import FleetPort, Listener
+from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes import topics
@@ -60,6 +60,10 @@ def show_robots(client: FleetClient, options) -> int:
             for robot, mode in zip(view.robots, view.modes)]
     rows += [{**_robot_row(robot, reports[robot].mode, reports[robot]), 'enrolled': False}
              for robot in sorted(reports.keys() - set(view.robots))]
+    if client.is_paused and not reports:
+        _print(options, rows, [f'{row["robot"]:10}{row["mode"]}' for row in rows] + [
+            f'Robots send no reports now. {PAUSED}'])
+        return 0
     _print(options, rows, [
         f'{"robot":10}{"mode":12}{"x [m]":>8}{"y [m]":>8}{"m/s":>6}  {"battery":8}'
         f'{"limited by":12}order', *map(_robot_line, rows)])
@@ -127,12 +131,12 @@ def send_stop(client: FleetClient, options: Any) -> int:
     strange = [name for name in names if not is_robot_id(name)]
     if strange and (options.release or strange == names):
         raise ConfigError(f'--robot {strange[0]!r} is no robot id')
-    act = EmergencyStop(source=operator(), seq=client.now_ns(), active=not options.release,
+    act = EmergencyStop(source=operator(), seq=client.machine_ns(), active=not options.release,
                         reason=options.reason)
-    end_s = time.monotonic() + options.timeout
+    end_s = client.clock.timeout_s() + options.timeout
     obeys: Dict[str, bool] = {}  # robot that is heard -> whether it does
     while not obeys or not all(obeys.values()) or not obeys.keys() >= set(names):
-        left_s = end_s - time.monotonic()
+        left_s = end_s - client.clock.timeout_s()
         if left_s <= 0.0:
             break
         told = client.run(_say(port, act, names, min(STOP_HEARING_S, left_s)))
@@ -175,6 +179,9 @@ def _tell_stop(client: FleetClient, names: List[str], obeys: Dict[str, bool], do
     missing = sorted(robot for robot, does in obeys.items() if not does)
     unheard = sorted(set(names) - obeys.keys()) if obeys else []
     whom = ', '.join(names) or f'all robots of {client.site_id}'
+    if client.is_paused and (missing or unheard or not obeys):
+        print(f'sent to {whom}, but robots cannot confirm now that they are {done}. {PAUSED}')
+        return 1
     print(f'{done}: {whom}; {len(obeys) - len(missing)} of {len(obeys)} robots that are heard say '
           'so' + (f', but not {", ".join(missing)}' if missing else '')
           + (f'; {", ".join(unheard)} {"is" if len(unheard) == 1 else "are"} not heard'

@@ -21,8 +21,7 @@ from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
 from robot_swarm_orch.insight.why import Answer, explain
-from robot_swarm_orch.nodes.client.fleet_client import (
-    FleetClient, NoAnswer, sites_on, where_else)
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, sites_on
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.messages.wire_checks import is_id
@@ -40,7 +39,7 @@ _SETTINGS = ('queue_bound', 'data_dir')
 def explain_subject(client: FleetClient, options) -> int:
     """Print why a robot or an order does not get on; 1 for one that nobody knows."""
     lookout = Lookout(client.node, client.site_id, known_site(options.site_file),
-                      guard=client.guard)
+                      guard=client.guard, clock=client.clock)
     _listen(lookout, options.timeout, _TWINS_S)
     picture = lookout.picture()
     _check_heard(client, picture, options)
@@ -59,7 +58,7 @@ def _check_heard(client, picture, options) -> None:
     if not picture.is_heard:
         raise NoAnswer(
             f'nothing of site {client.site_id} was heard within {options.timeout:g} s (`swarm '
-            'doctor` looks further). ' + where_else(client.node, client.site_id))
+            'doctor` looks further). ' + client.what_to_check())
 
 
 def _listen(lookout, for_s, at_least_s) -> None:
@@ -86,6 +85,8 @@ def _answer(lookout, options) -> Answer:
 
 def _of_robot(lookout, robot) -> Answer:
     """Return the first answer about a robot, after its limiter and its edge node were heard."""
+    if lookout.picture().is_paused:
+        return explain(lookout.picture(), robot)
     lookout.follow([robot])
     lookout.listen(_LIMITERS_S, lambda: lookout.has_heard([robot])
                    and lookout.has_diagnosed(robot))
@@ -105,7 +106,7 @@ def _explained(lookout, answer) -> Answer:
 def examine(client: FleetClient, options) -> int:
     """Print what is wrong with this machine, domain and fleet; 1 when anything is."""
     lookout = Lookout(client.node, client.site_id, known_site(options.site_file),
-                      guard=client.guard)
+                      guard=client.guard, clock=client.clock)
     lookout.listen(options.timeout)
     picture = lookout.picture()
     settings = _settings(client, picture)
@@ -191,7 +192,7 @@ _ALTERNATE, _BACK, _HOME, _CLEAR_LINE, _CLEAR_BELOW, _BOLD, _PLAIN = (
 def show_top(client: FleetClient, options) -> int:
     """Print the table once, or keep it on the screen until q or Ctrl-C."""
     lookout = Lookout(client.node, client.site_id, known_site(options.site_file), presence=False,
-                      guard=client.guard)
+                      guard=client.guard, clock=client.clock)
     _listen(lookout, max(_HEALTH_S, options.timeout), _HEALTH_S)
     if options.json or options.once:
         lookout.follow(top.worth_a_word(lookout.picture()))

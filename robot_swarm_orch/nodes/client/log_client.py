@@ -18,7 +18,7 @@ class FleetLog:
 
     def now_ms(self) -> int:
         """Return the ROS time [ms]."""
-        return self._client.now_ns() // 1_000_000
+        return int(1000.0 * self._client.fleet_time_s())
 
     def page(self, after: int, order_id: str = '', robot: str = '', limit: int = LINES_MAX):
         """Return (lines, next `after`)."""

@@ -10,10 +10,11 @@ read when a picture is made: a hundred robots cost a few percent of a core.
 
 import time
 from types import SimpleNamespace
-from typing import Callable, Iterable
+from typing import Callable, Iterable, Optional
 
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.client.reign import Reign
+from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.insight.picture import (
@@ -24,6 +25,7 @@ from robot_swarm_orch.nodes.messages.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id, seconds_of
+from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.ends import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
 from robot_swarm_orch.site.versions import site_of
@@ -31,6 +33,8 @@ from robot_swarm_orch.types import Order, OrderKind
 
 _LOOK_EVERY_S = 0.02
 _ASK_EVERY_S = 0.5
+# A message may take this long to be read [s, real]; in a fast simulation that is not its age.
+_DELAY_S = 0.5
 _CHANGES_MAX = 16
 _PROCESS_GONE_S = 5.0
 # What the leader's process says of waiting and silent robots on /diagnostics.
@@ -40,18 +44,21 @@ WAITS, SILENT = 'waits', 'silent'
 class Lookout:
     """Listens to one site on a node that no executor serves, or not meanwhile."""
 
-    def __init__(self, node, site_id: str, site=None, presence: bool = True, guard=None):
+    def __init__(self, node, site_id: str, site=None, presence: bool = True, guard=None,
+                 clock: Optional[SteadyClock] = None):
         """
         Open the fleet's topics.
 
         site: the site.Site to name places by, used if it is the fleet's. presence: whether to hear
         what tells who of the coordinators is alive. guard: signs questions (`sealing.Guard`).
+        clock: the fleet's, which `look` polls; by default the node's.
         """
+        self._clock = clock or SteadyClock(lambda: node.get_clock().now().nanoseconds)
         self.site_id = site_id
         self.wire = Wire(site_id)
         self._node, self._site = node, site
         self._traffic = Traffic()
-        self._began_s = time.monotonic()
+        self._began_s = self._clock.timeout_s()
         fleet = {key: self._inbox(topic) for key, topic in (
             ('reports', topics.ROBOT_REPORT), ('leases', topics.LEASE),
             ('views', topics.FLEET_STATUS), ('statuses', topics.TASK_STATUS),
@@ -104,10 +111,10 @@ class Lookout:
             return
         # What was told when it was accepted does not say what keeps it waiting now.
         known = self._statuses.pop(order_id, None)
-        end_s = time.monotonic() + for_s
-        while order_id not in self._statuses and time.monotonic() < end_s:
+        end_s = self._clock.timeout_s() + for_s
+        while order_id not in self._statuses and self._clock.timeout_s() < end_s:
             self.question(order_id)
-            self.listen(min(_ASK_EVERY_S, end_s - time.monotonic()),
+            self.listen(min(_ASK_EVERY_S, end_s - self._clock.timeout_s()),
                         lambda: order_id in self._statuses)
         if known is not None:
             self._statuses.setdefault(order_id, known)
@@ -138,33 +145,36 @@ class Lookout:
 
     def listen(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
         """Hear what comes until something holds; False when the time is over before."""
-        end_s = time.monotonic() + for_s
+        end_s = self._clock.timeout_s() + for_s
         while True:
             self.look()
             if until():
                 return True
-            if time.monotonic() >= end_s:
+            if self._clock.timeout_s() >= end_s:
                 return False
             time.sleep(_LOOK_EVERY_S)
 
     def is_complete(self) -> bool:
         """Return whether the leader was heard, with its words on waits, and all its robots."""
         view = self._view
+        if is_paused(self._clock.simulation):
+            return view is not None  # nothing else will come
         return (view is not None and self._lease is not None and self._words[-1] > 0.0
                 and all(robot in self._reports for robot in view.robots))
 
     def listens_s(self) -> float:
         """Return for how long it has listened [s]."""
-        return time.monotonic() - self._began_s
+        return self._clock.timeout_s() - self._began_s
 
     def _now_ns(self) -> int:
-        return self._node.get_clock().now().nanoseconds
+        return self._clock.ros_ns()
 
     # -- hearing -----------------------------------------------------------------------------
 
     def look(self) -> None:
         """Take in all that has come."""
-        now_s, ros_s = time.monotonic(), 1e-9 * self._now_ns()
+        self._clock.poll()
+        now_s, ros_s = self._clock.now_s(), 1e-9 * self._now_ns()
         for data in self._in.reports.all_raw():
             self._hear_report(data, now_s, ros_s)
         for msg in self._in.leases.all():
@@ -173,6 +183,8 @@ class Lookout:
             view = self.wire.hear(self.wire.read_view, msg)
             if view is not None:
                 self._reign.hear_view(view)
+        if is_paused(self._clock.simulation):
+            self._reign.presume()
         self._view = self._reign.view
         for msg in self._in.statuses.all():
             status = self.wire.hear(self.wire.read_status, msg)
@@ -181,7 +193,7 @@ class Lookout:
                 if known is None or status.seq >= known.seq:
                     self._statuses[status.order_id] = status
         for msg in self._in.health.all():
-            self._hear_health(msg, now_s)
+            self._hear_health(msg, time.monotonic())  # diagnostics come in real time
         for msg in self._presence_in.all() if self._presence_in is not None else ():
             self._hear_presence(msg)
         self._hear_robots(ros_s)
@@ -257,20 +269,23 @@ class Lookout:
 
     def picture(self) -> Picture:
         """Return what was heard until now."""
-        now_s, ros_s = time.monotonic(), 1e-9 * self._now_ns()
+        simulation = self._clock.simulation
+        delay_s = _DELAY_S * (age_scale(simulation) - 1.0)
+        now_s, fleet_s = time.monotonic(), self._clock.now_s() - delay_s
+        ros_s = 1e-9 * self._now_ns() - delay_s
         reports, ages = {}, {}
         for robot, (data, heard_s) in self._reports.items():
             report = self.wire.hear(self.wire.read_report_bytes, data)
             if report is not None:
-                reports[robot], ages[robot] = report, now_s - heard_s
+                reports[robot], ages[robot] = report, max(0.0, fleet_s - heard_s)
         waits, silent, doors, words_s = self._words
         # Words of a leader that has fallen silent are no news.
         fresh = now_s - words_s < 3.0
         view = self._view
         voters = self._voters | set(() if view is None else view.coordinators)
-        lease_age_s = now_s - self._lease_s
+        lease_age_s = max(0.0, fleet_s - self._lease_s)
         return Picture(
-            self.site_id, now_s - self._began_s, self._node.context.get_domain_id(), reports,
+            self.site_id, self.listens_s(), self._node.context.get_domain_id(), reports,
             ages, {robot: safety for robot, (safety, _) in self._safeties.items()},
             {robot: ros_s - stamp_s for robot, (_, stamp_s) in self._safeties.items()},
             dict(self._grants), dict(self._statuses), view,
@@ -278,12 +293,12 @@ class Lookout:
             silent if fresh else {}, frozenset(self._alive), frozenset(voters),
             tuple(self._leaders), frozenset(self._logs),
             {robot: tuple(boots) for robot, boots in self._boots.items()},
-            {} if self._node.count_publishers('/clock') else dict(self._offsets),
+            {} if simulation or self._node.count_publishers('/clock') else dict(self._offsets),
             {name: _process(name, *told[:4]) for name, told in self._processes.items()
              if now_s - told[4] < _PROCESS_GONE_S},
             self._matching_site(reports),
             {robot: lacks for robot, (lacks, heard_s) in self._lacks.items()
-             if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {})
+             if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation)
 
     def _matching_site(self, reports):
         """Return the fleet's site: the known one, or as its leader tells it; None if neither."""

@@ -11,7 +11,7 @@ from urllib.request import urlopen
 
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, where_else
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -73,7 +73,7 @@ class _Listener:
         else:
             raise NoAnswer(
                 'no robot is heard that takes models: they need `camera`, `camera_signers` and '
-                f'`data_dir`. {where_else(self._client.node, self._client.site_id)}')
+                f'`data_dir`. {self._client.what_to_check()}')
 
 
 def status(client: FleetClient, options: Any) -> int:
@@ -99,7 +99,7 @@ def push(client: FleetClient, options: Any) -> int:
         heard.listen(options.timeout)
         first = _first(heard.does, options.first, options.share)
         return _say(options, heard, next_plan(
-            heard.rollout, client.now_ns() // 1_000_000, client.site_id, model, first=first,
+            heard.rollout, client.machine_ns() // 1_000_000, client.site_id, model, first=first,
             images=options.images, may_differ=options.may_differ,
             may_be_late=options.may_be_late))
 
@@ -108,7 +108,7 @@ def rollback(client: FleetClient, options: Any) -> int:
     """Let all robots go back to the last good model."""
     with _Listener(client) as heard:
         heard.listen(options.timeout)
-        return _say(options, heard, way_back(heard.rollout, client.now_ns() // 1_000_000))
+        return _say(options, heard, way_back(heard.rollout, client.machine_ns() // 1_000_000))
 
 
 def _model(path: str, place: str) -> Model:

@@ -12,8 +12,7 @@ import uuid
 from robot_swarm_orch.client.desk import answers
 from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus, OrderPage
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.client.fleet_client import (
-    FleetClient, NoAnswer, operator, where_else)
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.orders import OrderFacts, OrderKind, OrderSearch, OrderState
 from robot_swarm_orch.refusals import words_of
@@ -47,15 +46,21 @@ class _Follower(Listener):
 
 def follow_order(client: FleetClient, options) -> int:
     """Hand an order in, print what becomes of it; 0 when done (or accepted, if not followed)."""
+    def unanswered() -> NoAnswer:
+        return NoAnswer(f'no leader of site {client.site_id} accepted the order within '
+                        f'{options.timeout:g} s. ' + (
+                            'It was sent, and may be accepted after the pause. '
+                            if client.is_paused else '') + client.what_to_check())
+    _order_of(options, 0)  # wrong options are reported without waiting for the fleet
+    if not client.meet_clock():
+        raise unanswered()
     order = _order_of(options, client.now_ns())
     heard = _Follower(order)
     client.port.listen(heard)
     try:
         client.run(client.port.submit(order))
     except NoConsensus as error:
-        raise NoAnswer(f'no leader of site {client.site_id} accepted the order within '
-                       f'{options.timeout:g} s. '
-                       + where_else(client.node, client.site_id)) from error
+        raise unanswered() from error
     if not options.no_follow:
         if not client.wait_while_led(lambda: heard.last.state in ENDED):
             raise NoAnswer(
@@ -69,6 +74,7 @@ def follow_order(client: FleetClient, options) -> int:
 def place_orders(client: FleetClient, options, orders: Sequence[Order]
                  ) -> List[Tuple[OrderStatus, bool]]:
     """Hand many orders in; return of each what is known, and whether it was accepted just now."""
+    client.fleet_time_s()  # orders are stamped with it
     made = [replace(order, trace_id=uuid.uuid4().hex, client=operator()) for order in orders]
     try:
         told = client.run(client.port.submit_all(made))
@@ -129,7 +135,7 @@ def show_orders(client: FleetClient, options) -> int:
         check_name(options.out)
     states = states_of(options.state, options.all or bool(options.since and not options.state))
     view = client.view(options.timeout)
-    found, now_s = orders(client, options, states), 1e-9 * client.now_ns()
+    found, now_s = orders(client, options, states), client.fleet_time_s()
     if options.out:
         write_orders(client, options.out, found)
         print(f'{options.out}: {len(found)} orders' + ', the first by id: --limit takes more' * (

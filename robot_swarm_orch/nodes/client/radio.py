@@ -10,23 +10,27 @@ in which the desk lives.
 
 import asyncio
 from collections import deque
-import time
 from typing import Callable, Optional
 
-from robot_swarm_orch.client.desk import Desk, REPORTS_LINGER_S
+from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.client.port import (
     GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
     OrdersPage)
+from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.figures import Report, Row, SUMS
 from robot_swarm_orch.loads import LoadSearch
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.explainer import Explainer
 from robot_swarm_orch.nodes.client.lookout import Lookout
+from robot_swarm_orch.nodes.client.report_feed import ReportFeed
+from robot_swarm_orch.nodes.messages.simulation_wire import write_control
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.pulse import Bell, Ears
 from robot_swarm_orch.orders import OrderSearch
+from robot_swarm_orch.simtime.state import Control
 
 # Words that nobody could say are given up: what waits here is said again anyway.
 QUEUE_MAX = 20_000
@@ -47,12 +51,15 @@ class Radio:
     """A `desk.Radio` over DDS; what begins with `turn` belongs to the ROS thread."""
 
     def __init__(self, node, context, endpoints: Endpoints, wire: Wire,
-                 now_ns: Callable[[], int], site=None, wants_news: bool = False):
+                 now_ns: Callable[[], int], site=None, wants_news: bool = False,
+                 clock: Optional[SteadyClock] = None, standby: bool = False):
         """
         Open topics and services on a node that no executor serves.
 
         site: names places. wants_news: what becomes of orders is told with what they ask for.
+        clock: the fleet's, polled by the caller. standby: see `ReportFeed`.
         """
+        self._clock = clock or SteadyClock(now_ns)
         self._node, self._endpoints, self._wire, self._now_ns = node, endpoints, wire, now_ns
         self._orders_out = endpoints.outlet(node, topics.ORDER)
         self._batches_out = endpoints.outlet(node, topics.ORDERS)
@@ -75,10 +82,11 @@ class Radio:
                          self._find_loads: self._read_loads,
                          self._get_report: read_report}
         self._calls = {caller: {} for caller in callers}  # rcl's number -> the desk's
-        self._reports_in, self._unwanted_s = None, None
-        self._wants_reports = False
+        self._reports = ReportFeed(node, endpoints, wire, self._clock, standby)
+        self._control_out = None
+        self._lease_from = self._view_from = None  # (group, term, leader) of the newest of each
         self._explainer = Explainer(
-            lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard))
+            lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard, clock=self._clock))
         self._queue, self._bell, self._is_rung = deque(), Bell(context), False
         self._desk: Optional[Desk] = None
         self._loop: Optional[asyncio.AbstractEventLoop] = None
@@ -109,14 +117,18 @@ class Radio:
         """Say an act on the emergency stop once."""
         self._put(self._say_stop, act, robot)
 
+    def send_control(self, control: Control) -> None:
+        """Publish a command to the simulator once."""
+        self._put(self._publish_control, control)
+
     def want_reports(self, wanted) -> None:
         """Begin or end to hear robots' reports."""
-        self._wants_reports = wanted
+        self._reports.is_wanted = wanted
         self._put(lambda: None)
 
     def explain(self, number, robot, order_id) -> None:
         """Find out why something does not get on."""
-        self._put(self._explainer.ask, number, robot, order_id, time.monotonic())
+        self._put(self._explainer.ask, number, robot, order_id, self._clock.timeout_s())
 
     def _put(self, say, *what):
         if len(self._queue) < QUEUE_MAX:
@@ -140,11 +152,7 @@ class Radio:
                                                    self._statuses_in.all_raw()))
         for news in self._news_in.all() if self._news_in else ():
             self._hand('hear_news', list(self._wire.read_told(news.orders, news.facts)))
-        for inbox, read, note in (
-                (self._leases_in, self._wire.read_lease, 'hear_lease'),
-                (self._views_in, self._wire.read_view, 'hear_view')):
-            for said in self._read_all(read, inbox.all()):
-                self._hand(note, said)
+        self._receive_leader()
         for caller, read in self._readers.items():
             for number, response in caller.answers():
                 asked = self._calls[caller].pop(number, None)
@@ -152,26 +160,35 @@ class Radio:
                 if answer is not None:
                     self._hand('hear_answer', asked, answer)
 
+    def _receive_leader(self) -> None:
+        """Pass views on, and decode leases only until one confirms the sender of the views."""
+        views = self._read_all(self._wire.read_view, self._views_in.all())
+        senders = [(view.group_id, view.term, view.leader_id) for view in views]
+        self._view_from = senders[-1] if senders else self._view_from
+        if self._lease_from and {self._view_from, *senders} == {self._lease_from}:
+            self._leases_in.discard()
+        else:
+            for lease in self._read_all(self._wire.read_lease, self._leases_in.all()):
+                self._lease_from = lease.group_id, lease.term, lease.leader_id
+                self._hand('hear_lease', lease)
+        for view in views:
+            self._hand('hear_view', view)
+        if self._lease_from is None and is_paused(self._clock.simulation):
+            self._hand('hear_pause')
+
     def turn_reports(self, now_s: float) -> None:
         """Hear robots' reports while somebody wants them."""
-        if self._wants_reports:
-            self._unwanted_s = None
-            if self._reports_in is None:
-                self._reports_in = self._endpoints.inbox(self._node, topics.ROBOT_REPORT)
-        elif self._reports_in is not None:
-            self._unwanted_s = self._unwanted_s or now_s
-            if now_s - self._unwanted_s > REPORTS_LINGER_S:
-                self._endpoints.drop(self._reports_in)
-                self._reports_in = None
-        if self._reports_in is None:
-            return
-        newest = {msg.robot_id: msg for msg in self._reports_in.all()}
-        self._hand('hear_reports', self._read_all(self._wire.read_report, newest.values()))
+        self._hand('hear_reports', self._reports.take(now_s))
 
     def turn_questions(self, now_s: float) -> None:
         """Find answers to questions why."""
         for number, answer in self._explainer.turn(now_s):
             self._hand('hear_answer', number, answer.to_plain())
+
+    @property
+    def is_idle(self) -> bool:
+        """Return whether nobody waits for robot reports or for an explanation."""
+        return not self._reports.is_wanted and self._explainer.is_idle
 
     @property
     def is_met(self) -> bool:
@@ -210,6 +227,11 @@ class Radio:
             self._stop_out[robot] = self._endpoints.outlet(
                 self._node, topics.ROBOT_STOP.of_a_robot, robot=robot)
         self._stop_out[robot].send(self._wire.write_stop(act))
+
+    def _publish_control(self, control: Control) -> None:
+        if self._control_out is None:
+            self._control_out = self._endpoints.outlet(self._node, topics.SIMULATION_CONTROL)
+        self._control_out.send(write_control(control))
 
     def _say_call(self, number, question):
         if isinstance(question, GetOrder):

@@ -1,0 +1,81 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The routes that show and control the clock of a simulated fleet."""
+
+from math import inf
+from typing import Annotated, Literal, Optional, Union
+
+from fastapi import FastAPI
+from fastapi.responses import Response
+from pydantic import BaseModel, ConfigDict, Field
+from robot_swarm_orch.client.simulation import NOT_SIMULATED
+from robot_swarm_orch.gateway.door.gate import Gate, needs
+from robot_swarm_orch.gateway.given import Given
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.settings import ROLES
+from robot_swarm_orch.gateway.told import answer, moment
+from robot_swarm_orch.simtime.state import ClockState, Command, SPEED_MAX, SPEED_MIN
+
+PATH = '/simulation'
+_VIEWER, _OPERATOR, _ = ROLES
+_MAY_BE_ABSENT = {'x-may-be-gone': True}
+
+
+class GivenSimulationCommand(Given):
+    """A command to the simulator."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
+        'examples': [{'command': 'speed', 'speed': 2}]})
+
+    command: Literal['pause', 'resume', 'speed']
+    speed: Union[Annotated[float, Field(ge=SPEED_MIN, le=SPEED_MAX)], Literal['max'], None] = (
+        Field(None, description='real-time factor, with the command `speed` only'))
+
+
+class ToldSimulation(BaseModel):
+    """The clock of a simulated fleet."""
+
+    paused: bool
+    speed: Optional[float] = Field(
+        description='requested real-time factor; null: as fast as possible')
+    real_time_factor: float = Field(description='measured over the last seconds; 0 while paused')
+    time: Optional[str] = Field(description="the fleet's time, which deadlines refer to")
+
+
+def tell_simulation(state: ClockState, time_s: float) -> ToldSimulation:
+    """Return the simulator's state for clients; `time_s` is the fleet's time."""
+    return ToldSimulation(paused=state.paused, speed=None if state.speed == inf else state.speed,
+                          real_time_factor=round(state.real_time_factor, 3), time=moment(time_s))
+
+
+def add_simulation_routes(app: FastAPI, gate: Gate) -> None:
+    """Add the routes to an application."""
+    port = gate.port
+
+    def current() -> ClockState:
+        state = port.simulation()
+        if state is None:
+            raise Problem('not-found', NOT_SIMULATED)
+        return state
+
+    @app.get(PATH, tags=['demo'], response_model=ToldSimulation,
+             openapi_extra=needs(_VIEWER, **_MAY_BE_ABSENT))
+    async def get_simulation() -> Response:
+        """Return the clock of a simulated fleet; 404 for a fleet that runs in real time."""
+        return answer(tell_simulation(current(), port.time_s()))
+
+    @app.post(PATH, tags=['demo'], response_model=ToldSimulation,
+              openapi_extra=needs(_OPERATOR, **_MAY_BE_ABSENT))
+    async def control_simulation(given: GivenSimulationCommand) -> Response:
+        """Pause or resume the simulation, or set its speed; the simulator confirms it."""
+        if (given.command == 'speed') != (given.speed is not None):
+            detail = 'the command `speed` needs it, and no other command takes it'
+            raise Problem('invalid', f'body/speed: {detail}',
+                          errors=[{'where': 'body/speed', 'detail': detail}])
+        current()
+        speed = inf if given.speed == 'max' else float(given.speed or 0.0)
+        state = await port.control_simulation(Command[given.command.upper()], speed)
+        if state is None:
+            raise Problem('no-simulator', 'the simulator has not confirmed the command: check '
+                          'that it runs. Repeating the command does no harm', 1.0)
+        return answer(tell_simulation(state, port.time_s()))

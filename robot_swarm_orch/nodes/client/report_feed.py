@@ -1,0 +1,85 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Robot reports for a client: received while they are wanted, and decoded only then."""
+
+from collections import deque
+from math import inf
+from typing import Any, Deque, Dict, Iterable, List, Tuple
+
+from rclpy.node import Node
+from robot_swarm_orch.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.report_glance import head
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.clock import SteadyClock
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.types import Report
+
+
+class ReportFeed:
+    """
+    The subscription to robot reports.
+
+    With `standby` it stays open in a simulated fleet and keeps the last second as bytes. Robots
+    send nothing during a pause, so a viewer that arrives then would otherwise see none of them.
+    """
+
+    def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, clock: SteadyClock,
+                 standby: bool = False):
+        """Subscribe to nothing yet."""
+        self.is_wanted = False  # any thread may set it
+        self._node, self._endpoints, self._wire = node, endpoints, wire
+        self._clock, self._standby = clock, standby
+        self._inbox: Any = None
+        self._wanted_s = -inf
+        self._undecoded: Deque[Tuple[float, List[bytes]]] = deque()
+
+    def take(self, now_s: float) -> List[Report]:
+        """Return the newest report of each robot that has sent one; `now_s` is for time-outs."""
+        if self.is_wanted:
+            self._wanted_s = now_s
+        decodes = now_s - self._wanted_s <= REPORTS_LINGER_S
+        simulation = self._clock.simulation if self._standby else None
+        if not decodes and simulation is None:
+            self._unsubscribe()
+            return []
+        received = self._receive()
+        if simulation is not None and simulation.paused:
+            received = [data for _, batch in self._undecoded for data in batch] + received
+        elif not decodes:
+            self._keep(received)
+            return []
+        self._undecoded.clear()
+        return self._decode(received)
+
+    def _unsubscribe(self) -> None:
+        if self._inbox is not None:
+            self._endpoints.drop(self._inbox)
+            self._inbox = None
+            self._undecoded.clear()
+
+    def _receive(self) -> List[bytes]:
+        if self._inbox is None:
+            self._inbox = self._endpoints.inbox(self._node, topics.ROBOT_REPORT)
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.receive()
+        return self._inbox.all_raw()
+
+    def _keep(self, received: List[bytes]) -> None:
+        now_s = self._clock.now_s()
+        while self._undecoded and self._undecoded[0][0] < now_s - REPORTS_FRESH_S:
+            self._undecoded.popleft()
+        if received:
+            self._undecoded.append((now_s, received))
+
+    def _decode(self, received: Iterable[bytes]) -> List[Report]:
+        wire = self._wire
+        newest: Dict[str, bytes] = {}
+        for data in received:
+            try:
+                newest[head(data)[1]] = data
+            except WireError:
+                wire.counters.refuse('RobotReport.bytes')
+        reports = (wire.hear(wire.read_report_bytes, data) for data in newest.values())
+        return [report for report in reports if report is not None]
