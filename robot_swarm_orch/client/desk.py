@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 import random
 import secrets
 import time
-from typing import Callable, Optional, Protocol, Tuple
+from typing import Callable, cast, Optional, Protocol, Tuple
 
 from robot_swarm_orch.breaker import Breaker
 from robot_swarm_orch.client.port import NoConsensus
@@ -84,14 +84,18 @@ class Radio(Protocol):
     def send_stop(self, act, robot: str) -> None:
         """Say an act on the emergency stop once."""
 
-    def send_control(self, control: Control) -> None:
-        """Publish a command to the simulator once."""
-
     def want_reports(self, wanted: bool) -> None:
         """Begin or end to hear robots' reports."""
 
     def explain(self, number: int, robot: str, order_id: str) -> None:
         """Find out why something does not get on; `hear_answer` gets the number back."""
+
+
+class SimulationRadio(Radio, Protocol):
+    """The radio that a desk needs if it is given a `simulation`."""
+
+    def send_control(self, control: Control) -> None:
+        """Publish a command to the simulator once."""
 
 
 def answers(status: OrderStatus, order: Order) -> bool:
@@ -380,7 +384,7 @@ class Desk:
         before = state = self.simulation()
         until_s = self._timeout_s() + self._config.answer_s
         while before is not None and state is not None and self._timeout_s() < until_s:
-            self._radio.send_control(control)
+            cast(SimulationRadio, self._radio).send_control(control)
             await self._sleep(CONTROL_AGAIN_S)
             state = self.simulation()
             if state is not None and confirms(state, control, before.request_id):
