@@ -10,6 +10,8 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
@@ -68,7 +70,8 @@
     confirm_s: 60.0  # a confirmation is good for this long [s]; 1.0 to 600.0
     pages: true  # serve the description of the interface at /docs, /openapi.json
     desk: true  # serve the page at /desk/ from which people see and run the fleet
-    history_s: 600.0  # how far the page can look back [s]; 0: robots are heard only while somebody looks; 0.0 to 86400.0
+    history_s: 600.0  # how far the page can look back, and how long recording goes on after the last viewer has left [s]; 0: nothing is recorded; 0.0 to 86400.0
+    record_always: false  # record the history and the heat map without viewers too; costs CPU time
     webhooks_file: ''  # who is sent events of orders by HTTP (docs/gateway.md); empty: nobody
     webhooks_dir: ''  # folder that keeps how far each of them is, for when the gateway is started again
     demo_dir: ''  # folder through which the desk harms the fleet of `swarm demo`, which sets it; empty: this is no demo

@@ -10,6 +10,8 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
@@ -37,14 +39,15 @@
     seed: 1  # seed of everything random; 0 to 4611686018427387904
     truth_path: ''  # file that gets what really happened, as JSON lines; empty: none
     load_s: 5.0  # time of a pick and of a drop [s]; 0.0 to 3600.0
-    step_s: 0.02  # period of the simulation [s]; 0.005 to 0.1
+    step_s: 0.05  # period of the simulation [s]; 0.005 to 0.1
+    speed: '1x'  # real-time factor to aim at with simulation_time, such as 0.5x or 2x, or max
     physics: 'kinematic'  # how bodies move: kinematic, exactly as they are told, or mujoco or gazebo, with wheels that slip, masses and contacts (needs MuJoCo or Gazebo)
     slippery_patches: 0  # slippery patches on the lanes, unless the physics is kinematic; 0 to 1000
     slippery_friction: 0.1  # friction of wheels on a slippery patch; elsewhere it is 0.8; 0.01 to 2.0
     physics_step_s: 0.02  # step of the physics gazebo [s]; 0.001 to 0.05
     drive: 'forces'  # what moves robots in Gazebo: forces, or wheels, up to some 50 robots
     wheel_odometry: false  # odom is what the wheels alone say, and drifts; the localisation is on pose, as on a robot, and edge nodes need pose_source: pose
-    publish_clock: false  # publish the time on /clock
+    publish_clock: false  # for nodes with use_sim_time: ROS time starts at 1 s and is published on /clock; with simulation_time it is published there in any case
     camera_frames_per_s: 0.0  # camera images that all robots together get [1/s]; 0: no cameras; 0.0 to 200.0
     obstacles: []  # what lies about, each `x y radius [kind [from [until]]]` [m; s]; kinds: pallet, forks, box, person
     doors: true  # simulate the doors that the site file names, too; false: others answer for them

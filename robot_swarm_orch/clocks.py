@@ -13,8 +13,8 @@ SIMULATED_S = 1e8
 NO_CLOCK = ('use_sim_time is true, but no time comes on /clock, so ROS time stands at 0: start '
             'what publishes /clock, or set use_sim_time to false')
 
-NO_SIMULATOR = ('simulation_time is true, but no simulator of this site publishes its clock: start '
-                'sim_node with simulation_time: true, or set it to false here')
+NO_SIMULATOR = ('simulation_time is true, but no simulator of this site publishes its clock: '
+                'start sim_node with simulation_time: true, or set it to false here')
 
 ALIKE = 'set use_sim_time alike on both sides, and where it is true, see that /clock is published'
 

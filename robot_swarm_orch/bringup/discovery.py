@@ -22,7 +22,7 @@ SPARE = 12
 
 
 def with_few_peers(environment: Mapping[str, str], processes: int, folder: Path) -> Dict[str, str]:
-    """Return a `one_host_environment` whose profile, written into `folder`, fits a fleet's size."""
+    """Return a `one_host_environment` with a profile, written into `folder`, that fits a fleet."""
     result = dict(environment)
     profile = Path(result.get(PROFILE_VARIABLES[0], ''))
     if profile.name != 'fastdds_one_host.xml':

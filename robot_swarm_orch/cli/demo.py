@@ -33,7 +33,7 @@ scenarios:
 _DEMO_HELP = """\
 Run a simulated warehouse over DDS: robots, coordinators, a stream of orders, and processes killed
 on purpose. A web UI shows it meanwhile. The fleet follows the simulator's clock, so a slow machine
-runs it more slowly; --real-time keeps it on the steady clock, as on real robots. Ends with a report
+runs it more slowly; --real-time keeps it on the steady clock. Ends with a report
 (report.txt, report.json, drawings); the exit status is 0 only if no invariant and no bound broke,
 3 if all that went wrong is that this machine is too slow for so many robots. docs/demo.md explains
 every figure."""

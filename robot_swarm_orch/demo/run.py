@@ -142,9 +142,9 @@ class Demo:
     def _make_supervisor(self, specs, network) -> Supervisor:
         """Return the supervisor of the processes, each in its place on the network."""
         if network is None:
-            environment = one_host_environment(os.environ, self.options.domain)
-            return Supervisor(specs, self._work, with_few_peers(environment, len(specs), self._work),
-                              now_s=self._now_s)
+            environment = with_few_peers(one_host_environment(os.environ, self.options.domain),
+                                         len(specs), self._work)
+            return Supervisor(specs, self._work, environment, now_s=self._now_s)
         return Supervisor(specs, self._work, network.environment(os.environ, self.options.domain),
                           network.command, self._now_s)
 

@@ -226,7 +226,7 @@ class SimNode(Host):
         world.ride(self._doors.rides)
 
     def _tell_time(self, now_s: float) -> int:
-        """Set the stamp of what is published now, and publish it on /clock if this is its source."""
+        """Set the stamp of what is published now, and publish it if this is its source."""
         if self.shared.simulation_time:
             ros_ns = int(now_s * 1e9) + self.clock.simulation.ros_offset_ns
         elif self._clock_out is not None:

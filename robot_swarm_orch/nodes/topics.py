@@ -329,7 +329,7 @@ CLOCK = Topic(
     'ROS time for nodes with use_sim_time.')
 SIMULATION_TIME = Topic(
     'simulation_time', FLEET + 'simulation/time', f'{OURS}/msg/SimulationTime',
-    'simulation -> all', _best_effort(1),
+    'simulation -> simulated fleet, clients', _best_effort(1),
     'The clock of a simulated fleet; each message replaces the one before.')
 SIMULATION_ACK = Topic(
     'simulation_ack', FLEET + 'simulation/ack', f'{OURS}/msg/SimulationAck',
@@ -340,9 +340,10 @@ SIMULATION_CONTROL = Topic(
     'simulation_control', FLEET + 'simulation/control', f'{OURS}/msg/SimulationControl',
     'operator -> simulation', _reliable(16), 'Pause, resume, step, speed and reset.')
 FRAME = Topic(
-    'frame', FLEET + 'frames/{stream}', f'{OURS}/msg/Frame', 'simulated fleet -> simulated fleet',
-    _best_effort(64),
-    "One process's messages of one tick as one sample; best effort, as their subscriptions are.")
+    'frame', FLEET + '_frames/{stream}', f'{OURS}/msg/Frame',
+    'simulated fleet -> simulated fleet', _best_effort(64),
+    "One process's messages of one tick as one sample; best effort, as their subscriptions are. "
+    'Hidden, so that tools that subscribe to everything get the plain topics.')
 
 TOPICS: Tuple[Topic, ...] = (
     RAFT, PRESENCE, LEASE, ROBOT_REPORT, AUTHORITY, COMMAND, COMMAND_ACK, ROBOT_STATE,

@@ -110,7 +110,8 @@ class Pacer:
             self._pause_at_s = max(self._pause_at_s, time_s)
             self._window = steady_s, time_s
         self._measure(steady_s, time_s)
-        allowed_s = min(until_s, self._pause_at_s, *(ack.until_s for ack, _ in self._acks.values()))
+        allowed_s = min(until_s, self._pause_at_s,
+                        *(ack.until_s for ack, _ in self._acks.values()))
         self._real_time_until = {name: end_s for name, end_s in self._real_time_until.items()
                                  if end_s > steady_s}
         self.state = ClockState(

@@ -201,3 +201,19 @@ def test_metrics_ports_that_do_not_exist_are_refused(port):
     plan = simulated_fleet(default_site_file(), 3, data_dir='/d', metrics_port=port)
     with pytest.raises(ConfigError, match=f'metrics_port {port}'):
         processes(plan)
+
+
+def test_a_fleet_on_simulation_time_tells_its_nodes_and_shares_frames_between_its_groups(tmp_path):
+    plan = simulated_fleet(default_site_file(), 5, data_dir=str(tmp_path),
+                           robots_per_process=2, simulation_time=True, speed=float('inf'))
+    given = {spec.name: spec.parameters for spec in processes(plan)}
+    assert all(parameters['simulation_time'] for parameters in given.values())
+    assert given['sim']['speed'] == 'max'
+    assert given['sim']['frame_groups'] == given['edge_2']['frame_groups'] == [
+        'r002 r003', 'r004 r005']
+    assert given['edge_1']['robots'] == ['r001'] and 'frame_groups' not in given['edge_1']
+
+
+def test_real_robots_cannot_be_planned_on_simulation_time(tmp_path):
+    with pytest.raises(ConfigError, match='only a simulated fleet'):
+        FleetPlan(default_site_file(), str(tmp_path), ('r001',), simulation_time=True)

@@ -39,14 +39,15 @@ def test_every_verb_has_help(verb, capsys):
     assert '--' in text
 
 
-def test_the_demo_runs_what_the_machine_moves_for_ten_minutes_unless_told_otherwise():
+def test_the_demo_runs_a_hundred_robots_for_ten_minutes_unless_told_otherwise():
     options = parser().parse_args(['demo'])
     assert (options.robots, options.duration, options.seed, options.faults, options.out) == (
-        None, 600.0, 1, 'default', 'swarm-report')
+        100, 600.0, 1, 'default', 'swarm-report')
 
 
 @pytest.mark.parametrize('arguments', [
     ['demo', '--robots', '0'], ['demo', '--duration', '-1'], ['demo', '--domain', '400'],
+    ['demo', '--speed', 'fast'], ['demo', '--speed', '2', '--real-time'],
     ['juggle'], [], ['order', 'dock', '--mass', '-1'], ['settle']])
 def test_a_wrong_argument_ends_with_usage(arguments, capsys):
     with pytest.raises(SystemExit) as end:

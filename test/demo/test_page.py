@@ -51,8 +51,20 @@ def test_who_wants_no_browser_gets_the_address_alone(monkeypatch):
 def chosen(monkeypatch, *arguments):
     """Return the DemoOptions that a command line leads to; nothing is started."""
     found = []
-    monkeypatch.setattr(command, '_robots_in_time', lambda: 42)
     monkeypatch.setattr(command, '_run', lambda options, network=None: found.append(options))
     options = parser().parse_args(arguments)
     options.verb(options)
     return found[0]
+
+
+def test_the_demo_follows_simulation_time_and_chaos_the_steady_clock(monkeypatch):
+    fast = chosen(monkeypatch, 'demo', '--speed', 'max')
+    assert (fast.robots, fast.simulation_time, fast.speed) == (100, True, float('inf'))
+    assert not chosen(monkeypatch, 'chaos', '--scenario', 'rolling').simulation_time
+
+
+def test_in_real_time_a_slow_machine_is_told_how_many_robots_fit(monkeypatch, capsys):
+    monkeypatch.setattr('robot_swarm_orch.demo.capacity.robots_for_this_machine', lambda: 42)
+    options = chosen(monkeypatch, 'demo', '--real-time')
+    assert (options.robots, options.simulation_time) == (100, False)
+    assert 'runs about 42 robots in real time' in capsys.readouterr().out

@@ -148,6 +148,10 @@ topics:
       /r101/edge: best effort, volatile
     subscriptions:
       /coordinator_c1: best effort, volatile
+  /fleet/ring/simulation/time:
+    type: robot_swarm_orch/msg/SimulationTime
+    subscriptions:
+      /viz: best effort, volatile
   /fleet/ring/site:
     type: robot_swarm_orch/msg/RaftMessage
     publishers:
@@ -340,6 +344,7 @@ parameters:
     enrol_count: integer, (given by the test), 0 to 100000, read-only
     executor: string, default 'single', read-only
     fleet_keys: string, default '', read-only
+    frame_groups: string_array, default [''], read-only
     heartbeat_s: double, default 0.05, 0.005 to 1.0, read-only
     in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -503,6 +508,7 @@ parameters:
     robot.yaw_rate_radps: double, default 1.5, 0.05 to 6.0, read-only
     robot_silent_s: double, default 5.0, 0.5 to 600.0, read-only
     seed: integer, default -1, -1 to 4611686018427387904, read-only
+    simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
     snapshot_entries: integer, default 20000, 10 to 10000000, read-only
@@ -576,6 +582,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    frame_groups: string_array, default [''], read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, (given by the test), read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -724,6 +731,7 @@ parameters:
     scan_margin_m: double, default 0.15, 0.0 to 2.0, may change
     scan_required: bool, default True, read-only
     scan_stale_s: double, default 0.5, 0.02 to 5.0, read-only
+    simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
     speed_mps: double, default 1.5, 0.05 to 5.0, may change
@@ -798,6 +806,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    frame_groups: string_array, default [''], read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -950,6 +959,7 @@ parameters:
     scan_margin_m: double, default 0.15, 0.0 to 2.0, may change
     scan_required: bool, default True, read-only
     scan_stale_s: double, default 0.5, 0.02 to 5.0, read-only
+    simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
     speed_mps: double, default 1.5, 0.05 to 5.0, may change
@@ -997,6 +1007,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    frame_groups: string_array, default [''], read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, (given by the test), read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -1076,12 +1087,14 @@ parameters:
     scan_required: bool, default True, read-only
     scan_stale_s: double, default 0.5, 0.02 to 5.0, read-only
     seed: integer, (given by the test), 0 to 4611686018427387904, read-only
+    simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
     slippery_friction: double, default 0.1, 0.01 to 2.0, read-only
     slippery_patches: integer, default 0, 0 to 1000, read-only
+    speed: string, default '1x', read-only
     speed_mps: double, default 1.5, 0.05 to 5.0, read-only
-    step_s: double, default 0.02, 0.005 to 0.1, read-only
+    step_s: double, default 0.05, 0.005 to 0.1, read-only
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
     tick_s: double, default 0.1, 0.005 to 0.5, read-only
@@ -1104,6 +1117,7 @@ parameters:
     executor: string, default 'single', read-only
     fleet_keys: string, default '', read-only
     forget_s: double, default 10.0, 1.0 to 3600.0, read-only
+    frame_groups: string_array, default [''], read-only
     in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
@@ -1136,12 +1150,19 @@ parameters:
     qos_overrides./fleet/ring/roadmap.publisher.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/roadmap.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/roadmap.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/simulation/time.subscription.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/simulation/time.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/simulation/time.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/simulation/time.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/site.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.subscription.reliability: string, default 'reliable', read-only
     rate_hz: double, default 5.0, 0.2 to 30.0, read-only
     routes: bool, default True, read-only
+    simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
@@ -1290,6 +1311,10 @@ types:
   - string what
   - float32 age
   - int32 start
+  robot_swarm_orch/msg/Frame:
+  - string[] topics
+  - uint32[] sizes
+  - uint8[] data
   robot_swarm_orch/msg/LoadCommand:
   - std_msgs/Header header
   - string robot_id
@@ -1512,6 +1537,36 @@ types:
   - float32 speed_limit
   - bool stopped
   - string detail
+  robot_swarm_orch/msg/SimulationAck:
+  - string site_id
+  - string process
+  - string host
+  - uint32 pid
+  - uint32 run
+  - float64 time
+  - float64 until
+  robot_swarm_orch/msg/SimulationControl:
+  - uint8 COMMAND_PAUSE=1
+  - uint8 COMMAND_RESUME=2
+  - uint8 COMMAND_STEP=3
+  - uint8 COMMAND_SPEED=4
+  - uint8 COMMAND_RESET=5
+  - uint8 command
+  - float64 value
+  - uint64 request_id
+  robot_swarm_orch/msg/SimulationTime:
+  - string site_id
+  - string host
+  - uint32 run
+  - float64 steady
+  - float64 time
+  - float64 rate
+  - float64 limit
+  - int64 ros_offset
+  - float64 speed
+  - float64 real_time_factor
+  - bool paused
+  - uint64 request_id
   robot_swarm_orch/msg/TaskCommand:
   - std_msgs/Header header
   - string site_id

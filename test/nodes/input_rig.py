@@ -96,7 +96,7 @@ class InputRig(Rig):
         super().__init__(line_site(30), config, 0)
         self.ears = FleetEars(
             None, self.boxes, self.wire, ('r1',), SimpleNamespace(
-                heard=self.box('robot_state').all), PeerTable(config.peer_forget_s), None,
+                received_bytes=self.box('robot_state').all), PeerTable(config.peer_forget_s), None,
             Atlas(Chart(self.site, Planner(self.site, config)), None))
         self.event_log = EventLog('rig')
         fleet = SimpleNamespace(report=self.box('report'), ack=self.box('ack'),
@@ -171,7 +171,7 @@ class InputRig(Rig):
             t.FloorNews('r2', round(1e3 * now_s), (t.Sighting(5, 'box', 1.0),))))
         self.say('robot_state', self.wire.write_state(t.Peer(
             'r2', 9, 1, t.Mode.AUTOMATIC, t.Pose(self.base.x, 9.0, 0.0), t.STANDSTILL, 0.7, (),
-            now_s)))
+            now_s)), True)
         for command in self.next_mail.pop('commands', ()):
             self.say('command', self.wire.write_command(command))
 
@@ -184,7 +184,8 @@ class InputRig(Rig):
         self.ears.hear_news(now_s, self.agent.notes.board)
         self.hosted.tick(self.ears.hear(now_s, True))
         for msg in self.box('report').all():
-            self.report = self.wire.read_report(msg)
+            self.report = self.wire.read_report_bytes(
+                msg if isinstance(msg, bytes) else serialize_message(msg))
             self.mail.append((now_s + self.answer_s, self.report))
         self.acks += [self.wire.read_ack(msg) for msg in self.box('ack').all()]
         motion = self.box(topics.CMD_VEL.key).newest()

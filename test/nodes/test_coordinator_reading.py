@@ -36,7 +36,7 @@ def leader(monkeypatch):
         show_life=lambda: None,
         hear_ack=lambda now_s, ack: heard.append(ack),
         hear_bid=lambda now_s, bid: heard.append(bid))
-    talk = module.RobotTalk(None, SimpleNamespace(inbox=inbox), wire, replica,
+    talk = module.RobotTalk(None, SimpleNamespace(inbox=inbox, frames=None), wire, replica,
                             SimpleNamespace(ack=lambda ack: None), ())
     return SimpleNamespace(
         heard=heard, wire=wire, read=lambda: talk.hear(1.0),

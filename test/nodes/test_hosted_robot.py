@@ -18,6 +18,7 @@ from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
 from robot_swarm_orch.edge.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.errors import StorageError  # noqa: E402
 from robot_swarm_orch.metrics import Metrics  # noqa: E402
+from robot_swarm_orch.nodes.messages import cdr  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import fill_odometry, read_motion  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
@@ -158,9 +159,9 @@ def test_a_report_is_stamped_after_the_grants_that_it_speaks_of_were_read():
     rig.answer = Outputs(t.STANDSTILL, report=t.Report(
         'r001', 7, 1, t.Mode.AUTOMATIC, 5, (1,), (2,), t.Pose(1.0, 2.0, 0.5)))
     stamps = []
-    rig.fleet.report.send = lambda msg: stamps.append(msg.header.stamp)
+    rig.fleet.report.send = lambda data: stamps.append(cdr.stamp_s(data))
     rig.tick(1.0)
-    assert (stamps[0].sec, stamps[0].nanosec) == (1, 500_000_000)
+    assert stamps == [1.5]
 
 
 def test_words_reach_the_agent_once_and_only_its_own():
@@ -334,7 +335,7 @@ def test_a_standing_robot_tells_its_neighbours_less_often_and_a_starting_one_at_
 
 def test_a_process_of_robots_says_when_it_cannot_see_who_else_drives_them(monkeypatch):
     """Behind a discovery server; docs/network.md."""
-    host = SimpleNamespace(_hosted=())
+    host = SimpleNamespace(_hosted=(), clock=SimpleNamespace(now_s=lambda: 0.0))
     monkeypatch.setenv('ROS_DISCOVERY_SERVER', '10.0.0.11:11811')
     monkeypatch.setenv('ROS_SUPER_CLIENT', 'TRUE')
     assert BodyHost.troubles(host) == []

@@ -9,7 +9,8 @@ import pytest
 from robot_swarm_orch.nodes import topics
 
 ROOT = Path(__file__).resolve().parents[2]
-PARTS = {'site': 'north', 'robot': 'r001', 'zone': 'z3', 'coordinator': 'c1'}
+PARTS = {'site': 'north', 'robot': 'r001', 'zone': 'z3', 'coordinator': 'c1',
+         'stream': 'cmd_vel'}
 
 
 def test_the_page_shows_the_table():

@@ -211,6 +211,8 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
     known = written | set(own) | {'RaftMessage', 'Detection', 'Detections', 'TaskLeg',
                                   'OrderBatch', 'OrderTerms', 'OrderWork', 'OrderFacts',
                                   'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
+    # See test_frames.py and test_simulation_wire.py.
+    known |= {'Frame', 'SimulationAck', 'SimulationControl', 'SimulationTime'}
     assert {name for name in dir(messages) if name[0].isupper()} <= known
 
 

@@ -101,7 +101,7 @@ class RobotTalk:
         """Send movement authorities and commands, each to its robot."""
         for grant in grants:
             if self._open(grant.robot):
-                self._outlets[grant.robot][0].send(self._wire.write_grant(grant))
+                self._outlets[grant.robot][0].send(self._wire.grant_to_send(grant))
             self._replica.show_life()
         if self._endpoints.frames is not None:
             self._endpoints.frames.flush()

@@ -23,7 +23,9 @@ from robot_swarm_orch.msg import (
     RobotState, TaskCommand, Vow as VowMsg)
 from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
-from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.messages.earlier_release import message_of, read_message
+from robot_swarm_orch.nodes.messages.fleet_bytes import (
+    grant_bytes, report_bytes, sound_state, state_bytes)
 from robot_swarm_orch.nodes.messages.floor_wire import FloorWire
 from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
@@ -131,6 +133,10 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
         msg.follows, msg.heir_of, msg.followed = value.follows, value.heir_of, value.followed
         return msg
 
+    def report_to_send(self, value: Report):
+        """Return a report for a publisher: its bytes, or else its message."""
+        return report_bytes(self._header, self.site_id, value) or self.write_report(value)
+
     def read_report_bytes(self, data: bytes):
         """Return the Report of a serialized message."""
         report = sound(data, self.site_id, self._node_limit)
@@ -197,6 +203,15 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
                     for vow in value.vows]
         return msg
 
+    def state_to_send(self, value: Peer):
+        """Return a robot's state for a publisher: its bytes, or else its message."""
+        return state_bytes(self._header, self.site_id, value) or self.write_state(value)
+
+    def read_state_bytes(self, data: bytes, heard_s: float) -> Peer:
+        """Return what `read_state` does, of a serialized message."""
+        return (sound_state(data, self.site_id, self._node_limit, heard_s)
+                or self.read_state(read_message(data, RobotState), heard_s))
+
     def read_state(self, msg: RobotState, heard_s: float) -> Peer:
         """Return what a neighbour says, heard at `heard_s` on the own steady clock."""
         self._site(msg)
@@ -258,6 +273,11 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
             group_id=self.group_id, stays=value.stays, queue_moves=value.queue_moves,
             successions=[node for node, _ in value.successions],
             succession_entries=[entry for _, entry in value.successions])
+
+    def grant_to_send(self, value: Grant):
+        """Return a movement authority for a publisher: its bytes, or else its message."""
+        return (grant_bytes(self._header, self.site_id, self.group_id, value)
+                or self.write_grant(value))
 
     def read_grant(self, msg: MovementAuthority) -> Grant:
         """Return a movement authority."""

@@ -8,6 +8,8 @@ Raft heartbeat. A node with a pulse needs its executor for little more than para
 services and the health timer, and rcl can tell in microseconds whether any of those is ready.
 """
 
+from math import inf
+import time
 from typing import Any, List
 
 from rclpy.executors import Executor
@@ -17,6 +19,8 @@ from robot_swarm_orch.nodes.process.ends import POLLED
 
 # Callbacks that are served in one call, so that a flood of them cannot hold up the pulse.
 _CALLBACKS_MAX = 8
+# Services are looked at this often, and with each call of `serve` for a while after a request [s].
+_IDLE_PERIOD_S, _BUSY_S = 0.2, 2.0
 
 
 class ExecutorGate:
@@ -25,37 +29,40 @@ class ExecutorGate:
     def __init__(self, node: Node, executor: Executor):
         """Watch the entities of a node that `executor` serves."""
         self._node, self._executor = node, executor
+        self._looked_s = self._called_s = -inf
         self._survey()
 
     def _survey(self) -> None:
         """Note the entities; any callback may have changed them."""
         node = self._node
-        self._timers, self._services, self._subscriptions, self._clients = (
-            _handles(entities) for entities in (
-                node.timers, node.services, node.subscriptions, node.clients))
+        self._services, self._subscriptions, self._clients = map(
+            _handles, (node.services, node.subscriptions, node.clients))
         self._has_waitables = any(one.callback_group is not POLLED for one in node.waitables
                                   if not hasattr(one, 'event_type'))
-        self._wait_set = _rclpy.WaitSet(len(self._subscriptions), 0, len(self._timers),
-                                        len(self._clients), len(self._services), 0,
-                                        node.context.handle)
+        self._wait_set = _rclpy.WaitSet(len(self._subscriptions), 0, 0, len(self._clients),
+                                        len(self._services), 0, node.context.handle)
 
     def serve(self) -> None:
         """Run the callbacks that are ready."""
         # Without a timer nothing would make it look for new entities.
-        is_due = self._has_waitables or not self._timers
+        is_due = self._has_waitables or not any(self._node.timers)
         for _ in range(_CALLBACKS_MAX):
-            if not (is_due or self._is_ready()):
+            if not (is_due or any(timer.is_ready() for timer in self._node.timers)
+                    or self._has_messages()):
                 return
             is_due = False
             self._executor.spin_once(timeout_sec=0.0)
             self._survey()
 
-    def _is_ready(self) -> bool:
-        wait_set = self._wait_set
+    def _has_messages(self) -> bool:
+        now_s, wait_set = time.monotonic(), self._wait_set
+        if not (self._subscriptions or self._clients or now_s - self._called_s < _BUSY_S
+                or now_s - self._looked_s >= _IDLE_PERIOD_S):
+            return False
+        self._looked_s = now_s
         wait_set.clear_entities()
         try:
-            for add, handles in ((wait_set.add_timer, self._timers),
-                                 (wait_set.add_service, self._services),
+            for add, handles in ((wait_set.add_service, self._services),
                                  (wait_set.add_subscription, self._subscriptions),
                                  (wait_set.add_client, self._clients)):
                 for handle in handles:
@@ -63,8 +70,10 @@ class ExecutorGate:
         except (RuntimeError, _rclpy.InvalidHandle):  # one of them was destroyed since
             return True
         wait_set.wait(0)
-        return any(map(wait_set.get_ready_entities,
-                       ('timer', 'service', 'subscription', 'client')))
+        if not any(map(wait_set.get_ready_entities, ('service', 'subscription', 'client'))):
+            return False
+        self._called_s = now_s
+        return True
 
 
 def _handles(entities: Any) -> List[Any]:

@@ -45,6 +45,7 @@ class BodyHost(Host):
     _config: Any = None  # a RobotConfig, once the parameters are declared
     _robots: Tuple[str, ...] = ()
     _data_dir = ''
+    pulse: Any
     follows_simulation = False
     """Whether this kind of node can host robots on simulation time."""
 

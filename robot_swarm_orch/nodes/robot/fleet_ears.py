@@ -64,8 +64,8 @@ class FleetEars:
         """Take in what is meant for all robots, and the neighbours; `active`: they may move."""
         hear, wire = self._wire.hear, self._wire
         peers = self._peers
-        for msg in self._zones.heard():
-            peer = hear(wire.read_state, msg, now_s)
+        for data in self._zones.received_bytes():
+            peer = hear(wire.read_state_bytes, data, now_s)
             if peer is not None:
                 peers.update(peer)
                 if peer.roster and self._company is not None:

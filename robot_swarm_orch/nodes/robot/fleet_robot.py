@@ -203,13 +203,13 @@ class FleetRobot:
         if not outputs.by_hand:
             self._drive(outputs.motion)
         if outputs.report is not None:
-            fleet.report.send(wire.write_report(outputs.report))
+            fleet.report.send(wire.report_to_send(outputs.report))
             waited_s = self.wait.hear(self.inputs.now_s, outputs.report)
             if waited_s is not None:
                 self._waited.observe(waited_s)
         state = outputs.state
         if state is not None and self.program.tells(state):
-            fleet.zones.send(wire.write_state(state), state.pose.x_m, state.pose.y_m)
+            fleet.zones.send(wire.state_to_send(state), state.pose.x_m, state.pose.y_m)
         if outputs.bid is not None:
             fleet.bid.send(wire.write_bid(outputs.bid))
         if outputs.news is not None:

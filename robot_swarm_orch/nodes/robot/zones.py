@@ -82,3 +82,7 @@ class ZoneTopics:
     def heard(self) -> list:
         """Return all new robot states."""
         return [msg for inbox in self._inboxes.values() for msg in inbox.all()]
+
+    def received_bytes(self) -> list:
+        """Return all new robot states, serialized."""
+        return [data for inbox in self._inboxes.values() for data in inbox.all_raw()]

@@ -3,25 +3,31 @@
 """The topics of one simulated robot: its base, laser, battery and payload device."""
 
 from dataclasses import replace
+from typing import Any, Callable, Optional
 
 from geometry_msgs.msg import Twist
+from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import (
     OdometryWriter, read_load_request, read_motion_bytes, ScanWriter, write_load_reading,
     write_pose)
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Odometry
+from robot_swarm_orch.types import LoadReading, LoadStatus, Odometry
 from sensor_msgs.msg import BatteryState
 
 SENSOR_PERIOD_S = 0.1
+_EDGE_SUBSCRIPTIONS = 2  # to a latched topic: one with history, one without
 
 
 class SimulatedRobot:
     """The topics of one simulated robot."""
 
-    def __init__(self, index: int, robot: str, node, endpoints, options: SimParams, header):
+    def __init__(self, index: int, robot: str, node: Node, endpoints: Endpoints,
+                 options: SimParams, header: Callable[[str], Any]):
         """Open them on the robot's own node; `header(frame_id)` makes headers."""
         self.index, self.robot, self.node = index, robot, node
         base = f'{robot}/{options.base_frame}'
@@ -32,26 +38,27 @@ class SimulatedRobot:
         self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL,
                                            None if options.cmd_vel_stamped else Twist)
         self._load_in = endpoints.inbox(node, topics.LOAD_COMMAND)
-        self._pose_out = self._late_pose = None
+        self._pose_out: Any = None
+        self._late_pose: Any = None
         frame = options.map_frame
         if options.wheel_odometry:
             self._pose_out = endpoints.outlet(node, topics.POSE)
             frame = f'{robot}/{options.odom_frame}'
         self._map_frame = options.map_frame
         self._odometry = OdometryWriter(header(frame), base)
-        self._scan = None
+        self._scan: Optional[ScanWriter] = None
         self._scan_header = header(base)
         self._stamped = options.cmd_vel_stamped
         self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
         self._header = header(base)
-        self._load = None
+        self._load: Optional[LoadReading] = None
 
     @property
     def inboxes(self) -> tuple:
         """Return its subscriptions."""
         return self._cmd_vel_in, self._load_in
 
-    def obey(self, world: World, wire, sent_s=None) -> None:
+    def obey(self, world: World, wire: Wire, sent_s: Optional[float] = None) -> None:
         """Hand new velocities to the base; `sent_s`: when they were sent, in the world's time."""
         data = self._cmd_vel_in.newest_bytes()
         if data is not None:
@@ -59,7 +66,7 @@ class SimulatedRobot:
             if motion is not None:
                 world.command(self.index, motion, sent_s)
 
-    def sense(self, world: World, ranges) -> None:
+    def sense(self, world: World, ranges: Any) -> None:
         """Publish odometry and a scan; a load state too, if it changed."""
         if self._pose_out is None:
             self._odom_out.send(self._odometry.write(world.odometry(self.index)))
@@ -75,18 +82,18 @@ class SimulatedRobot:
         if reading != self._load:
             self._tell_load(reading)
 
-    def _tell_pose(self, world):
+    def _tell_pose(self, world: World) -> None:
         """Publish the pose of the turn before, whose odometry was heard meanwhile."""
         if self._late_pose is not None:
             self._pose_out.send(self._late_pose)
         self._late_pose = write_pose(_on_its_map(world.site, world.odometry(self.index)),
                                      self._map_frame, self._header.stamp)
 
-    def _tell_load(self, reading):
+    def _tell_load(self, reading: LoadReading) -> None:
         self._load = reading
         self._load_out.send(write_load_reading(reading, self.robot, self._header))
 
-    def handle_load(self, world: World, wire) -> None:
+    def handle_load(self, world: World, wire: Wire) -> None:
         """Hand new requests to the payload device."""
         for msg in self._load_in.all():
             request = wire.hear(read_load_request, msg, self.robot)
@@ -94,10 +101,13 @@ class SimulatedRobot:
                 world.request_load(self.index, request)
 
     def tell_slowly(self, world: World) -> None:
-        """Publish what changes slowly: battery, and the load state again."""
+        """Publish what changes slowly: battery, and the load state again for who needs it."""
         self._battery.percentage = float(world.battery[self.index])
         self._battery_out.send(self._battery)
-        self._tell_load(world.load(self.index))
+        reading = world.load(self.index)
+        # Its edge node has the latched state, and watches for silence only during an action.
+        if reading.status == LoadStatus.RUNNING or self._load_out.listeners > _EDGE_SUBSCRIPTIONS:
+            self._tell_load(reading)
 
 
 def _on_its_map(site: Site, seen: Odometry) -> Odometry:

@@ -1,0 +1,82 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Reports, states and authorities packed by hand equal those that ROS serializes and reads."""
+
+from dataclasses import replace
+from math import inf
+from pathlib import Path
+import sys
+
+from hypothesis import given, settings, strategies as st
+import pytest
+
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
+from robot_swarm_orch.errors import WireError  # noqa: E402
+from robot_swarm_orch.msg import RobotState  # noqa: E402
+from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa: E402
+from robot_swarm_orch.nodes.messages.fleet_bytes import sound_state  # noqa: E402
+from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
+from robot_swarm_orch.types import Vow  # noqa: E402
+
+sys.path.insert(0, str(Path(__file__).parent))
+import wire_values as v  # noqa: E402,I100
+
+SEEDED = settings(max_examples=200, deadline=None, derandomize=True)
+VOWS = st.lists(st.builds(Vow, v.node, v.numbers, v.node, st.one_of(st.just(inf), v.small)),
+                max_size=3).map(tuple)
+STATES = st.builds(replace, v.VALUES['state'], roster=st.one_of(st.just(0), v.numbers), vows=VOWS)
+REPORTS = st.builds(replace, v.VALUES['report'], errors=st.just(()), follows=st.booleans(),
+                    heir_of=v.nodes, followed=v.nodes)
+GRANTS = st.builds(
+    replace, v.VALUES['grant'], stays=st.booleans(), queue_moves=st.booleans(),
+    successions=st.lists(st.tuples(v.node, v.numbers), max_size=3).map(tuple))
+WIRES = st.builds(Wire, v.robots, st.just(v.NODE_COUNT), v.ids)
+
+
+def assert_same(data, msg):
+    """Compare as texts, in which NaN equals NaN."""
+    assert type(data) is bytes
+    expected = deserialize_message(serialize_message(msg), type(msg))
+    assert repr(deserialize_message(data, type(msg))) == repr(expected)
+
+
+@SEEDED
+@given(WIRES, st.integers(0, 2 ** 60), REPORTS, STATES, GRANTS, v.numbers)
+def test_ros_reads_the_bytes_as_it_reads_the_messages(wire, time_ns, report, state, grant, group):
+    wire.set_time(time_ns)
+    wire.group_id = group
+    assert_same(wire.report_to_send(report), wire.write_report(report))
+    assert_same(wire.state_to_send(state), wire.write_state(state))
+    assert_same(wire.grant_to_send(grant), wire.write_grant(grant))
+
+
+@SEEDED
+@given(WIRES, st.integers(0, 2 ** 60), STATES)
+def test_a_valid_state_is_read_without_its_message(wire, time_ns, state):
+    wire.set_time(time_ns)
+    data = serialize_message(wire.write_state(state))
+    assert sound_state(data, wire.site_id, v.NODE_COUNT, 3.0) == wire.read_state(
+        deserialize_message(data, RobotState), 3.0)
+
+
+@settings(SEEDED, max_examples=1000)
+@given(STATES, st.data())
+def test_a_damaged_state_passes_only_if_its_message_does(state, draws):
+    wire = Wire(v.SITE, v.NODE_COUNT)
+    data = bytearray(wire.state_to_send(state))
+    data[draws.draw(st.integers(20, len(data) - 1))] = draws.draw(st.sampled_from((1, 127, 255)))
+    found = sound_state(bytes(data), v.SITE, v.NODE_COUNT, 3.0)
+    if found is not None:
+        try:
+            assert found == wire.read_state(read_message(bytes(data), RobotState), 3.0)
+        except WireError as error:  # the middleware takes only 0 and 1 for a bool
+            assert 'no such message' in str(error) and found == replace(
+                wire.read_state_bytes(wire.state_to_send(state), 3.0), carrying=True)
+
+
+@SEEDED
+@given(STATES)
+def test_a_state_of_another_site_is_rejected_by_name(state):
+    with pytest.raises(WireError, match='RobotState.site_id'):
+        Wire('south').read_state_bytes(Wire('north').state_to_send(state), 0.0)
