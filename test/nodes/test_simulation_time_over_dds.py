@@ -122,8 +122,9 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
 
 
 def test_robots_stop_when_the_simulator_is_killed(operator):
-    commands = {robot: operator.endpoints.inbox(
-        operator.node, topics.CMD_VEL.of_a_robot, robot=robot) for robot in operator.fleet.plan.robots}
+    topic = topics.CMD_VEL.of_a_robot
+    commands = {robot: operator.endpoints.inbox(operator.node, topic, robot=robot)
+                for robot in operator.fleet.plan.robots}
     operator.order('first')
     killed_s, stopped = 1e-9 * operator.clock.ros_ns(), {}
     operator.fleet.end('sim', signal.SIGKILL)
