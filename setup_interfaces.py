@@ -141,7 +141,8 @@ class DevelopWithInterfaces(develop):
 def inputs_digest():
     """Return a digest of everything that decides what the build makes."""
     digest = hashlib.sha256()
-    sources = [ROOT / 'CMakeLists.txt', ROOT / 'package.xml', Path(__file__)]
+    sources = [ROOT / 'CMakeLists.txt', ROOT / 'package.xml', Path(__file__),
+               ROOT / 'bootstrap' / 'idl_cache.py']
     sources += sorted(ROOT.glob('msg/*.msg')) + sorted(ROOT.glob('srv/*.srv'))
     for source in sources:
         digest.update(f'{source.name} {source.stat().st_size}\n'.encode())

@@ -69,7 +69,7 @@ def files():
     """Return the files of the repository, as {name: [path, ...]}."""
     found = {}
     for folder in ('robot_swarm_orch', 'launch', 'config', 'deploy', 'docs', 'examples', 'msg',
-                   'requirements', 'srv', 'test', 'training'):
+                   'bootstrap', 'requirements', 'srv', 'test', 'training'):
         for path in (ROOT / folder).rglob('*'):
             found.setdefault(path.name, []).append(path)
     for path in ROOT.iterdir():
