@@ -6,7 +6,9 @@
 import fcntl
 from importlib.machinery import SourceFileLoader
 from importlib.util import module_from_spec, spec_from_loader
+import itertools
 from pathlib import Path
+import shutil
 import subprocess
 import sys
 
@@ -21,6 +23,7 @@ def swarm(tmp_path, monkeypatch):
     loader = SourceFileLoader('swarm_script', str(ROOT / 'swarm'))
     module = module_from_spec(spec_from_loader(loader.name, loader))
     monkeypatch.setattr(sys, 'dont_write_bytecode', True)
+    monkeypatch.setattr(sys, 'path', list(sys.path))
     loader.exec_module(module)
     monkeypatch.setattr(module, 'ROOT', tmp_path)
     return module
@@ -29,7 +32,9 @@ def swarm(tmp_path, monkeypatch):
 @pytest.fixture
 def checkout(tmp_path):
     """Return a checkout with the files that the build reads."""
-    for name in ('CMakeLists.txt', 'package.xml', 'setup.cfg', 'setup.py', 'setup_interfaces.py'):
+    (tmp_path / 'bootstrap').mkdir()
+    for name in ('CMakeLists.txt', 'bootstrap/idl_cache.py', 'package.xml', 'setup.cfg',
+                 'setup.py', 'setup_interfaces.py'):
         (tmp_path / name).write_text(name)
     (tmp_path / 'msg').mkdir()
     (tmp_path / 'msg' / 'Lease.msg').write_text('uint64 term\n')
@@ -57,29 +62,57 @@ def test_a_moved_line_between_two_files_changes_the_digest(swarm, tmp_path):
     assert swarm.digest([first, second]) != before
 
 
-def test_the_build_is_done_once_and_again_after_a_change(swarm, checkout, monkeypatch):
+def test_the_build_is_done_once_and_again_after_a_change(swarm, checkout):
     """A second use starts at once."""
-    runs = []
-    monkeypatch.setattr(swarm, 'run_logged', lambda title, *rest: runs.append(title))
     place = swarm.Workplace('jazzy-py3.12')
     place.install.mkdir(parents=True)
     environment = {'AMENT_PREFIX_PATH': '/opt/ros/jazzy'}
-    swarm.ensure_built(place, 'python3', environment)
-    swarm.ensure_built(place, 'python3', environment)
-    assert len(runs) == 1
+    assert len(list(swarm.build_steps(place, 'python3', environment))) == 1
+    assert list(swarm.build_steps(place, 'python3', environment)) == []
     (checkout / 'setup.py').write_text('new')
-    swarm.ensure_built(place, 'python3', environment)
-    assert len(runs) == 2
+    assert len(list(swarm.build_steps(place, 'python3', environment))) == 1
 
 
-def test_a_failing_step_shows_the_end_of_its_log_and_says_where_the_rest_is(
-        swarm, tmp_path, capfd):
-    """The user sees the cause without opening a file."""
-    log = tmp_path / 'step.log'
-    command = [sys.executable, '-c', "print('the cause'); raise SystemExit(3)"]
-    with pytest.raises(swarm.SetupError, match=f'status 3.*{log}'):
-        swarm.run_logged('a step', command, log, {})
-    assert 'the cause' in capfd.readouterr().err
+@pytest.fixture
+def set_up(swarm, checkout, monkeypatch):
+    """Return a function that runs ./swarm without any process and lists the set-up steps."""
+    shutil.copytree(ROOT / 'requirements', checkout / 'requirements')
+    titles = []
+
+    def run_steps(*sequences):
+        for step in itertools.chain(*sequences):
+            titles.append(step.title)
+            for name in ('venv', 'install'):
+                (step.log.parent / name).mkdir(exist_ok=True)
+
+    def run(*arguments):
+        titles.clear()
+        swarm.main(list(arguments))
+        return titles
+
+    monkeypatch.setattr(swarm, 'run_steps', run_steps)
+    for name in ('choose_python', 'ros_is_sourced', 'check_machine'):
+        monkeypatch.setattr(swarm, name, lambda *_: None)
+    monkeypatch.setattr(swarm.os, 'execve', lambda *_: None)
+    return run
+
+
+def test_the_remaining_packages_are_added_once_and_nothing_is_rebuilt(set_up):
+    """The demo installs its own set; the first command that needs more adds to it."""
+    assert set_up('demo') == [
+        'virtual environment', 'ROS 2 and build tools', 'messages', 'packages', 'bytecode']
+    assert set_up('top') == []
+    assert set_up('demo', '--physics', 'mujoco') == ['remaining packages', 'bytecode']
+    assert set_up('setup') == set_up('demo') == []
+
+
+def test_changed_pins_make_a_new_environment(set_up, checkout):
+    """No set counts as installed after that."""
+    first = list(set_up('setup'))
+    assert 'remaining packages' in first
+    with open(checkout / 'requirements' / 'python.txt', 'a') as pins:
+        pins.write('more==1.0\n')
+    assert set_up('setup') == first
 
 
 def test_ros_stays_on_this_machine_whatever_the_caller_had_set(swarm, monkeypatch):
