@@ -26,13 +26,14 @@ GROUPS = {
 DEMO_COMMANDS = frozenset("""
     --help --version -h alarm amend block cancel clear close completion coordinators doctor drain
     enrol estop group import keys leader manual map occupy open order orders pause replay report
-    resume robots settle site strand token top unblock undrain unload vacate where why
+    resume robots settle sim site strand token top unblock undrain unload vacate where why
 """.split())
 # Options of `swarm demo` and `swarm chaos` for which DEMO is enough.
 DEMO_OPTIONS = frozenset("""
     --backlog --coordinators --domain --duration --faults --handling --help --log-format
-    --metrics-port --no-gateway --no-open --out --retries --robots --robots-per-process --scenario
-    --seed --signed --site-file --start-timeout --trip --waves -h
+    --metrics-port --no-gateway --no-open --out --real-time --retries --robots
+    --robots-per-process --scenario --seed --signed --site-file --speed --start-timeout --trip
+    --waves -h
 """.split())
 
 

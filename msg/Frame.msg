@@ -1,5 +1,5 @@
 # The messages that one process publishes in one tick on several topics, as one DDS sample.
-# Topic: /fleet/<site>/frames/<stream>, best effort. Used between processes that host many simulated robots.
+# Topic: /fleet/<site>/_frames/<stream>, best effort. Used between processes that host many simulated robots.
 
 string[] topics                     # full name of the topic of each message
 uint32[] sizes                      # [bytes] size of each message

@@ -10,3 +10,4 @@ uint8 command                       # one of COMMAND_*
 
 float64 value                       # argument of COMMAND_STEP [s] and of COMMAND_SPEED
 uint64 request_id                   # a repeated id is applied once; 0: each message is applied
+string reason                       # for people; may be empty. A message of fixed size would have no room for a signature
