@@ -168,7 +168,7 @@ def simulated_fleet(site_file: str, robots: int, **options) -> FleetPlan:
                               if site.footprint_of(robot) < site.footprint_radius_m}
     options.setdefault('site_id', site.name)
     size, given = _size_for(site), options.pop('robot_parameters', {})
-    unasked = {*size, 'in_batches'} - given.keys()  # so a parameter file has the last word
+    unasked = {*size, 'in_batches', 'record_always'} - given.keys()  # so a parameter file has the last word
     options['yielding'] = frozenset(options.get('yielding', ())) | unasked
     return FleetPlan(site_file=site_file, robots=ids, simulate=True,
                      robot_parameters={**size, **given}, **options)
@@ -331,7 +331,8 @@ def viz_process(plan: FleetPlan) -> ProcessSpec:
 
 def gateway_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that serves the fleet over HTTP."""
-    return _process(plan, 'gateway', {'nice': GATEWAY_NICE})
+    return _process(plan, 'gateway', {
+        'nice': GATEWAY_NICE, **({'record_always': False} if plan.simulate else {})})
 
 
 def vda5050_process(plan: FleetPlan) -> ProcessSpec:

@@ -43,6 +43,8 @@ from robot_swarm_orch.wishes import Wishes
 
 GATEWAY, WISHES = 'gateway', 'wishes'
 POLL_S = 0.05
+CALM_POLL_S = 0.2  # while no fault is near, nothing needs finer times
+FAULT_NEAR_S = 10.0
 SETTLE_S = 2.5  # for statuses under way, before the leader's counts are compared with ours
 AUDIT_S = 10.0  # for the leader to vouch for each open order
 
@@ -227,7 +229,7 @@ class Demo:
 
     def _turn(self) -> float:
         """Hear, watch and show for a moment; return the fleet's time [s]."""
-        self._client.poll(POLL_S)
+        self._client.poll(CALM_POLL_S if self._is_calm() else POLL_S)
         if self._stop_asked:
             raise Stopped()
         now_s, real_s = self._now_s(), time.monotonic()
@@ -246,6 +248,15 @@ class Demo:
             self._hear_wishes(now_s)
             self._progress.show(now_s, real_s, simulation)
         return now_s
+
+    def _is_calm(self) -> bool:
+        """Return whether orders are under way, and no fault is due, going on or just over."""
+        evidence, now_s = self.evidence, self._now_s()
+        return bool(evidence.start_s) and not evidence.timeline.repeats_words and not (
+            any(0.0 < evidence.start_s + fault.at_s - now_s < 1.0
+                for fault in evidence.timeline.faults)
+            or any(record.ended_s is None or now_s < record.ended_s + FAULT_NEAR_S
+                   for record in evidence.faults))
 
     def _check(self) -> None:
         """Raise ProcessDied when a process ended that the fleet needs; look after its page."""

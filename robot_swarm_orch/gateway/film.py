@@ -27,7 +27,7 @@ class Film:
         self._port, self._hub = port, hub
         self._period_s = config.telemetry_period_s
         self._linger_s = config.history_s if config.desk else 0.0
-        self._always = config.record_always
+        self._always = config.record_always and self._linger_s > 0.0
         self._watched_s = -inf
         self._wanted, self._rolling = asyncio.Event(), asyncio.Event()
         self._turning: Optional[asyncio.Task] = None

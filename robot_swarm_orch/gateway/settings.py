@@ -80,7 +80,8 @@ class GatewayConfig:
         600.0, 'how far the page can look back, and how long recording goes on after the last '
         'viewer has left [s]; 0: nothing is recorded', 0.0, 86_400.0)
     record_always: bool = param(
-        False, 'record the history and the heat map without viewers too; costs CPU time')
+        True, 'record the history and the heat map without viewers too; false saves CPU time, and '
+        'is the default in simulated fleets')
     webhooks_file: str = param(
         '', 'who is sent events of orders by HTTP (docs/gateway.md); empty: nobody')
     webhooks_dir: str = param(

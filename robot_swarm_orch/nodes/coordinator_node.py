@@ -31,6 +31,8 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.picture import waits_to_json
 from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401: released name
+    Cadence, TICKS_AT_ONCE)
 from robot_swarm_orch.nodes.coordinator.floor_watch import FloorWatch
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
 from robot_swarm_orch.nodes.coordinator.kept_site import KeptSite
@@ -61,12 +63,8 @@ from robot_swarm_orch.types import Mode
 
 # A follower empties its unread queues this often, so that it starts to lead with fresh words [s].
 DISCARD_PERIOD_S = 0.5
-# Each step hands the replica so many ticks; messages bring it up to date between.
-TICKS_AT_ONCE = 2
 # Who belongs to no group says so after this long [s].
 OUTSIDE_S = 3.0
-# Simulation time waits for a step that is later than this share of the shortest election timeout.
-SLACK = 0.45
 
 
 class CoordinatorNode(Host):
@@ -128,10 +126,11 @@ class CoordinatorNode(Host):
                                   secrets.randbits(62), self.clock.now_s())
         self._has_begun = False
         self._read_due_s = self._discard_due_s = 0.0
-        self._period_s = TICKS_AT_ONCE * config.tick_s
-        self._pace = Pace(self._period_s, self.metrics, 'consensus_', self.clock.now_s)
-        self.pulse = Pulse(self._period_s, self._tick, self._ears, self._hear, self.clock,
-                           SLACK * config.election_min_s)
+        self._cadence = Cadence(config)
+        period_s = self._cadence.busy_period_s
+        self._pace = Pace(period_s, self.metrics, 'consensus_', self.clock.now_s)
+        self.pulse = Pulse(period_s, self._tick, self._ears, self._hear, self.clock,
+                           self._cadence.slack_s(period_s), on_grid=False)
 
     def _open(self, placement) -> None:
         """Open all endpoints; those of the enrolled robots too, before they are needed."""
@@ -210,15 +209,27 @@ class CoordinatorNode(Host):
         if not self._takes_part(now_s):
             self._raft_in.discard()
             return
+        follows = replica.hears_leader(now_s) and not self._is_elected
+        if follows:
+            replica.tick(now_s - self._cadence.busy_period_s)  # that time was before this message
         # Before the time that has passed counts: whoever was held up has not lost its leader.
         self._listen()
         replica.tick(now_s)
+        if follows and self._cadence.steps_early(now_s):
+            self.pulse.hurry(0.0)
         if replica.leads:
+            if ears.is_called or not ears.heard_only(self._raft_in):
+                self._cadence.note_work(now_s)
+                self.pulse.hurry(self._cadence.busy_period_s)
             if ears.is_called or self._door.is_reading:
                 self._serve(now_s, 0 if replica.is_behind else ORDERS_AT_ONCE)
             elif not ears.heard_only(self._raft_in):
                 self._door.serve(now_s, ORDERS_AT_ONCE)
         self._send(replica.poll(self.clock.now_s(), hurries=True))
+
+    @property
+    def _is_elected(self) -> bool:
+        return self._replica.raft.leader_id == self._config.node_id
 
     def _listen(self) -> None:
         """Hand the Raft messages that have come to the replica."""
@@ -258,6 +269,7 @@ class CoordinatorNode(Host):
         """Run one period of the consensus clock; ConfigError when this one has to give way."""
         if not self.active:
             return
+        self._pace.expect(self.pulse.due_s, self.pulse.period_s)
         with self._pace:
             now_s = self.clock.now_s()
             self._tell_presence(now_s)
@@ -270,18 +282,9 @@ class CoordinatorNode(Host):
                     self._replica.speakers = self._presence.speakers(now_s)
                 self._step(now_s)
                 self._has_begun = True
-                self.pulse.period_s = self._pace.period_s = self._next_period_s(now_s)
-
-    def _next_period_s(self, now_s) -> float:
-        """Return the time to the next step: longest for a follower that has just had a message."""
-        config, replica = self._config, self._replica
-        if not replica.hears_leader(now_s):
-            return config.tick_s  # when an election is near, each tick counts
-        if replica.raft.leader_id == config.node_id:
-            return self._period_s
-        # It steps again before its election can be due, and `Replica.tick` counts all of that.
-        return max(self._period_s, min(config.heartbeat_s, config.election_min_s
-                                       - 2.0 * config.heartbeat_s) - config.tick_s)
+                self.pulse.period_s = self._cadence.after_step(
+                    now_s, self._is_elected, self._replica.hears_leader(now_s))
+                self.pulse.slack_s = self._cadence.slack_s(self.pulse.period_s)
 
     def _step(self, now_s) -> None:
         """Let the replica work, and read what it wants to hear."""
@@ -289,6 +292,9 @@ class CoordinatorNode(Host):
         for msg in self._alarms_in.all():
             replica.hear_alarm(read_alarm(msg))
         self._floor.hear(now_s, replica.leads)
+        if not self._is_elected:
+            # A follower counts one heartbeat of time in one go, and it has listened for two.
+            replica.tick(self.pulse.due_s - self._config.heartbeat_s)
         replica.tick(now_s)
         orders_at_once = 0 if replica.is_behind else ORDERS_AT_ONCE
         if now_s >= self._read_due_s:
@@ -308,6 +314,8 @@ class CoordinatorNode(Host):
         """Read what robots say; return how many orders to take in along with it."""
         period_s, replica = self._config.traffic_period_s, self._replica
         done, lag_s = self._talk.hear(now_s), self.clock.now_s() - self._read_due_s
+        if not done or replica.is_behind:
+            self._cadence.note_work(now_s)
         if not done and lag_s < period_s:
             return orders_at_once
         # A reading that is not done by when the next is due counts as well: it may never be.
@@ -352,7 +360,7 @@ class CoordinatorNode(Host):
         wire.set_time(self.clock.ros_ns())
         wire.group_id = self._replica.raft.group_id
         if outputs.lease is not None:
-            self._lease_out.send(wire.write_lease(outputs.lease))
+            self._lease_out.send(wire.lease_to_send(outputs.lease))
         self._talk.tell(outputs.grants, outputs.commands)
         for status in outputs.statuses:
             self._status_out.send(wire.status_to_send(status))

@@ -61,6 +61,10 @@ class Box:
 
     newest_bytes = newest
 
+    def all_raw(self):
+        """Return what has come since, serialized."""
+        return [msg if isinstance(msg, bytes) else serialize_message(msg) for msg in self.all()]
+
     def all_told(self):
         """Return what has come since, as if it had come just now."""
         return [(msg, {'received_timestamp': time.time_ns()}) for msg in self.all()]
@@ -96,8 +100,8 @@ class InputRig(Rig):
         super().__init__(line_site(30), config, 0)
         self.ears = FleetEars(
             None, self.boxes, self.wire, ('r1',), SimpleNamespace(
-                received_bytes=self.box('robot_state').all), PeerTable(config.peer_forget_s), None,
-            Atlas(Chart(self.site, Planner(self.site, config)), None))
+                received_bytes=self.box('robot_state').all_raw), PeerTable(config.peer_forget_s),
+            None, Atlas(Chart(self.site, Planner(self.site, config)), None))
         self.event_log = EventLog('rig')
         fleet = SimpleNamespace(report=self.box('report'), ack=self.box('ack'),
                                 bid=self.box('bid'), news=Box(), zones=Box())
@@ -148,7 +152,7 @@ class InputRig(Rig):
             header=Header(stamp=stamp, frame_id='laser'), angle_min=-pi, angle_max=pi,
             angle_increment=2.0 * pi / BEAMS, range_min=0.1, range_max=20.0,
             ranges=ranges.astype(np.float32).tolist()), True)
-        self.say('battery_state', BatteryState(percentage=0.8))
+        self.say('battery_state', BatteryState(percentage=0.8), True)
         self.say('load_state', write_load_reading(self.load, 'r1', Header(stamp=stamp)))
         if self.agent.config.camera:
             sight = t.Sight(self.clock_ahead_s + seen.taken_s, False, 0.0, 9.0, seen.pose)
@@ -171,7 +175,7 @@ class InputRig(Rig):
             t.FloorNews('r2', round(1e3 * now_s), (t.Sighting(5, 'box', 1.0),))))
         self.say('robot_state', self.wire.write_state(t.Peer(
             'r2', 9, 1, t.Mode.AUTOMATIC, t.Pose(self.base.x, 9.0, 0.0), t.STANDSTILL, 0.7, (),
-            now_s)), True)
+            now_s)))
         for command in self.next_mail.pop('commands', ()):
             self.say('command', self.wire.write_command(command))
 
@@ -183,9 +187,8 @@ class InputRig(Rig):
         self.agent.charts = self.ears.charts()
         self.ears.hear_news(now_s, self.agent.notes.board)
         self.hosted.tick(self.ears.hear(now_s, True))
-        for msg in self.box('report').all():
-            self.report = self.wire.read_report_bytes(
-                msg if isinstance(msg, bytes) else serialize_message(msg))
+        for data in self.box('report').all_raw():
+            self.report = self.wire.read_report_bytes(data)
             self.mail.append((now_s + self.answer_s, self.report))
         self.acks += [self.wire.read_ack(msg) for msg in self.box('ack').all()]
         motion = self.box(topics.CMD_VEL.key).newest()

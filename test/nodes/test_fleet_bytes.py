@@ -13,11 +13,16 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
-from robot_swarm_orch.msg import RobotState  # noqa: E402
+from robot_swarm_orch.msg import MovementAuthority, RobotState  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa: E402
-from robot_swarm_orch.nodes.messages.fleet_bytes import sound_state  # noqa: E402
+from robot_swarm_orch.nodes.messages.fleet_bytes import sound_grant, sound_state  # noqa: E402
+from robot_swarm_orch.nodes.messages.lease_bytes import LeaseReader  # noqa: E402
+from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
+    read_battery, read_battery_bytes)
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
-from robot_swarm_orch.types import Vow  # noqa: E402
+from robot_swarm_orch.types import Grant, GrantStatus, Vow  # noqa: E402
+from sensor_msgs.msg import BatteryState  # noqa: E402
+from std_msgs.msg import Header  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 import wire_values as v  # noqa: E402,I100
@@ -60,6 +65,26 @@ def test_a_valid_state_is_read_without_its_message(wire, time_ns, state):
         deserialize_message(data, RobotState), 3.0)
 
 
+@SEEDED
+@given(WIRES, GRANTS, v.numbers)
+def test_an_authority_is_read_as_its_message_is_and_a_plain_one_without_it(wire, grant, group):
+    wire.group_id = group
+    for value in (grant, replace(grant, status=GrantStatus.VALID, reason='')):
+        data = serialize_message(wire.write_grant(value))
+        expected = wire.read_grant(deserialize_message(data, MovementAuthority))
+        assert wire.read_grant_bytes(data) == expected
+    assert sound_grant(data, wire.site_id, v.NODE_COUNT) == expected
+
+
+@pytest.mark.parametrize('wrong', [
+    {'nodes': (v.NODE_COUNT,)}, {'advice': v.NODE_COUNT}, {'advice': -2}, {'term': 1 << 62},
+    {'successions': ((v.NODE_COUNT, 1),)}, {'robot': '1 x'}, {'commit_index': 1 << 62}])
+def test_an_invalid_authority_is_rejected(wrong):
+    wire = Wire(v.SITE, v.NODE_COUNT)
+    with pytest.raises(WireError, match='MovementAuthority'):
+        wire.read_grant_bytes(wire.grant_to_send(replace(Grant('r1', 1, 1, 1, 1, 1, ()), **wrong)))
+
+
 @settings(SEEDED, max_examples=1000)
 @given(STATES, st.data())
 def test_a_damaged_state_passes_only_if_its_message_does(state, draws):
@@ -80,3 +105,24 @@ def test_a_damaged_state_passes_only_if_its_message_does(state, draws):
 def test_a_state_of_another_site_is_rejected_by_name(state):
     with pytest.raises(WireError, match='RobotState.site_id'):
         Wire('south').read_state_bytes(Wire('north').state_to_send(state), 0.0)
+
+
+@SEEDED
+@given(WIRES, v.VALUES['lease'], v.VALUES['lease'], v.numbers)
+def test_leases_are_written_and_read_as_their_messages_are(wire, lease, other, group):
+    wire.group_id, reader = group, LeaseReader()
+    later = replace(other, heard=tuple((robot, 7) for robot, _ in lease.heard))
+    for value in (other, lease, later):
+        data = wire.lease_to_send(value)
+        assert_same(data, wire.write_lease(value))
+        fields = reader.fields(data)
+        assert wire.read_lease(fields) == replace(value, group_id=group)
+    assert isinstance(fields, tuple) == bool(lease.heard), 'known robots need no message'
+
+
+@pytest.mark.parametrize('percentage, present', [(0.4, True), (0.0, True), (0.0, False)])
+def test_a_battery_is_read_as_its_message_is(percentage, present):
+    data = serialize_message(BatteryState(header=Header(frame_id='r1/base'), voltage=48.0,
+                                          percentage=percentage, present=present))
+    assert repr(read_battery_bytes(data)) == repr(
+        read_battery(deserialize_message(data, BatteryState)))

@@ -47,6 +47,9 @@ class Inbox:
 
     newest_bytes = newest
 
+    def all_raw(self):
+        return [serialize_message(msg) for msg in self.all()]
+
 
 class Outlet:
     """Keeps what was sent."""

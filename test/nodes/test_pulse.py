@@ -78,3 +78,15 @@ def test_steps_that_a_stall_left_out_are_left_out_and_the_grid_stays(beating):
     pulse.beat()
     pulse.beat()
     assert done == ['step', 'step'] and clock.now_s == pytest.approx(100.06)
+
+
+def test_off_the_grid_a_late_step_shifts_the_next_and_a_message_can_bring_it_forward(beating):
+    clock, ears, done, _ = beating
+    pulse = Pulse(0.1, lambda: done.append('step'), lambda: ears, lambda: pulse.hurry(0.0),
+                  on_grid=False)
+    clock.now_s += 0.03
+    pulse.beat()
+    assert pulse.due_s == pytest.approx(100.13)
+    ears.words = 1
+    pulse.beat()
+    assert done == ['step', 'step'] and clock.now_s == pytest.approx(100.03)

@@ -7,7 +7,9 @@ from math import inf, nan
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
+from robot_swarm_orch.msg import SimulationAck, SimulationTime  # noqa: E402
 from robot_swarm_orch.nodes.messages import simulation_wire as wire  # noqa: E402
 from robot_swarm_orch.simtime.state import ClockState, Command, Control, TickAck  # noqa: E402
 
@@ -23,10 +25,16 @@ def test_values_arrive_as_they_were_sent():
 
 
 def test_steady_clock_and_process_id_of_another_machine_are_not_used():
-    time_msg, ack_msg = wire.write_time(STATE, 'north'), wire.write_ack(ACK, 'north')
+    time_msg = deserialize_message(wire.write_time(STATE, 'north'), SimulationTime)
+    ack_msg = deserialize_message(wire.write_ack(ACK, 'north'), SimulationAck)
+    assert (time_msg.limit, time_msg.request_id, ack_msg.until) == (20.1, 7, 20.2)
     time_msg.host = ack_msg.host = 'another'
-    assert wire.read_time(time_msg, 9000.0).steady_s == 9000.0
-    assert wire.read_ack(ack_msg).pid == 0
+    assert wire.read_time(serialize_message(time_msg), 9e3) == STATE._replace(steady_s=9e3)
+    assert wire.read_ack(serialize_message(ack_msg)) == ACK._replace(pid=0)
+
+
+def test_a_message_that_is_longer_than_expected_is_read_by_ros():
+    assert wire.read_time(wire.write_time(STATE, 'north') + bytes(8), 50.3) == STATE
 
 
 @pytest.mark.parametrize('wrong', [{'rate': 0.0}, {'time_s': nan}, {'limit_s': 19.0},

@@ -19,7 +19,7 @@ from robot_swarm_orch.nodes.messages.cdr import (
 from robot_swarm_orch.nodes.messages.wire_checks import (
     COUNT_MAX, FAST_MPS, FAST_RADPS, is_robot_id, MODES, NODES_MAX, RADIUS_M, told, YAW_RAD)
 from robot_swarm_orch.site.format import FAR_M
-from robot_swarm_orch.types import Grant, Motion, Peer, Pose, Report, Vow
+from robot_swarm_orch.types import Grant, GrantStatus, Motion, Peer, Pose, Report, Vow
 
 # One word for each field: codes of `struct`, `$` for a string, `[...]` for a sequence. `$0` and
 # `[]` are the fields key_id and signature, which are always empty.
@@ -27,6 +27,7 @@ _HEAD = 'iI $ $ $ '
 _REPORT = _HEAD + 'QQQQQB [I] [I] qddffffQ $ ?ffB? [] $0 [] ? [I] [I]'
 _STATE = _HEAD + 'QQBddfffff [I] ?Q $0 [] [IQId]'
 _GRANT = _HEAD + 'QQQQQQB [I] qB $ $0 [] Q? [I] [Q] ?'
+_GRANT_START = Struct('<QQQQQQB3xI')  # from boot_id to the length of nodes
 _STATE_START = Struct('<QQB7xddfffffI')  # from boot_id to the length of held
 
 
@@ -132,14 +133,54 @@ def _vows(count: int) -> Struct:
     return Struct('<' + 'I4xQI4xd' * count)
 
 
+def _start(data: bytes, site: str) -> Tuple[str, int]:
+    """Return the robot of a message, '' unless it is valid, and where its numbers begin."""
+    start = aligned(behind_string(data, FRAME_AT), 4)
+    end = behind_string(data, behind_string(data, start))
+    return _sender(data[start:end][:256], site) if data.startswith(PLAIN) else '', aligned(end, 8)
+
+
+@lru_cache(maxsize=256)
+def _grant_rest(nodes: int) -> Struct:
+    """Return the layout of an authority without a reason, from `nodes` to `successions`."""
+    return Struct(f'<{nodes}I{4 * nodes % 8}xqB3xI4xI4xIQ?3xI')
+
+
+@lru_cache(maxsize=256)
+def _successions(count: int) -> Struct:
+    """Return the layout of the end of an authority, which begins at a multiple of 8."""
+    return Struct(f'<{count}II{(4 * count + 4) % 8 if count else 0}x{count}Q?')
+
+
+def sound_grant(data: bytes, site: str, node_limit: int) -> Optional[Grant]:
+    """Return the serialized MovementAuthority as `Wire.read_grant` would, if it is a plain one."""
+    try:
+        robot, at = _start(data, site)
+        boot_id, site_hash, *numbers, status, count = _GRANT_START.unpack_from(data, at)
+        if count > NODES_MAX:
+            return None
+        rest, at = _grant_rest(count), at + _GRANT_START.size
+        (*nodes, advice, lookahead, reason_size, key_size, signature_size, group_id, stays,
+         count) = rest.unpack_from(data, at)
+        if (reason_size, key_size, signature_size) != (1, 1, 0) or count > NODES_MAX:
+            return None
+        *end, queue_moves = _successions(count).unpack_from(data, at + rest.size)
+    except StructError:
+        return None
+    if not (robot and status == GrantStatus.VALID and end[count] == count
+            and max(group_id, *numbers) < COUNT_MAX and advice >= -1
+            and max((advice, *nodes, *end[:count])) < node_limit):
+        return None
+    term, commit_index, ack_seq, heard_seq = numbers
+    return Grant(robot, boot_id, site_hash, term, ack_seq, heard_seq, tuple(nodes),
+                 GrantStatus.VALID, commit_index, advice, lookahead, '', group_id, stays,
+                 tuple(zip(end[:count], end[count + 1:])), queue_moves)
+
+
 def sound_state(data: bytes, site: str, node_limit: int, heard_s: float) -> Optional[Peer]:
     """Return the serialized RobotState as `Wire.read_state` would, None unless it is valid."""
-    if not data.startswith(PLAIN):
-        return None
     try:
-        start = aligned(behind_string(data, FRAME_AT), 4)
-        end = behind_string(data, behind_string(data, start))
-        robot, at = _sender(data[start:end][:256], site), aligned(end, 8)
+        robot, at = _start(data, site)
         (boot_id, seq, mode, x_m, y_m, yaw_rad, speed_mps, yaw_rate, error_m, radius_m,
          count) = _STATE_START.unpack_from(data, at)
         if count > NODES_MAX:

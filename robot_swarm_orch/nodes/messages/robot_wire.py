@@ -15,6 +15,7 @@ from nav_msgs.msg import Odometry as OdometryMsg
 from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes.messages import cdr
+from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.laser import BEAMS
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, FAST_MPS, FAST_RADPS, MASS_KG, member, or_nan, refuse, seconds_of, short_text, within)
@@ -171,9 +172,30 @@ def read_battery(msg: BatteryState) -> float:
 
     A driver that measures a voltage only leaves the rest of the message at zero.
     """
-    if not (msg.present or msg.percentage):
+    return _charge(msg, msg.percentage, msg.present)
+
+
+def _charge(msg, percentage: float, present: bool) -> float:
+    if not (present or percentage):
         return nan
-    return min(or_nan(msg, 'percentage', msg.percentage, 0.0, _OVERFULL), 1.0)
+    return min(or_nan(msg, 'percentage', percentage, 0.0, _OVERFULL), 1.0)
+
+
+# Of a BatteryState, from behind its header: percentage and present.
+_CHARGE = struct.Struct('<24xf3x?')
+_BATTERY = BatteryState()
+
+
+def read_battery_bytes(data: bytes) -> float:
+    """Return what `read_battery` does, straight from the serialized message where it can."""
+    if not cdr.is_plain(data):
+        return read_battery(read_message(data, BatteryState))
+    try:
+        percentage, present = _CHARGE.unpack_from(
+            data, cdr.aligned(cdr.behind_string(data, cdr.FRAME_AT), 4))
+    except struct.error as error:
+        refuse(_BATTERY, 'header', f'the message ends early: {error}')
+    return _charge(_BATTERY, percentage, present)
 
 
 class ScanWriter:

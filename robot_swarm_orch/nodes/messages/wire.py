@@ -25,8 +25,9 @@ from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
 from robot_swarm_orch.nodes.messages.earlier_release import message_of, read_message
 from robot_swarm_orch.nodes.messages.fleet_bytes import (
-    grant_bytes, report_bytes, sound_state, state_bytes)
+    grant_bytes, report_bytes, sound_grant, sound_state, state_bytes)
 from robot_swarm_orch.nodes.messages.floor_wire import FloorWire
+from robot_swarm_orch.nodes.messages.lease_bytes import lease_bytes, LeaseReader
 from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
 from robot_swarm_orch.nodes.messages.order_wire import OrderWire
@@ -65,7 +66,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
         self.refusals = {}  # kind of refusal -> the last text
         self.refused = ''
         self._node_limit = node_count or 1 << 31
-        self._stamp = Time()
+        self._stamp, self._lease_reader = Time(), LeaseReader()
         self._header = Header(stamp=self._stamp, frame_id=map_frame)
         self._report = RobotReport(header=self._header, site_id=site_id)
         self._state = RobotState(header=self._header, site_id=site_id)
@@ -247,6 +248,15 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
             report_period=float(value.report_period_s), group_id=self.group_id,
             open_nodes=value.open_nodes)
 
+    def lease_to_send(self, value: Lease) -> bytes:
+        """Return a lease for a publisher."""
+        return lease_bytes(self._header, self.site_id, self.group_id, value)
+
+    def lease_messages(self, inbox) -> list:
+        """Return the new messages of a subscription to leases, for `read_lease`."""
+        return list(filter(None, [self.hear(self._lease_reader.fields, data)
+                                  for data in inbox.all_raw()]))
+
     def read_lease(self, msg: FleetLease) -> Lease:
         """Return a lease with all pairs of robot and newest report heard."""
         self._site(msg)
@@ -278,6 +288,11 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
         """Return a movement authority for a publisher: its bytes, or else its message."""
         return (grant_bytes(self._header, self.site_id, self.group_id, value)
                 or self.write_grant(value))
+
+    def read_grant_bytes(self, data: bytes) -> Grant:
+        """Return what `read_grant` does, of a serialized message."""
+        return (sound_grant(data, self.site_id, self._node_limit)
+                or self.read_grant(read_message(data, MovementAuthority)))
 
     def read_grant(self, msg: MovementAuthority) -> Grant:
         """Return a movement authority."""

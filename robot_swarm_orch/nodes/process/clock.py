@@ -10,7 +10,7 @@ checks and shutdown are about the machine and read the steady clock directly.
 from math import inf
 import os
 import time
-from typing import Any, Callable, Optional
+from typing import Callable, Optional
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
@@ -121,9 +121,9 @@ class ObserverClock(SteadyClock):
 
     def poll(self) -> None:
         """Take in what the simulator has published."""
-        msg: Any = self._inbox.newest()
+        data = self._inbox.newest_bytes()
         steady_s = time.monotonic()
-        state = None if msg is None else self._wire.hear(read_time, msg, steady_s)
+        state = None if data is None else self._wire.hear(read_time, data, steady_s)
         self._follower.update(steady_s, state)
         if state is not None:
             self.run = max(self.run, state.run)

@@ -236,6 +236,8 @@ class Inbox:
 
     def all_raw(self, most: int = 0) -> List[bytes]:
         """Return all new messages as serialized bytes, oldest first; `most` as in `all`."""
+        if not self.has_news:
+            return []
         result: List[bytes] = []
         message, take = self.message, self._take
         for _ in range(most or self._limit):

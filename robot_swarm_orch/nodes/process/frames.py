@@ -44,7 +44,7 @@ STREAMS: Mapping[str, str] = {
 FRAME_BYTES = 60_000
 """More data is split into several frames, so that each fits one UDP datagram."""
 
-CHECK_PERIOD_S = 0.25
+CHECK_PERIOD_S = 0.5
 """Publishers count their subscriptions this often [s, real]."""
 
 
@@ -223,7 +223,7 @@ class FramedInbox:
 
     def all_raw(self) -> List[bytes]:
         """Return all new messages as serialized bytes."""
-        plain = self._plain.all_raw() if self._plain.has_news else []
+        plain = self._plain.all_raw()
         return self._framed() + plain if self._queue else plain
 
     def all(self) -> List[Any]:
@@ -233,6 +233,9 @@ class FramedInbox:
 
     def newest_bytes(self) -> Optional[bytes]:
         """Return the newest message as it was serialized, None if there is no new one."""
+        plain, queue = self._plain, self._queue
+        if not plain.has_news and len(queue) <= 1:
+            return plain.verified(queue.pop()) if queue else None
         found = self.all_raw()
         return found[-1] if found else None
 

@@ -62,11 +62,15 @@ class LatchedInbox:
 
     def all(self) -> list:
         """Return all new messages, what was said before first."""
+        if not (self._kept.has_news or self._live.has_news):
+            return []
         words = self._kept.all_told() + self._live.all_told()
         return [msg for _, msg in self._fresh(words)] if words else words
 
     def newest(self) -> Any:
         """Return the newest message, None when nothing new was heard; history is never news."""
+        if not (self._kept.has_news or self._live.has_news):
+            return None
         kept, live = self._kept.all_told(), self._live.all_told()
         if not (kept or live):
             return None

@@ -35,6 +35,10 @@ class Pace:
         metrics.count(self._ticks, 0)
         metrics.count(self._overruns, 0)
 
+    def expect(self, due_s: float, period_s: float) -> None:
+        """Say when the next tick is due, for a loop that follows no grid."""
+        self._due_s, self.period_s = due_s, period_s
+
     def __enter__(self):
         """Note the start of a tick."""
         self._real_s = monotonic()

@@ -28,14 +28,15 @@ class Pulse:
                  ears: Optional[Callable[[], Ears]] = None,
                  hear: Optional[Callable[[], None]] = None,
                  clock: Optional[SteadyClock] = None, slack_s: float = 0.0,
-                 phase_s: Optional[float] = None):
+                 phase_s: Optional[float] = None, on_grid: bool = True):
         """
         Make the first step due now, or at the next time that is `phase_s` modulo the period.
 
         clock: the steady one if None. slack_s: simulation time waits for a step that is this late.
+        Without `on_grid`, each step is due a period after the one before began.
         """
         self.period_s, self._step, self._ears, self._hear = period_s, step, ears, hear
-        self._clock, self._slack_s = clock or SteadyClock(), slack_s
+        self._clock, self.slack_s, self._on_grid = clock or SteadyClock(), slack_s, on_grid
         self._clock.poll()
         self._run = self._clock.run
         self.due_s = self._clock.now_s()
@@ -45,10 +46,16 @@ class Pulse:
     def beat(self) -> None:
         """Wait for the next thing to do, and do it."""
         clock = self._clock
-        clock.acknowledge(self.due_s + self._slack_s, self._run)
+        clock.acknowledge(self.due_s + self.slack_s, self._run)
         if clock.wait(self.due_s, None if self._ears is None else self._ears()):
             self._hear()
         now_s = clock.now_s()
         if now_s >= self.due_s:
             self._step()
-            self.due_s += self.period_s * (1 + (now_s - self.due_s) // self.period_s)
+            missed = (now_s - self.due_s) // self.period_s
+            self.due_s = (self.due_s + self.period_s * (1 + missed) if self._on_grid
+                          else now_s + self.period_s)
+
+    def hurry(self, within_s: float) -> None:
+        """Make the next step due within a time; with 0 from `hear`, in this very beat."""
+        self.due_s = min(self.due_s, self._clock.now_s() + within_s)

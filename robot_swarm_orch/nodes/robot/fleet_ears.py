@@ -98,7 +98,7 @@ class FleetEars:
         groups lead, no lease counts.
         """
         fresh = []
-        for msg in self._leases_in.all():
+        for msg in self._wire.lease_messages(self._leases_in):
             newest = self._newest_lease.get(msg.group_id, (0, 0))
             if not self.leaders.hear(msg.group_id, now_s):
                 self._wire.counters.refuse('lease_two_groups')

@@ -110,7 +110,7 @@ class FleetRobot:
             self.stand()
             for stop in self._stops(shared):  # whoever starts this robot again must know of it
                 self.agent.latch.hear(stop)
-            self._keep()
+            self._keep(self._times()[0])
             return
         try:
             began = perf_counter()
@@ -125,12 +125,12 @@ class FleetRobot:
         except Exception as error:
             self.halt(error)
             raise
-        self._keep()
+        self._keep(self.inputs.now_s)
 
-    def _keep(self) -> None:
+    def _keep(self, now_s: float) -> None:
         """Write down what was heard of an emergency stop, now that the base has its speed."""
         if self.keeping is not None:
-            self.keeping.tick(self._times()[0])
+            self.keeping.tick(now_s)
 
     def halt(self, error: Exception) -> None:
         """Stand for good: the agent's state can no longer be trusted."""
@@ -143,13 +143,13 @@ class FleetRobot:
         """Return what the agent shall know: the newest sensor values, and the words heard."""
         wire = self._wire
         came = self._hear_base()
-        grants = self._words(self._grants_in, self._read_grant)
+        grants = self._words(self._grants_in.all_raw(), self._read_grant, 'MovementAuthority')
         program, (now_s, ros_ns) = self.program, self._times()
         body = program.sense(now_s, ros_ns * 1e-9, came, grants)
         if body is not None:
             self.place = (body.pose.x_m, body.pose.y_m)
         senses = self._senses(body, now_s)
-        commands = self._words(self._commands_in, wire.read_command)
+        commands = self._words(self._commands_in.all(), wire.read_command, 'TaskCommand')
         for command in commands:
             self._trail.command(command)
         return Inputs(
@@ -161,9 +161,9 @@ class FleetRobot:
             view=shared.view, call=shared.call, active=shared.active,
             is_hushed=program.is_hushed(now_s), **senses)
 
-    def _read_grant(self, msg: Any) -> Any:
-        """Return the movement authority in a message."""
-        return self._wire.read_grant(msg)
+    def _read_grant(self, data: bytes) -> Any:
+        """Return the movement authority in a serialized message."""
+        return self._wire.read_grant_bytes(data)
 
     def _stops(self, shared: Shared) -> Tuple[EmergencyStop, ...]:
         """Return the new acts on the emergency stop: of the fleet, then of this robot."""
@@ -175,9 +175,8 @@ class FleetRobot:
         """Return (level, sentence) of what is wrong with this robot and needs a person."""
         return self.program.troubles(now_s)
 
-    def _words(self, inbox: Inbox, read: Callable[[Any], Any]) -> tuple:
+    def _words(self, messages: list, read: Callable[[Any], Any], kind: str) -> tuple:
         """Return the new words to this robot; one to another robot is refused."""
-        messages = inbox.all()
         if not messages:
             return ()
         words = []
@@ -188,7 +187,7 @@ class FleetRobot:
             if word.robot == self.robot:
                 words.append(word)
             else:
-                self._wire.counters.refuse(f'{type(msg).__name__}.robot_id')
+                self._wire.counters.refuse(f'{kind}.robot_id')
         return tuple(words)
 
     def _tell(self, outputs: Outputs) -> None:
@@ -201,7 +200,7 @@ class FleetRobot:
         wire, fleet = self._wire, self._fleet
         wire.set_time(self._times()[1])
         if not outputs.by_hand:
-            self._drive(outputs.motion)
+            self._drive(outputs.motion, self.inputs.now_s)
         if outputs.report is not None:
             fleet.report.send(wire.report_to_send(outputs.report))
             waited_s = self.wait.hear(self.inputs.now_s, outputs.report)
@@ -240,15 +239,16 @@ class FleetRobot:
             self.stops[reason.name] = self.stops.get(reason.name, 0) + 1
         self.stopped = reason
 
-    def _drive(self, motion: Motion) -> None:
+    def _drive(self, motion: Motion, now_s: float) -> None:
         """Send a velocity to the base, if it is ours and moves by that."""
-        if not self.program.is_hushed(self._times()[0]):
+        if not self.program.is_hushed(now_s):
             self._move(motion)
 
     def stand(self) -> None:
         """Command standstill now; the base's own watchdog does the rest."""
-        self._drive(STANDSTILL)
-        if not self.program.is_hushed(self._times()[0]):
+        now_s = self._times()[0]
+        self._drive(STANDSTILL, now_s)
+        if not self.program.is_hushed(now_s):
             with suppress(Exception):  # the driver may be what halted the robot
                 self.agent.stand()
 

@@ -14,7 +14,7 @@ from robot_swarm_orch.nodes.messages import cdr
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
 from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.nodes.messages.robot_wire import (
-    MotionWriter, read_battery, read_load_reading, read_odometry_bytes, read_pose,
+    MotionWriter, read_battery_bytes, read_load_reading, read_odometry_bytes, read_pose,
     write_load_request, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -98,9 +98,9 @@ class HostedRobot(FleetRobot):
         hear = self._wire.hear
         msg = self._odom_in.newest_bytes()
         came = None if msg is None else self._heard(Reason.STALE_ODOM, self._read_odometry, msg)
-        msg = self._battery_in.newest()
+        msg = self._battery_in.newest_bytes()
         if msg is not None:
-            heard = hear(read_battery, msg)
+            heard = hear(read_battery_bytes, msg)
             self._battery = float('nan') if heard is None else heard
         msg = self._load_in.newest()
         if msg is not None:

@@ -134,7 +134,10 @@ class RobotHost(BodyHost):
                 charts = self._ears.charts()
                 for robot in self._hosted:
                     robot.agent.charts = charts
-            due, at_once = self._due(shared, now_s), BATCH_ROBOTS if self.shared.in_batches else 1
+            due, at_once = self._due(shared, now_s), 1
+            if self.shared.in_batches:
+                # With frames, nothing leaves before the last robot has ticked anyway.
+                at_once = BATCH_ROBOTS if frames is None else max(1, len(due))
             for first in range(0, len(due), at_once):
                 tick_together(due[first:first + at_once], shared, self._halted)
             if frames is not None:

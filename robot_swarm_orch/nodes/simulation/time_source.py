@@ -77,7 +77,7 @@ class TimeSource(SteadyClock):
         if self._until_s == -inf:
             return  # nobody shall start before the world exists
         pacer, hear, steady_s = self._pacer, self._wire.hear, time.monotonic()
-        for ack in filter(None, [hear(read_ack, msg) for msg in self._acks.all()]):
+        for ack in filter(None, [hear(read_ack, data) for data in self._acks.all_raw()]):
             pacer.acknowledge(steady_s, ack)
         received: List[Any] = [hear(read_control, msg) for msg in self._commands.all()]
         controls = [*filter(None, received), *self.controls()]

@@ -28,7 +28,7 @@ from robot_swarm_orch.nodes.process.sealing import guard_of_user
 from robot_swarm_orch.nodes.trials.late_words import LateWords
 from robot_swarm_orch.types import Order
 
-LOOK_EVERY_S = 0.05  # leases and statuses bear their own times
+LOOK_EVERY_S = 0.2  # leases and statuses bear their own times
 REPORTS_EVERY_S = 0.05  # their queue holds a fleet's reports of a longer time
 SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this much
 
@@ -113,7 +113,7 @@ class DemoClient:
         if not self.has_time:
             return
         wire, observation = self._wire, self._observation
-        for msg in self._leases.all():
+        for msg in wire.lease_messages(self._leases):
             lease = wire.hear(wire.read_lease, msg)
             if lease is not None:
                 observation.hear_lease(self._sent_s(msg.header.stamp, now_s), lease)

@@ -9,7 +9,10 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 from rclpy.node import Node
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.msg import MovementAuthority
+from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
@@ -77,10 +80,11 @@ class HostedVehicle(FleetRobot):
             self._send(letter)
         return letters
 
-    def _read_grant(self, msg: Any) -> Any:
-        """Return the movement authority in a message, and note when it was sent."""
-        self._granted_s = msg.header.stamp.sec + 1e-9 * msg.header.stamp.nanosec
-        return super()._read_grant(msg)
+    def _read_grant(self, data: bytes) -> Any:
+        """Return the movement authority in a serialized message, and note when it was sent."""
+        grant = super()._read_grant(data)
+        self._granted_s = seconds_of(read_message(data, MovementAuthority).header.stamp)
+        return grant
 
     def _hear_base(self) -> Optional[Odometry]:
         """
