@@ -71,7 +71,7 @@
     pages: true  # serve the description of the interface at /docs, /openapi.json
     desk: true  # serve the page at /desk/ from which people see and run the fleet
     history_s: 600.0  # how far the page can look back, and how long recording goes on after the last viewer has left [s]; 0: nothing is recorded; 0.0 to 86400.0
-    record_always: false  # record the history and the heat map without viewers too; costs CPU time
+    record_always: true  # record the history and the heat map without viewers too; false saves CPU time, and is the default in simulated fleets
     webhooks_file: ''  # who is sent events of orders by HTTP (docs/gateway.md); empty: nobody
     webhooks_dir: ''  # folder that keeps how far each of them is, for when the gateway is started again
     demo_dir: ''  # folder through which the desk harms the fleet of `swarm demo`, which sets it; empty: this is no demo

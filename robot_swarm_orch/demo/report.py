@@ -24,12 +24,13 @@ DECISION_BOUND_S = 0.010
 ROUTE_BOUND_S = 0.050
 PERCEPTION_BOUND_S = 0.005
 OF_CAMERAS = ('perception_s', 'inference_s')
-TIMINGS = ('decision_s', 'route_s', 'commit_s', 'tick_s', *OF_CAMERAS)
-"""Distributions that the processes keep; those of cameras are empty without any."""
+OF_SIMULATION_TIME = ('decision_cpu_s', 'route_cpu_s')
+TIMINGS = ('decision_s', 'route_s', *OF_SIMULATION_TIME, 'commit_s', 'tick_s', *OF_CAMERAS)
+"""Distributions that the processes keep; some only with cameras or on simulation time."""
 ROBOT_MEMORY_BOUND = 256 * 1024 * 1024
 ROBOT_CPU_BOUND = 0.5
 # Bounds that a machine breaks which is too slow, and what follows from that.
-LATENESS = {'tick_overrun_ratio', 'decision_s', 'route_s', 'perception_s'}
+LATENESS = {'tick_overrun_ratio', 'decision_s', 'route_s', 'perception_s', *OF_SIMULATION_TIME}
 OF_LATENESS = {'robots_stopped_in_failover', 'resume_s_max', 'ghost_ratio'}
 # Of broken invariants all are counted, and so many described.
 VIOLATIONS_TOLD = 20
@@ -283,6 +284,9 @@ def _bounds(report: dict) -> List[Tuple[str, str, float, bool]]:
     def above(value, bound):
         return value is not None and value > bound
     ratio = report['ghost_ratio']
+    # Simulation time lets a fleet fill the cores, so waiting for one is not held against it.
+    decision, route = (OF_SIMULATION_TIME if report.get('simulation_time')
+                       else ('decision_s', 'route_s'))
     # A process that was frozen on purpose has left its ticks out.
     ticked = not any(fault.startswith(f'{FREEZE_EDGE}@') for fault in (
         *report['faults'], *(one['fault'] for one in report['fault_figures'])))
@@ -298,10 +302,8 @@ def _bounds(report: dict) -> List[Tuple[str, str, float, bool]]:
         ('tick_overrun_ratio', 'under', OVERRUN_RATIO_BOUND,
          ticked and report['tick_overrun_ratio'] is not None
          and report['tick_overrun_ratio'] >= OVERRUN_RATIO_BOUND),
-        ('decision_s', 'under', DECISION_BOUND_S,
-         above(report['decision_s']['p99'], DECISION_BOUND_S)),
-        ('route_s', 'under', ROUTE_BOUND_S,
-         above(report['route_s']['p99'], ROUTE_BOUND_S)),
+        (decision, 'under', DECISION_BOUND_S, above(report[decision]['p99'], DECISION_BOUND_S)),
+        (route, 'under', ROUTE_BOUND_S, above(report[route]['p99'], ROUTE_BOUND_S)),
         ('perception_s', 'under', PERCEPTION_BOUND_S,
          above(report['perception_s']['p99'], PERCEPTION_BOUND_S)),
     ]

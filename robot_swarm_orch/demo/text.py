@@ -4,7 +4,7 @@
 
 from typing import List, Optional
 
-from robot_swarm_orch.demo.report import OF_CAMERAS, TIMINGS
+from robot_swarm_orch.demo.report import OF_CAMERAS, OF_SIMULATION_TIME, TIMINGS
 
 _MIB = 1024 * 1024
 # What viewers of the page might change, and where it stands in a half of the run.
@@ -75,7 +75,7 @@ def _timings(report: dict) -> List[str]:
     lines = [f'  {"[ms]":34}{"p50":>9}{"p99":>9}{"max":>9}{"count":>10}']
     for name in TIMINGS:
         summary = report[name]
-        if not summary['count'] and name in OF_CAMERAS:
+        if not summary['count'] and name in OF_CAMERAS + OF_SIMULATION_TIME:
             continue
         cells = ''.join(f'{1000 * summary[key]:9.2f}' if summary[key] is not None
                         else f'{"-":>9}' for key in ('p50', 'p99', 'max'))

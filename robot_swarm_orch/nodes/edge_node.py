@@ -68,7 +68,9 @@ class EdgeNode(RosBases, RobotHost):
         if robot not in self._drivers:
             self._drivers[robot] = make_driver(self._options.driver, robot, self._config, self)
         agent = self._agent(robot, self._drivers[robot])
-        return self._body(agent, node, self._fleet, self._ears.stops_in)
+        hosted = self._body(agent, node, self._fleet, self._ears.stops_in)
+        hosted.decision_cpu = self._cpu_histogram('decision_cpu_s')
+        return hosted
 
 
 def main(args=None) -> None:

@@ -195,6 +195,10 @@ FAMILIES: Tuple[Family, ...] = (
     Family('simulation_stalled_seconds_total', COUNTER,
            'Time that the simulated world lost because the cores were full.', 'simulation',
            {'sim_stalled_s': ()}),
+    Family('simulation_decision_cpu_seconds', HISTOGRAM,
+           'CPU time of the decisions of a robot (`decision`) and of its routes (`route`), on '
+           'simulation time.', 'robots', {'decision_cpu_s': ('decision',),
+                                          'route_cpu_s': ('route',)}, ('kind',)),
     Family('simulation_real_time_factor_ratio', GAUGE,
            'Simulated seconds per real second of late, on simulation time; 0 while paused.',
            'simulation', {'sim_real_time_factor': ()}),

@@ -1554,6 +1554,7 @@ types:
   - uint8 command
   - float64 value
   - uint64 request_id
+  - string reason
   robot_swarm_orch/msg/SimulationTime:
   - string site_id
   - string host

@@ -137,7 +137,7 @@ def test_sensors_are_kept_until_something_newer_is_heard():
     rig = Rig()
     assert rig.tick().odometry is None
     rig.put('odom', odometry(1.0))
-    rig.put('battery_state', BatteryState(percentage=0.5))
+    rig.put('battery_state', serialize_message(BatteryState(percentage=0.5)))
     assert rig.tick().odometry.pose.x_m == 1.0
     inputs = rig.tick()
     assert inputs.odometry.pose.x_m == 1.0 and inputs.battery == 0.5
@@ -149,7 +149,7 @@ def test_a_sensor_value_that_makes_no_sense_changes_nothing_and_is_counted():
     rig.put('odom', odometry(1.0))
     rig.tick()
     rig.put('odom', odometry(float('nan')))
-    rig.put('battery_state', BatteryState(percentage=85.0))
+    rig.put('battery_state', serialize_message(BatteryState(percentage=85.0)))
     inputs = rig.tick()
     assert inputs.odometry.pose.x_m == 1.0 and isnan(inputs.battery)
     assert rig.wire.counters.refused == {'Odometry.pose': 1, 'BatteryState.percentage': 1}

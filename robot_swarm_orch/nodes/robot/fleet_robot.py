@@ -4,7 +4,7 @@
 
 from contextlib import suppress
 from dataclasses import replace
-from time import perf_counter
+from time import perf_counter, thread_time
 from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tuple
 
@@ -56,6 +56,7 @@ class FleetRobot:
         self.agent, self._node, self._wire, self._fleet = agent, node, wire, fleet
         self._times = host.times
         self._decision = metrics.histogram('decision_s')
+        self.decision_cpu: Any = None  # a Histogram, given by a host on simulation time
         self._header = wire.header(frame)
         self.ends: Dict[Any, Any] = {}  # topic -> what the robot has of it
         self._faults: Dict[Reason, str] = {}  # what is wrong with what the base says
@@ -113,13 +114,16 @@ class FleetRobot:
             self._keep(self._times()[0])
             return
         try:
-            began = perf_counter()
+            cpu_time = float if self.decision_cpu is None else thread_time
+            began, cpu_began = perf_counter(), cpu_time()
             self.inputs = self._inputs(shared)
-            hearing_s = perf_counter() - began
+            hearing_s, cpu_s = perf_counter() - began, cpu_time() - cpu_began
             yield
-            began = perf_counter()
+            began, cpu_began = perf_counter(), cpu_time()
             outputs = self.agent.tick(self.inputs)
             self._decision.observe(hearing_s + perf_counter() - began)
+            if self.decision_cpu is not None:
+                self.decision_cpu.observe(cpu_s + cpu_time() - cpu_began)
             yield
             self._tell(outputs)
         except Exception as error:

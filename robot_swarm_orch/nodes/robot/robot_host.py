@@ -4,7 +4,7 @@
 
 import random
 import secrets
-from time import perf_counter
+from time import perf_counter, thread_time
 from types import SimpleNamespace
 from typing import Any, Optional, Sequence
 
@@ -38,14 +38,15 @@ _SITE_PERIOD_S = 0.5
 class TimedPlanner:
     """A planner whose route decisions are timed."""
 
-    def __init__(self, planner: Planner, histogram: Histogram):
-        """Wrap a planner."""
+    def __init__(self, planner: Planner, histogram: Histogram, cpu: Optional[Histogram] = None):
+        """Wrap a planner; `cpu` gets the CPU time of each decision, too."""
+        self._cpu = cpu
         self._planner = planner
         self._histogram = histogram
 
     def for_robot(self, robot: str) -> 'TimedPlanner':
         """Return the planner for a robot, timed."""
-        return TimedPlanner(self._planner.for_robot(robot), self._histogram)
+        return TimedPlanner(self._planner.for_robot(robot), self._histogram, self._cpu)
 
     def route(self, *args: Any, **kwargs: Any) -> Any:
         """Return the planner's route."""
@@ -56,9 +57,11 @@ class TimedPlanner:
         return self._timed(self._planner.table_ahead, *args)
 
     def _timed(self, plan: Any, *args: Any, **kwargs: Any) -> Any:
-        began = perf_counter()
+        began, cpu_began = perf_counter(), thread_time()
         result = plan(*args, **kwargs)
         self._histogram.observe(perf_counter() - began)
+        if self._cpu is not None:
+            self._cpu.observe(thread_time() - cpu_began)
         return result
 
     def __getattr__(self, name: str) -> Any:
@@ -106,7 +109,12 @@ class RobotHost(BodyHost):
     def _planner_for(self, site: Site) -> Any:
         """Return a planner whose routes are timed."""
         tables = _TABLES_PER_ROBOT * len(self._robots)
-        return TimedPlanner(Planner(site, self._config, tables), self.metrics.histogram('route_s'))
+        return TimedPlanner(Planner(site, self._config, tables), self.metrics.histogram('route_s'),
+                            self._cpu_histogram('route_cpu_s'))
+
+    def _cpu_histogram(self, name: str) -> Optional[Histogram]:
+        """Return a histogram of CPU times on simulation time, where full cores are no fault."""
+        return self.metrics.histogram(name) if self.shared.simulation_time else None
 
     def _agent(self, robot: str, driver: Optional[MotionDriver],
                config: Optional[RobotConfig] = None) -> RobotAgent:
