@@ -46,8 +46,9 @@ def add_demo(verbs) -> None:
         'demo', help=help_of('demo'), description=_DEMO_HELP,
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
-    add('--robots', type=a_count, default=chosen.robots, metavar='N',
-        help='how many robots (default: %(default)s)')
+    add('--robots', type=a_count, default=None, metavar='N',
+        help=f'how many robots (default: {chosen.robots}; on a site of your own at most one for '
+        'each parking place and charger)')
     pace = command.add_mutually_exclusive_group()
     pace.add_argument('--speed', type=_a_speed, default=chosen.speed, metavar='FACTOR',
                       help='real-time factor to aim at, such as 0.5 or 2, or max (default: 1)')
@@ -141,10 +142,11 @@ def add_chaos(verbs) -> None:
 
 
 def _demo(options) -> int:
+    robots = options.robots or _usual_robots(options.site_file)
     if options.real_time:
-        _warn_if_too_many(options.robots)
+        _warn_if_too_many(robots)
     return _run(DemoOptions(
-        robots=options.robots, simulation_time=not options.real_time, speed=options.speed,
+        robots=robots, simulation_time=not options.real_time, speed=options.speed,
         robots_per_process=options.robots_per_process,
         coordinators=options.coordinators, duration_s=options.duration, seed=options.seed,
         faults=options.faults, out=options.out, site_file=options.site_file,
@@ -161,6 +163,16 @@ def _a_speed(text: str) -> float:
         return parse_speed(text)
     except ConfigError as error:
         raise argparse.ArgumentTypeError(str(error)) from error
+
+
+def _usual_robots(site_file: str) -> int:
+    """Return the default number of robots, or fewer on a site that cannot park so many."""
+    if not site_file:
+        return DemoOptions.robots
+    from robot_swarm_orch.site import load_site, PlaceKind
+    site = load_site(site_file)
+    places = sum(len(site.names_of(kind)) for kind in (PlaceKind.PARKING, PlaceKind.CHARGER))
+    return max(1, min(DemoOptions.robots, places))
 
 
 def _warn_if_too_many(robots: int) -> None:

@@ -198,7 +198,7 @@ FAMILIES: Tuple[Family, ...] = (
     Family('simulation_decision_cpu_seconds', HISTOGRAM,
            'CPU time of the decisions of a robot (`decision`) and of its routes (`route`), on '
            'simulation time.', 'robots', {'decision_cpu_s': ('decision',),
-                                          'route_cpu_s': ('route',)}, ('kind',)),
+                                          'route_cpu_s': ('route',)}, ('kind',), TICKS_S),
     Family('simulation_real_time_factor_ratio', GAUGE,
            'Simulated seconds per real second of late, on simulation time; 0 while paused.',
            'simulation', {'sim_real_time_factor': ()}),

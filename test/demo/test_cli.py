@@ -39,10 +39,10 @@ def test_every_verb_has_help(verb, capsys):
     assert '--' in text
 
 
-def test_the_demo_runs_a_hundred_robots_for_ten_minutes_unless_told_otherwise():
+def test_the_demo_runs_for_ten_minutes_unless_told_otherwise():
     options = parser().parse_args(['demo'])
     assert (options.robots, options.duration, options.seed, options.faults, options.out) == (
-        100, 600.0, 1, 'default', 'swarm-report')
+        None, 600.0, 1, 'default', 'swarm-report')
 
 
 @pytest.mark.parametrize('arguments', [

@@ -5,9 +5,11 @@
 import socket
 
 import pytest
+from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.cli import demo as command
 from robot_swarm_orch.cli import parser
 from robot_swarm_orch.demo.page import ADDRESS, free_port, has_display
+from robot_swarm_orch.site import load_site
 
 
 def test_a_port_that_somebody_listens_on_is_left_to_them():
@@ -68,3 +70,9 @@ def test_in_real_time_a_slow_machine_is_told_how_many_robots_fit(monkeypatch, ca
     options = chosen(monkeypatch, 'demo', '--real-time')
     assert (options.robots, options.simulation_time) == (100, False)
     assert 'runs about 42 robots in real time' in capsys.readouterr().out
+
+
+def test_a_small_site_gets_as_many_robots_as_it_can_park(monkeypatch):
+    site_file = str(share_dir() / 'config' / 'free_zone_site.yaml')
+    robots = chosen(monkeypatch, 'demo', '--site-file', site_file).robots
+    assert 1 < robots < 100 and len(load_site(site_file).place_robots(robots)) == robots

@@ -407,3 +407,13 @@ def test_the_stolen_share_counts_no_time_twice():
     assert stolen_ratio(before, after) == 0.05
     assert stolen_ratio(after, after) is None
     assert stolen_ratio(object(), object()) is None
+
+
+@pytest.mark.parametrize('name, passes', [('decision_s', True), ('decision_cpu_s', False)])
+def test_on_simulation_time_the_cpu_time_of_decisions_is_judged(name, passes):
+    evidence, slow = made.evidence('none'), made.healthy()
+    evidence.options = replace(evidence.options, simulation_time=True)
+    for _ in range(100):
+        slow.observe(name, 0.02)
+    evidence.observation.hear_metrics(0.0, 'edge', slow)
+    assert passes == (not any('decision' in failure for failure in verdict(evidence)['failures']))
