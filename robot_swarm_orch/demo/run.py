@@ -207,6 +207,7 @@ class Demo:
         self.run_number, supervisor = self._clock.run, self._supervisor
         self._injector.leave()
         self._client.close()
+        supervisor.kill(*set(supervisor.names) - {spec.name for spec in self._specs})
         for spec in self._specs:
             if supervisor.runs(spec.name):
                 supervisor.resume(spec.name)

@@ -125,6 +125,8 @@ class SimNode(Host):
         self.get_logger().info('the simulation is reset')
         self.run = self.clock.run
         self._truth.close()
+        self.traffic.clear()
+        self.traffic.settled = True
         self._world.reset()
         self._site_watch.go_back(self.site)
         self._begin_run()

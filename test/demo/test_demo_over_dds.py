@@ -11,6 +11,7 @@ import sys
 import time
 
 import pytest
+from robot_swarm_orch.bringup import one_host_environment
 
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
@@ -62,6 +63,22 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
     assert {process['name'] for process in report['processes']} - {'gateway'} == {
         'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge', 'demo'}
     assert (tmp_path / 'report.png').stat().st_size > 10_000
+    assert fleet_processes(tmp_path) == []
+
+
+def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_path):
+    process = demo(tmp_path, '--robots', '3', '--duration', '20', '--speed', 'max', '--no-gateway',
+                   '--faults', 'replace@2+2')
+    try:
+        assert any('started coordinator_c4' in line for line in process.stdout)
+        subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'sim', 'reset', '--timeout',
+                        '30'], env=one_host_environment(os.environ, DOMAIN), check=True)
+        text, _ = process.communicate(timeout=PATIENCE_S)
+    finally:
+        process.kill()
+    assert 'the demo starts again' in text and process.returncode == 0, text
+    report = json.loads((tmp_path / 'report.json').read_text())
+    assert report['tick_overrun_ratio'] == 0.0 and report['orders_in_history'] >= 10
     assert fleet_processes(tmp_path) == []
 
 

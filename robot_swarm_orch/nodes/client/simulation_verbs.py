@@ -27,6 +27,8 @@ def control_simulation(client: FleetClient, options: Any) -> int:
                            "command needs an operator's key")
         if command == Command.STEP:
             _finish_step(client, before.limit_s + options.value, options.timeout)
+        if command == Command.RESET and not options.json:
+            print('reset: robots, coordinators and orders start again')
     _print(client.clock.simulation or before, 1e-9 * client.now_ns(), options.json)
     return 0
 

@@ -147,6 +147,11 @@ class FollowerClock(ObserverClock):
         self._ears = Ears(node.context, (self._inbox,))
         self._until_s, self._acked_s = inf, -inf
 
+    @property
+    def is_connected(self) -> bool:
+        """Return whether messages pass both ways between this process and the simulator."""
+        return self.simulation is not None and self._outlet.listeners > 0
+
     def wait(self, due_s: float, ears: Optional[Ears] = None) -> bool:
         """Wait until `due_s` at the longest; return whether `ears` have received something."""
         state = self._follower.state

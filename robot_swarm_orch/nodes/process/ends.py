@@ -53,6 +53,11 @@ class Traffic:
         self.bytes_sent = self.bytes_heard = 0
         self.settled = False
 
+    def clear(self) -> None:
+        """Count from zero again, as a new process would; the endpoints are still there."""
+        self.sent = self.heard = self.changes = self.bytes_sent = self.bytes_heard = 0
+        self.settled = False
+
     def opened(self, count: int = 1) -> None:
         """Count endpoints made (or destroyed, negative)."""
         self.endpoints += count

@@ -192,11 +192,19 @@ class Host(LifecycleNode):
         """Start from empty state, because the simulation was reset."""
         self.get_logger().info('the simulation was reset: starting from empty state')
         self._take_down()
+        for counted in (self.metrics.counters, self.metrics.histograms,
+                        self.wire.counters.refused):
+            counted.clear()
+        self.traffic.clear()
+        self._window = Window()
         self._build()
+        self.traffic.settled = True
 
     def _build(self) -> None:
         self.clock.poll()
         self.run = self.clock.run
+        if isinstance(self.clock, FollowerClock):
+            self.clock.acknowledge(self.clock.now_s(), self.run)  # time waits while it is built
         if self.shared.frame_groups and self.uses_frames:
             self.endpoints.frames = Frames(self.endpoints, self._clock_node, self.wire,
                                            self.shared.frame_groups)
@@ -212,6 +220,7 @@ class Host(LifecycleNode):
             self.failure = error
             if not self.shared.autostart:
                 self.get_logger().fatal(f'cannot configure: {error}')
+            self.clock.acknowledge(inf)
             self._take_down()
             return TransitionCallbackReturn.FAILURE
         if self._health is None:

@@ -168,8 +168,7 @@ def _await_clock(host: Any, stop: _Stop) -> None:
     """Open the clock; a node of a simulated fleet cannot be built before it knows the time."""
     host.open_clock()
     late_s = time.monotonic() + SIMULATOR_LATE_S
-    while (isinstance(host.clock, FollowerClock) and host.clock.simulation is None
-           and not stop.asked):
+    while isinstance(host.clock, FollowerClock) and not (host.clock.is_connected or stop.asked):
         time.sleep(0.02)
         host.clock.poll()
         if time.monotonic() > late_s:

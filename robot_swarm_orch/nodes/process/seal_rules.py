@@ -79,6 +79,6 @@ RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in
     (topics.ROBOT_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS, kept=True)),
     (topics.ALARM, Rule(Proof.TAGS, _OPERATORS | _DEVICES, _COORDINATORS)),
     (topics.SIMULATION_TIME, Rule(Proof.TAGS, _DEVICES, _ALL)),
-    (topics.SIMULATION_ACK, Rule(Proof.TAGS, _ROBOTS | _COORDINATORS, _DEVICES)),
+    (topics.SIMULATION_ACK, Rule(Proof.TAGS, _ROBOTS | _COORDINATORS | _OPERATORS, _DEVICES)),
     (topics.SIMULATION_CONTROL, Rule(Proof.TAGS, _OPERATORS, _DEVICES)),
 )})
