@@ -111,7 +111,8 @@ def _add_place(command, chosen) -> None:
         'after others, and some have appointments')
     add_domain(command)
     add('--start-timeout', type=a_positive, default=chosen.start_timeout_s, metavar='SECONDS',
-        help='how long the start may take (default: %(default)g)')
+        help='how long the start may take, on simulation time for each 100 robots (default: '
+        '%(default)g)')
 
 
 def add_chaos(verbs) -> None:

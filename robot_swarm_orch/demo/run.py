@@ -281,11 +281,18 @@ class Demo:
     def _wait_until_ready(self) -> None:
         """Wait until all robots are enrolled and under way."""
         observation = self.evidence.observation
-        until_s = self._unpaused_s() + self.options.start_timeout_s / min(1.0, self.options.speed)
+        until_s = self._unpaused_s() + self._start_timeout_s()
         while observation.missing() or not observation.leader:
             self._turn()
             if self._unpaused_s() > until_s:
                 raise StartFailed(self._what_is_missing())
+
+    def _start_timeout_s(self) -> float:
+        """Return how long the start may take [s, real]; longer for a large or slow simulation."""
+        options = self.options
+        if not options.simulation_time:
+            return options.start_timeout_s
+        return options.start_timeout_s * max(1.0, options.robots / 100, 0.1 / options.speed)
 
     def _what_is_missing(self) -> str:
         """Say why the fleet is not ready."""
@@ -296,7 +303,7 @@ class Demo:
             silent = sum(robot not in observation.reports for robot in missing)
             words.append(f'{len(missing)} of {self.options.robots} robots are not under way '
                          f'({silent} unheard of; the first: {missing[0]})')
-        return (f'not ready after {self.options.start_timeout_s:g} s: {"; ".join(words)}. The '
+        return (f'not ready after {self._start_timeout_s():g} s: {"; ".join(words)}. The '
                 f'logs are in {self._work / "logs"}')
 
     def _go_on(self) -> None:
