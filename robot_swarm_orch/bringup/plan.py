@@ -168,7 +168,8 @@ def simulated_fleet(site_file: str, robots: int, **options) -> FleetPlan:
                               if site.footprint_of(robot) < site.footprint_radius_m}
     options.setdefault('site_id', site.name)
     size, given = _size_for(site), options.pop('robot_parameters', {})
-    unasked = {*size, 'in_batches', 'record_always'} - given.keys()  # so a parameter file has the last word
+    # A parameter file has the last word on these.
+    unasked = {*size, 'in_batches', 'record_always'} - given.keys()
     options['yielding'] = frozenset(options.get('yielding', ())) | unasked
     return FleetPlan(site_file=site_file, robots=ids, simulate=True,
                      robot_parameters={**size, **given}, **options)

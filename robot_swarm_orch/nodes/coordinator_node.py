@@ -215,7 +215,7 @@ class CoordinatorNode(Host):
         # Before the time that has passed counts: whoever was held up has not lost its leader.
         self._listen()
         replica.tick(now_s)
-        if follows and self._cadence.steps_early(now_s):
+        if follows and (self._is_elected or self._cadence.steps_early(now_s)):
             self.pulse.hurry(0.0)
         if replica.leads:
             if ears.is_called or not ears.heard_only(self._raft_in):

@@ -25,6 +25,7 @@ _MEANT: Dict[str, FrozenSet[str]] = {
     'robot': frozenset(('robot',)), 'perception': frozenset(('device',)),
     'all': frozenset((*ROLES, BASE)), 'people': frozenset(('operator',)),
     'viz': frozenset(('operator',)), 'RViz, Foxglove': frozenset(('operator',)),
+    'simulated fleet': frozenset(),  # frames are for processes of many robots, which no member is
     **{word: frozenset((BASE,)) for word in (
         'base', 'localisation', 'laser', 'camera', 'payload', 'panel', 'simulation')}}
 # What every node of ROS has: (kind, what it may, names).

@@ -173,7 +173,7 @@ def test_an_old_word_is_no_news_to_who_has_heard_a_newer_one():
     """A payload's state that was retransmitted late does not undo the state after it."""
     def inbox():
         queue = []
-        return SimpleNamespace(queue=queue, qos=profile(topics.LOAD_STATE),
+        return SimpleNamespace(queue=queue, qos=profile(topics.LOAD_STATE), has_news=True,
                                all_told=lambda: [queue.pop(0) for _ in range(len(queue))])
 
     def word(name, sent_ns):

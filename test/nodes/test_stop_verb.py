@@ -12,6 +12,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import parser  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402,I100
 from robot_swarm_orch.nodes.client.fleet_verbs import send_stop  # noqa: E402
+from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
 
 
 class Client:
@@ -21,6 +22,7 @@ class Client:
 
     def __init__(self):
         self.port, self.said, self._listener = self, [], None
+        self.clock = SteadyClock()
         self.radio = SimpleNamespace(listeners=lambda robot: 1)
 
     def listen(self, listener):
@@ -36,7 +38,7 @@ class Client:
     def run(self, asked):
         return asyncio.run(asked)
 
-    def now_ns(self):
+    def machine_ns(self):
         return 1
 
     async def stop(self, act, robot, patience_s):

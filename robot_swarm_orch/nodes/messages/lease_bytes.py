@@ -85,5 +85,6 @@ class LeaseReader:
         group_id, count = unpack_from('<QI', data, at + _END.size)
         if sizes != [1, 0] or 4 * count > len(data):
             return None
-        return FleetLease(Header(Time(*start[:2]), start[2]), *start[3:], robots, seqs, period_s,
-                          group_id, unpack_from(f'<{count}I', data, at + _END.size + 12))
+        return FleetLease._make((
+            Header(Time(*start[:2]), start[2]), *start[3:], robots, seqs, period_s, group_id,
+            unpack_from(f'<{count}I', data, at + _END.size + 12)))
