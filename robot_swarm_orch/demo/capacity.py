@@ -13,12 +13,12 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.site import load_site
 
 MOST, LEAST = 100, 5
-"""How many robots a demo has if nobody says how many."""
+"""The range of the estimate of how many robots run in real time."""
 # Robots tick late, now and then, once their fleet fills more of the cores than this.
 _FILLED = 0.5
 # A robot costs about so many times its ticks, messages and simulation included; coordinators, page
 # and judges take as much as so many ticks a period, however few robots there are.
-_PER_TICK, _BESIDE = 11.0, 200.0
+_PER_TICK, _BESIDE = 3.7, 180.0
 _ROBOTS, _JOIN_S, _SLICE_S, _SLICES = 8, 1.5, 0.1, 12
 
 
@@ -38,7 +38,7 @@ def robot_cores(tick_s: float, period_s: float = RobotConfig().tick_s) -> float:
 
 
 def robots_for_this_machine() -> int:
-    """Return how many robots a demo should have here; it takes a second or two to find out."""
+    """Return how many robots run in real time here; it takes a second or two to find out."""
     before, cpu_s, begun_s = psutil.cpu_times(), time.process_time(), time.monotonic()
     tick_s = measured_tick_s()
     own = (time.process_time() - cpu_s) / (time.monotonic() - begun_s)

@@ -18,7 +18,7 @@ from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
 class Client:
     """A fleet of r001 to r003, of which r003 does not obey; r009 is off."""
 
-    site_id, node = 'ring', None
+    site_id, node, is_paused = 'ring', None, False
 
     def __init__(self):
         self.port, self.said, self._listener = self, [], None
