@@ -41,7 +41,7 @@ def test_what_can_be_had_with_get_can_be_asked_for_with_head(rig, served):
     document = rig.call('GET', '/openapi.json').json()
     paths = [path.format(order_id='wms-1', robot=rig.robots[0], group='W1', load_id='PAL-7')
              for path, methods in document['paths'].items()
-             if 'get' in methods and not path.startswith(('/demo/', '/simulation'))  # it is neither
+             if 'get' in methods and not path.startswith(('/demo/', '/simulation'))  # is neither
              and not any(one['required'] for one in methods['get'].get('parameters', ())
                          if one['in'] == 'query')]
     assert len(paths) >= 10
