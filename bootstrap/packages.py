@@ -18,9 +18,7 @@ BUILD, DEMO, FULL = SETS = ('build', 'demo', 'full')
 GROUPS = {
     BUILD: ('Used by the package and by the message generators', 'Used to build',
             'Dependencies of the build'),
-    DEMO: ('Used by the package', 'Used by the gateway',
-           'Used to write .xlsx files, and to read back in tests what it wrote',
-           'Dependencies of the demo'),
+    DEMO: ('Used by the package', 'Used by the gateway', 'Dependencies of the demo'),
 }
 # Commands for which DEMO is enough with any arguments.
 DEMO_COMMANDS = frozenset("""
