@@ -313,9 +313,22 @@ class Follower:
         def missing(acceleration):
             """Return by how much the way that is needed exceeds the room [m]."""
             after = speed + acceleration * period
-            return (0.5 * (speed + after) * period + ahead
+            return (0.5 * (speed + after) * period + ahead + self._early_m(acceleration)
                     + self._reach_m(after, acceleration, slack) - room)
         return max(0.0, speed + period * _highest(missing, low, high))
+
+    def _early_m(self, acceleration: float) -> float:
+        """
+        Return how far a base that acts at once gets ahead of one that takes the full delay.
+
+        `actuation_delay_s` is an upper bound. A quicker base leads by the delay times the speed
+        that it still gains, and the jerk limit leaves no way to correct that afterwards.
+        """
+        if acceleration <= 0.0:
+            return 0.0
+        config = self.config
+        gain = acceleration * (config.tick_s + 0.5 * acceleration / config.jerk_mps3)
+        return config.actuation_delay_s * gain
 
     def _reach_m(self, speed, acceleration, slack):
         """Return the way to rest of a braking that keeps all limits, the limiter's too."""

@@ -32,8 +32,8 @@ SLIP = st.floats(-0.05, 0.05)
 QUICK = settings(max_examples=40, deadline=None,
                  phases=(Phase.explicit, Phase.reuse, Phase.generate, Phase.shrink))
 NEARLY = 1.0 + 1e-6
-# What the limiter may take off the follower's speed; the most on 1,200 paths is 0.0074 [m/s].
-TRIM_MPS = 0.01
+# What the limiter takes off by rounding alone [m/s].
+ROUNDING_MPS = 0.003
 
 
 def judge_commands(drive):
@@ -66,9 +66,20 @@ def test_on_any_path_all_limits_hold_and_the_limiter_has_nothing_to_cut(legs, co
                   delay_s=delay_s)
     drive.run(300.0)
     judge_commands(drive)
-    assert cut_mps(drive) < TRIM_MPS
+    assert cut_mps(drive) < ROUNDING_MPS
     assert drive.beyond_m < 0.005 and drive.stray_m < 0.04
     assert drive.to_end_m() <= config.arrive_m
+
+
+@pytest.mark.parametrize('delay_s', [0.0, 0.025])
+@pytest.mark.parametrize('tick_s', [0.05, 0.1])
+def test_a_base_that_acts_early_is_not_trimmed_when_it_brakes_out_of_acceleration(tick_s, delay_s):
+    config = RobotConfig(speed_mps=2.0, acceleration_mps2=1.5, brake_mps2=1.2, jerk_mps3=1.5,
+                         tick_s=tick_s)
+    for length_m in (2.0, 2.5, 3.0, 3.5, 4.0):
+        drive = Drive(path_site([length_m], [0.0]), range(2), config=config, delay_s=delay_s)
+        drive.run(30.0)
+        assert cut_mps(drive) < ROUNDING_MPS
 
 
 @pytest.mark.parametrize('delay_s, exact_m', [(0.05, 0.007), (0.025, 0.015), (0.0, 0.02)])
