@@ -13,15 +13,17 @@ from hashlib import blake2b
 import json
 import os
 from pathlib import Path
-import stat
 from typing import Any, Tuple
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.secret_files import is_private
 from robot_swarm_orch.signatures import ed25519_of_cryptography, keys_of
 from robot_swarm_orch.text_files import read_text
+from robot_swarm_orch.whole_files import write_whole
 
 SECRET_SIZE, PUBLIC_SIZE, HALF, ID_SIZE = 32, 64, 32, 4
 SUFFIX = '.key'
+PRIVATE = 0o600
 
 
 def key_id(public: bytes) -> bytes:
@@ -68,21 +70,18 @@ def verifier(public: bytes) -> Any:
 
 def write_private(path: Path, text: str) -> None:
     """Write a file that nobody else on this machine may read, whole or not at all."""
-    new = path.with_name(f'{path.name}.new')
-    new.unlink(missing_ok=True)
-    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), 'w',
-              encoding='utf-8') as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    new.replace(path)
+    write_whole(path, text.encode(), PRIVATE)
 
 
 def write_secret(path: Path, name: str, seed: bytes, authority: str) -> None:
     """Write the file of a member's secret; authority: public key of who signs the roster."""
-    write_private(path, json.dumps({
-        'name': name, 'secret': base64.b64encode(seed).decode(), 'authority': authority},
-        indent=1) + '\n')
+    write_private(path, secret_text(name, seed, authority))
+
+
+def secret_text(name: str, seed: bytes, authority: str) -> str:
+    """Return the content of a member's key file."""
+    return json.dumps({'name': name, 'secret': base64.b64encode(seed).decode(),
+                       'authority': authority}, indent=1) + '\n'
 
 
 def read_secret(path: Path) -> Tuple[Secret, Tuple[bytes, ...]]:
@@ -103,6 +102,6 @@ def read_secret(path: Path) -> Tuple[Secret, Tuple[bytes, ...]]:
 
 def check_private(path: Path) -> None:
     """Raise ConfigError for a secret that others on this machine can read."""
-    if path.stat().st_mode & (stat.S_IRWXG | stat.S_IRWXO):
+    if not is_private(path):
         raise ConfigError(f'others on this machine can read the secret in {path}: chmod 600 '
                           f'{path}')

@@ -13,11 +13,11 @@ import os
 from pathlib import Path
 import re
 import secrets
-import stat
 from typing import Dict
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.secret_files import is_private
 
 # alg -> (kty, crv): what a key for it must be
 ALGORITHMS = {'EdDSA': ('OKP', 'Ed25519'), 'ES256': ('EC', 'P-256'), 'HS256': ('oct', None)}
@@ -57,7 +57,7 @@ def load_keys(path: str) -> Dict[str, object]:
         key = _read_key(entry, where)
         if entry['kid'] in keys:
             raise ConfigError(f'{where}: kid {entry["kid"]!r} is there twice')
-        if entry['kty'] == 'oct' and file.stat().st_mode & (stat.S_IRWXG | stat.S_IRWXO):
+        if entry['kty'] == 'oct' and not is_private(file):
             raise ConfigError(f'{where} is a shared secret that others on this machine can read: '
                               f'chmod 600 {path}')
         keys[entry['kid']] = key

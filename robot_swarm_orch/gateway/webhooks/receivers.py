@@ -7,12 +7,12 @@ import binascii
 from dataclasses import dataclass
 from pathlib import Path
 import re
-import stat
 from typing import Any, FrozenSet, Mapping, Tuple
 from urllib.parse import urlsplit
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.told import STATES
+from robot_swarm_orch.secret_files import is_private
 from robot_swarm_orch.spelling import did_you_mean
 from robot_swarm_orch.yaml_files import read_yaml
 
@@ -58,7 +58,7 @@ class Receiver:
 def load_receivers(path: str) -> Tuple[Receiver, ...]:
     """Return the receivers of a file; raise ConfigError that says what is wrong in it."""
     content = read_yaml(path, 'webhooks_file', _FORM)
-    if Path(path).stat().st_mode & (stat.S_IRWXG | stat.S_IRWXO):
+    if not is_private(Path(path)):
         raise ConfigError(f'webhooks_file {path} holds secrets that others on this machine can '
                           f'read: chmod 600 {path}')
     if not isinstance(content, dict) or not 0 < len(content) <= RECEIVERS_MAX:
