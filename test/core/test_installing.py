@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a person is told to type works in the Python that they have."""
 
+from pathlib import Path
+import re
+import shlex
 import sys
 import sysconfig
 
@@ -18,3 +21,13 @@ def test_pip_is_told_what_it_wants_to_hear(monkeypatch, tmp_path, is_own, is_man
     if is_managed:
         (tmp_path / 'EXTERNALLY-MANAGED').touch()
     assert pip_install('onnxruntime') == f'python3 -m pip install onnxruntime{flags}'
+
+
+def test_the_command_asks_for_the_versions_that_the_extras_need():
+    """Ubuntu 24.04 has paho-mqtt 1.6, which would satisfy a bare name."""
+    setup = (Path(__file__).resolve().parents[2] / 'setup.py').read_text()
+    extras = ' '.join(re.findall(r"'(?:doors|brokers)': \[(.*?)]", setup, re.DOTALL))
+    needed = re.findall(r"'([^']+)'", extras)
+    assert any(one.startswith('paho-mqtt>=2') for one in needed)
+    command = shlex.split(pip_install(' '.join(one.partition('>')[0] for one in needed)))
+    assert command[4:4 + len(needed)] == needed
