@@ -39,6 +39,7 @@ class Step:
     log: Path
     environment: Dict[str, str] = field(repr=False)
     progress: Callable[[str], Progress] = lambda output: ('', 0, 0)
+    shown_lines: int = 30  # of the output, after a failure
 
 
 class Estimate:
@@ -158,7 +159,8 @@ def run_steps(*sequences: Iterable[Step]) -> None:
                 status = job.process.poll()
                 if status:
                     display.clear()
-                    print('\n'.join(job.output().splitlines()[-30:]), file=sys.stderr)
+                    print('\n'.join(job.output().splitlines()[-job.step.shown_lines:]),
+                          file=sys.stderr)
                     raise SetupError(f'{job.step.title} failed with status {status}; '
                                      f'the whole output is in {job.step.log}')
                 if status == 0:

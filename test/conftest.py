@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Which copy of the package the tests import: the installed one, else the checkout."""
+"""Options, marks and scheduling of the suite, and which copy of the package it imports."""
 
 from functools import lru_cache
 from pathlib import Path
@@ -14,33 +14,46 @@ import pytest
 # imported without a build. Last on the path is right for both.
 _CHECKOUT = str(Path(__file__).resolve().parent.parent)
 sys.path[:] = [entry for entry in sys.path if entry not in ('', _CHECKOUT)] + [_CHECKOUT]
+sys.path.append(str(Path(__file__).resolve().parent / 'suite'))
+from suite_durations import Durations  # noqa: E402,I100
+from suite_retries import Retries  # noqa: E402
+from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
 
 
 def pytest_addoption(parser):
-    """Let a person ask for the slow tests."""
+    """Add the options of this suite."""
     parser.addoption('--slow', action='store_true', help='run the slow tests too (an hour)')
+    parser.addoption('--planted-bugs', action='store_true',
+                     help='run a sample of the slow tests that plant bugs in the product')
+    parser.addoption('--strict-skips', action='store_true',
+                     help='fail on a skip that test/suite/expected_skips.yaml does not list')
+    parser.addoption('--durations-file', type=Path, help='write the time of each test there')
 
 
 def pytest_configure(config):
-    """Name the marks, so that a misspelt one is noticed."""
+    """Name the marks, so that a misspelt one is noticed, and register the plugins."""
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
+    config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
     config.addinivalue_line('markers', 'dds: talks over DDS; never two of these at a time')
-    config.addinivalue_line('markers', 'flaky: runs once more, if pytest-rerunfailures is there')
+    config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
+    config.pluginmanager.register(Retries())
+    if hasattr(config, 'workerinput'):
+        return  # a worker of pytest-xdist; the controller gets all reports
+    if config.getoption('--strict-skips'):
+        config.pluginmanager.register(StrictSkips(read_expected_skips(), conditions_here()))
+    if config.getoption('--durations-file'):
+        config.pluginmanager.register(Durations(config.getoption('--durations-file')))
 
 
 def pytest_collection_modifyitems(config, items):
     """Skip slow tests unless they were asked for, or named one by one; DDS comes first."""
     # Those wait for most of their time, while another worker does the rest.
     items.sort(key=lambda item: item.get_closest_marker('dds') is None)
-    for item in items:
-        # Real processes on a machine that others use, too: one may be held up for longer than any
-        # fair patience. What failed once and passed then is counted as "rerun" in the last line.
-        if item.get_closest_marker('dds'):
-            item.add_marker(pytest.mark.flaky(reruns=1))
-    if config.getoption('--slow'):
+    if config.getoption('--slow') or any('::' in arg for arg in config.args):
         return
     for item in items:
-        if item.get_closest_marker('slow') and not any('::' in arg for arg in config.args):
+        is_sampled = config.getoption('--planted-bugs') and item.get_closest_marker('planted_bugs')
+        if item.get_closest_marker('slow') and not is_sampled:
             item.add_marker(pytest.mark.skip(reason='slow: run it with --slow'))
 
 

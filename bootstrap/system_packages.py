@@ -1,0 +1,59 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+
+"""
+The Debian packages that tests need. Only root can install them, so `./swarm test` names them.
+
+`python3 -m bootstrap.system_packages` prints the missing ones, for `.ci/run`.
+"""
+
+from ctypes.util import find_library
+from dataclasses import dataclass
+import os
+import shutil
+from typing import Optional, Tuple
+
+
+def find_program(name: str) -> Optional[str]:
+    """Return the path of a program. Servers are in /usr/sbin, which a user's PATH may lack."""
+    return shutil.which(name) or shutil.which(name, path='/usr/sbin')
+
+
+@dataclass(frozen=True)
+class SystemPackage:
+    """A package, the prefixes of the tests that use it, and what shows that it is installed."""
+
+    name: str
+    tests: Tuple[str, ...]
+    programs: Tuple[str, ...] = ()  # any of these will do
+    library: str = ''
+
+    def is_installed(self) -> bool:
+        """Return whether this machine has it, from whichever source."""
+        if self.library:
+            return find_library(self.library) is not None
+        return any(map(find_program, self.programs))
+
+
+SYSTEM_PACKAGES = (
+    SystemPackage('chromium', ('test/desk',),
+                  (os.environ.get('CHROMIUM') or 'chromium', 'google-chrome')),
+    SystemPackage('fontconfig', ('test/desk',), ('fc-list',)),  # brings a font for Chromium
+    SystemPackage('npm', ('test/desk', 'test/vda5050', 'test/gateway/test_generated_clients.py',
+                          'test/gateway/test_examples.py', 'test/site/test_curves.py'), ('npm',)),
+    SystemPackage('libosmesa6', ('test/perception', 'test/nodes/test_camera',
+                                 'test/sim/test_bodies.py'), library='OSMesa'),
+    SystemPackage('libreoffice-calc', ('test/sheets',), ('localc',)),
+    SystemPackage('rabbitmq-server', ('test/gateway/test_broker',), ('rabbitmq-server',)),
+    SystemPackage('mosquitto', ('test/vda5050', 'test/doors', 'test/gateway/test_broker'),
+                  ('mosquitto',)),
+    SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('prometheus',)),
+    SystemPackage('etcd-server', ('test/bench/test_bench_etcd.py',), ('etcd',)),
+    SystemPackage('openssh-client', ('test/trust/test_keys.py',
+                                     'test/perception/test_signed_models.py'), ('ssh-keygen',)),
+    SystemPackage('systemd', ('test/deploy',), ('systemd-analyze',)),
+)
+
+
+if __name__ == '__main__':
+    print(*(package.name for package in SYSTEM_PACKAGES if not package.is_installed()))

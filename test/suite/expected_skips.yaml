@@ -1,0 +1,42 @@
+# The skips that .ci/run accepts (pytest --strict-skips). Any other skip fails the run.
+#   tests:   shell pattern for the test id, or for the path of a module that is skipped as a whole
+#   message: a part of the skip's message
+#   why:     why CI cannot or need not run it
+#   when:    always (the default), not x86_64, or not root
+
+- tests: '*'
+  message: 'slow: run it with --slow'
+  why: More seeds and larger searches of tests that do run; together they take an hour.
+
+# The ROS 2 wheels lack these packages. The workflow's jobs in ROS containers have a full ROS 2.
+- tests: test/launch/*
+  message: comes with a ROS installation
+  why: launch, launch_ros and launch_testing are not among the wheels.
+- tests: test/nodes/test_topics.py::*
+  message: tf2_msgs comes with ROS
+  why: tf2_msgs is not among the wheels.
+- tests: test/nodes/*
+  message: comes with Nav2
+  why: nav2_msgs and bond are not among the wheels.
+
+- tests: test/bench/test_traffic_peers.py::*
+  message: pypibt is not installed
+  why: A planner that only a benchmark compares with; it is installed from its repository.
+- tests: test/vda5050/test_schemas.py::*
+  message: name their folder in VDA5050_SCHEMAS
+  why: No pinned package ships the schemas of VDA 5050 2.0 and 3.0. Those of 2.1 are checked.
+
+# conda-forge has fewer packages for Arm.
+- tests: test/sim/*
+  message: azebo
+  when: not x86_64
+  why: Gazebo Ionic may not be installable.
+- tests: test/deploy/*
+  message: .ci/deploy
+  when: not x86_64
+  why: Compose, actionlint and Kubernetes may not be installable.
+
+- tests: test/deploy/*
+  message: root
+  when: not root
+  why: Packages, images and containers are installed and started by root.

@@ -1,0 +1,105 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+
+"""The suite's rules on retries, skips and slow tests, tried on a small suite with its conftest."""
+
+from importlib.util import find_spec
+import os
+from pathlib import Path
+import shutil
+import subprocess
+import sys
+
+import pytest
+from suite_retries import Retries
+from suite_skips import CONDITIONS, read_expected_skips
+
+TESTS = Path(__file__).resolve().parents[1]
+FAILS_ONCE = """
+import pytest
+pytestmark = getattr(pytest.mark, 'dds')
+runs = []
+def test_listed():
+    runs.append('listed')
+    assert runs.count('listed') > 1, 'the first failure'
+def test_other():
+    runs.append('other')
+    assert runs.count('other') > 1
+"""
+SKIPS = """
+import pytest
+@pytest.mark.slow
+def test_slow(): assert False
+@pytest.mark.slow
+@pytest.mark.planted_bugs
+def test_sampled(): pass
+"""
+
+
+@pytest.fixture
+def run(tmp_path):
+    """Return a function that writes test modules and runs pytest on them."""
+    folder = tmp_path / 'test'
+    shutil.copytree(TESTS / 'suite', folder / 'suite', ignore=shutil.ignore_patterns('test_*'))
+    shutil.copy(TESTS / 'conftest.py', folder)
+    (tmp_path / 'pytest.ini').write_text('[pytest]\ntestpaths = test\n')
+    (folder / 'suite' / 'retried_tests.yaml').write_text('test/test_a.py::test_listed: a reason')
+
+    def run_pytest(*arguments, **modules):
+        for name, text in modules.items():
+            (folder / f'{name}.py').write_text(text)
+        done = subprocess.run(
+            [sys.executable, '-m', 'pytest', '-q', *arguments], cwd=tmp_path, text=True,
+            env={**os.environ, 'PYTEST_ADDOPTS': '', 'PYTEST_DISABLE_PLUGIN_AUTOLOAD': '1'},
+            capture_output=True, timeout=300.0)
+        return done.returncode, done.stdout + done.stderr
+    return run_pytest
+
+
+@pytest.mark.skipif(not find_spec('pytest_rerunfailures'), reason='pytest-rerunfailures is absent')
+def test_only_a_listed_test_is_retried_and_its_first_failure_is_shown(run):
+    status, output = run('-p', 'pytest_rerunfailures', test_a=FAILS_ONCE)
+    assert status == 1 and '1 failed, 1 passed, 1 rerun' in output, output
+    assert 'FAILED test/test_a.py::test_other' in output
+    assert 'a reason' in output and 'AssertionError: the first failure' in output
+
+
+def test_a_flaky_mark_outside_the_list_is_rejected(run):
+    status, output = run(test_a='import pytest\n@pytest.mark.flaky\ndef test_a(): pass')
+    assert status != 0 and 'test/test_a.py::test_a is marked flaky' in output
+
+
+def test_expected_skips_pass_and_the_sample_runs_and_durations_are_written(run, tmp_path):
+    status, output = run('--strict-skips', '--planted-bugs', '--durations-file=out/times.tsv',
+                         test_a=SKIPS)
+    assert status == 0 and '1 passed, 1 skipped' in output, output
+    rows = [line.split('\t') for line in (tmp_path / 'out/times.tsv').read_text().splitlines()]
+    assert {test for seconds, test in rows if float(seconds) >= 0.0} == {
+        'test/test_a.py::test_slow', 'test/test_a.py::test_sampled'}
+
+
+@pytest.mark.parametrize('workers', [(), pytest.param(
+    ('-p', 'xdist.plugin', '-n', '2'),
+    marks=pytest.mark.skipif(not find_spec('xdist'), reason='pytest-xdist is absent'))],
+    ids=['alone', 'xdist'])
+def test_an_unexpected_skip_of_a_test_or_module_fails_the_run(run, workers):
+    status, output = run(
+        '--strict-skips', *workers, test_a=SKIPS,
+        test_b='import pytest\npytest.importorskip("absent", reason="no module")',
+        # This message is expected, but of other tests.
+        test_c='import pytest\ndef test_c(): pytest.skip("pypibt is not installed")\n'
+               '@pytest.mark.xfail(reason="broken")\ndef test_d(): assert False')
+    assert status == 1, output
+    assert [line for line in output.splitlines() if line.startswith('UNEXPECTED SKIP')] == [
+        'UNEXPECTED SKIP test/test_b.py: no module',
+        'UNEXPECTED SKIP test/test_c.py::test_c: pypibt is not installed',
+        'UNEXPECTED SKIP test/test_c.py::test_d: xfail: broken']
+
+
+def test_the_lists_name_tests_that_exist_and_give_reasons():
+    for test, reason in Retries().reasons.items():
+        path, name = test.split('::')
+        assert f'def {name}(' in (TESTS.parent / path).read_text(encoding='utf-8') and reason
+    for entry in read_expected_skips():
+        assert list(TESTS.parent.glob(entry.tests.partition('::')[0])), entry
+        assert entry.message and entry.why and entry.when in CONDITIONS, entry
