@@ -9,13 +9,14 @@ judges the fastest that anybody could want here, and the driver is told what cam
 tick, to stand too.
 """
 
+from dataclasses import replace
 from math import inf
 from typing import Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.base import Base, BEND_RAD
 from robot_swarm_orch.edge.kinematics import wrap_rad
-from robot_swarm_orch.edge.safety import clamp
+from robot_swarm_orch.edge.safety import clamp, limit_yaw
 from robot_swarm_orch.edge.seams import MotionDriver, TURNING_MPS
 from robot_swarm_orch.types import Motion, Nodes, Odometry, Pose, Safety, STANDSTILL
 
@@ -53,9 +54,13 @@ class Guide:
         if not safety.stopped and self._turns(body, base):
             limit_mps = max(limit_mps, TURNING_MPS)
         wanted = self._driver.drive(self._body, _NO_WAY if base is None else base, limit_mps)
+        if not limit_mps > 0.0:  # no rule has checked a turn here
+            return STANDSTILL
         if wanted.speed_mps < 0.0:  # backwards there is no base
             wanted = Motion(0.0, wanted.yaw_rate_radps)
-        return clamp(wanted, safety)
+        if limit_mps < safety.speed_limit_mps:  # the lane's speed limit
+            safety = replace(safety, speed_limit_mps=limit_mps)
+        return clamp(limit_yaw(wanted, self._config.yaw_rate_radps), safety)
 
     def stand(self) -> None:
         """Tell the driver to stop and stand, wherever the robot is."""

@@ -25,6 +25,7 @@ Rules, the most restrictive wins:
     another lane than that ahead nothing was seen. With a required camera the rule holds always.
     While its images show nothing (black, torn, ...) the robot is slow.
 -   *People*: near where a robot of the fleet has just seen somebody, all are slow.
+-   *Yaw rate*: never above `yaw_rate_radps`, whichever driver asks (`limit_yaw`).
 
 Messages with values that are no numbers are refused before they get here
 (`nodes/messages/wire.py`). Should one come through all the same, it stops the robot: every
@@ -37,7 +38,7 @@ it. The margins are chosen so that a robot which follows another at full speed u
 authority reaches the end of its base first, and never meets these two rules.
 """
 
-from math import cos, hypot, isfinite, pi, sin, sqrt
+from math import copysign, cos, hypot, isfinite, pi, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
 
 import numpy as np
@@ -155,6 +156,16 @@ def clamp(wanted: Motion, safety: Safety) -> Motion:
     if abs(speed) <= limit:
         return wanted
     return Motion(limit if speed > 0.0 else -limit, rate)
+
+
+def limit_yaw(wanted: Motion, max_radps: float) -> Motion:
+    """Return the motion within a yaw rate limit, slowed down so that it keeps its curvature."""
+    rate = wanted.yaw_rate_radps
+    if not (isfinite(wanted.speed_mps) and isfinite(rate)):
+        return STANDSTILL
+    if abs(rate) <= max_radps:
+        return wanted
+    return Motion(wanted.speed_mps * (max_radps / abs(rate)), copysign(max_radps, rate))
 
 
 class Limiter:
