@@ -9,13 +9,14 @@ Only Ed25519 keys count. The signature of `lane.onnx` lies beside it, in `lane.o
 
 import base64
 import binascii
+from contextlib import ExitStack
 from hashlib import sha512
-import os
 from pathlib import Path
 from typing import Any, List, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.whole_files import staged
 
 NAMESPACE = 'robot_swarm_orch'
 """What a signature is for: `ssh-keygen -Y sign -n robot_swarm_orch`."""
@@ -191,11 +192,14 @@ def last_good(path: Any, keys: Tuple[bytes, ...], kept: Path) -> Tuple[Path, str
         except Unsigned:
             raise error from None
         return kept, f'{error}; the last one that was signed is used'
-    for source, target in ((Path(path), kept), (Path(f'{path}.sig'), Path(f'{kept}.sig'))):
-        content = source.read_bytes()
-        if not target.exists() or target.read_bytes() != content:
-            kept.parent.mkdir(parents=True, exist_ok=True)
-            new = target.with_name(target.name + '.new')
-            new.write_bytes(content)
-            os.replace(new, target)
+    try:
+        with ExitStack() as copies:  # file and signature are replaced together
+            for source, target in ((Path(path), kept), (Path(f'{path}.sig'), Path(f'{kept}.sig'))):
+                content = source.read_bytes()
+                if not target.exists() or target.read_bytes() != content:
+                    kept.parent.mkdir(parents=True, exist_ok=True)
+                    copies.enter_context(staged(target, content))
+    except OSError as error:
+        return Path(path), (f'{path} is used, but its fallback copy {kept} cannot be written: '
+                            f'{error.strerror}. The next start tries again')
     return Path(path), ''

@@ -486,7 +486,7 @@ class RobotAgent:
         """Return short words about what is wrong."""
         outside = self._outside or (self.book.mode == Mode.AUTOMATIC and not self.where.is_inside)
         return errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
-                         self.latch.trouble)
+                         self.latch.trouble or self.runner.trouble)
 
 
 def _journal_term(journal):

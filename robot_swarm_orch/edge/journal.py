@@ -14,6 +14,7 @@ the tail is refused. A file that has grown is rewritten with only the records th
 """
 
 from dataclasses import dataclass, replace
+import errno
 import fcntl
 import os
 from pathlib import Path
@@ -167,7 +168,9 @@ class FileJournal:
         """Add a record and sync it to the disk."""
         data = _frame(record)
         try:
-            os.pwrite(self._file, data, self._end)
+            if os.pwrite(self._file, data, self._end) < len(data):
+                os.ftruncate(self._file, self._end)  # the disk filled up within the record
+                raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
             os.fdatasync(self._file)
             self._end += len(data)
             self._state = self._state.after(record)
@@ -175,7 +178,7 @@ class FileJournal:
                 self._compact()
         except OSError as error:
             raise StorageError(f'cannot write the journal {self.path}: {error.strerror}; '
-                               'free or repair the disk, then restart the robot') from error
+                               'free or repair the disk; the write is retried') from error
 
     def close(self) -> None:
         """Close the file."""

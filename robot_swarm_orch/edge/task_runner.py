@@ -25,6 +25,7 @@ Commands and the payload device: what the robot does for the coordinators, each 
 """
 
 from collections import OrderedDict
+from contextlib import suppress
 from enum import Enum
 from math import isnan
 from typing import Optional
@@ -32,7 +33,7 @@ from typing import Optional
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
 from robot_swarm_orch.edge.lease import LeaseClock
-from robot_swarm_orch.errors import InvariantError
+from robot_swarm_orch.errors import InvariantError, StorageError
 from robot_swarm_orch.types import (
     Ack, Command, CommandKind, LoadAction, LoadReading, LoadRequest, LoadStatus, NO_PAYLOAD,
     Outcome)
@@ -110,6 +111,7 @@ class TaskRunner:
         self._cancelling = False
         self._asking = None                      # (whether to cancel, since when)
         self._asked_s = self._settling_s = self._needed_s = None
+        self.trouble = ''                        # why the last journal write failed
         self.phase = self._phase_at_boot()
 
     def _phase_at_boot(self):
@@ -179,23 +181,26 @@ class TaskRunner:
         known = self._known(command)
         if known is None:
             missing = not has_device and command.kind in ACTIONS and standing_at == command.node
-            known = (self._refusal(command, now_s)
-                     or missing and self._without_device(command, now_s)
-                     or self._accept(command, standing_at))
+            try:
+                known = (self._refusal(command, now_s)
+                         or missing and self._without_device(command, now_s)
+                         or self._accept(command, standing_at))
+            except StorageError:  # nothing is done that is not on disk; the leader repeats it
+                known = Outcome.RETRY, 'journal'
         return self._ack(command, *known)
 
     def step(self, now_s: float, standing_at: int,
              reading: Optional[LoadReading]) -> Optional[Ack]:
         """Look whether the open command has ended; return its acknowledgement if so."""
         command = self._command
-        if self.phase == Phase.DRIVING:
-            ended = self._end(Event.ARRIVE, Outcome.DONE) if standing_at == command.node else None
-        elif self.phase == Phase.WORKING:
-            ended = self._work(now_s, reading)
-        elif self.phase == Phase.SETTLING:
-            ended = self._settle(now_s, reading)
-        else:
-            ended = None
+        ended = None
+        with suppress(StorageError):  # the command stays open, and the next step tries again
+            if self.phase == Phase.DRIVING and standing_at == command.node:
+                ended = self._end(Event.ARRIVE, Outcome.DONE)
+            elif self.phase == Phase.WORKING:
+                ended = self._work(now_s, reading)
+            elif self.phase == Phase.SETTLING:
+                ended = self._settle(now_s, reading)
         return self._ack(command, *ended) if ended and command is not None else None
 
     def load_request(self, now_s: float) -> Optional[LoadRequest]:
@@ -252,7 +257,7 @@ class TaskRunner:
 
     def _take(self, command):
         """Make a command the open one, which ends a drive or a doubt."""
-        if self.phase in (Phase.DRIVING, Phase.IN_DOUBT):
+        if self.phase == Phase.DRIVING:  # before the writes: the robot stops even if they fail
             self.phase = next_phase(self.phase, Event.FORGET)
         if self._state.group_id != self.group_id:
             if self._counts_anew():
@@ -260,6 +265,8 @@ class TaskRunner:
             self._write(Group(self.group_id))
         self._write(Accepted(command.seq, command.term, CommandKind(command.kind),
                              command.order_id, command.step))
+        if self.phase == Phase.IN_DOUBT:
+            self.phase = next_phase(self.phase, Event.FORGET)
         self._command = command
 
     def _accept(self, command, standing_at):
@@ -343,7 +350,12 @@ class TaskRunner:
 
     def _write(self, record):
         """Make a record safe, then let it count."""
-        self._journal.write(record)
+        try:
+            self._journal.write(record)
+        except StorageError as error:
+            self.trouble = str(error)
+            raise
+        self.trouble = ''
         self._state = self._state.after(record)
 
     def _ack(self, command, outcome, reason):

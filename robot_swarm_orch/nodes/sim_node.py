@@ -268,6 +268,8 @@ class SimNode(Host):
         if state is not None:
             word += ', paused' if state.paused else (
                 f', real-time factor {state.real_time_factor:.2f}')
+        if self._truth.trouble:
+            return 1, f'{word}; {self._truth.trouble}'
         if stalled_s > 1.0:
             return 1, f'{word}; the world lost {stalled_s:.1f} s because the cores are full'
         return (0 if self.active else 1), word

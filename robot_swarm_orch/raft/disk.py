@@ -103,7 +103,8 @@ class OsDisk:
         try:
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
             os.ftruncate(descriptor, 0)
-            os.write(descriptor, f'{os.getpid()}\n'.encode())
+            with contextlib.suppress(OSError):  # a full disk; the number is only for messages
+                os.write(descriptor, f'{os.getpid()}\n'.encode())
         except BlockingIOError as error:
             holder = os.read(descriptor, 32).decode(errors='replace').strip()
             os.close(descriptor)

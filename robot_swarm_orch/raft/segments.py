@@ -175,6 +175,10 @@ class SnapshotFile:
             self._is_safe = True
         return self._is_safe
 
+    def release(self) -> None:
+        """Close the file, so that removing it frees its space."""
+        self._close()
+
     def _close(self):
         descriptor, self._descriptor = self._descriptor, None
         if descriptor is not None:

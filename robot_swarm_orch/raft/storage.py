@@ -20,6 +20,7 @@ the last, `abandon()` ends it. A `save` of that snapshot then has only to name i
 """
 
 import os
+import weakref
 
 from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.raft import segments
@@ -184,6 +185,7 @@ class FileStore:
         self._segment_bytes = segment_bytes
         self._descriptor = None
         self._lock = None
+        self._draft_file = None
         try:
             disk.make_folder(self._directory)
             self._lock = self._take_lock()
@@ -247,8 +249,9 @@ class FileStore:
 
     def draft(self, snapshot):
         """Return a draft of a snapshot; it raises what `save` does."""
-        return _FileDraft(segments.SnapshotFile(self._disk, self._directory, snapshot),
-                          (snapshot.index, snapshot.term), self)
+        file = segments.SnapshotFile(self._disk, self._directory, snapshot)
+        self._draft_file = weakref.ref(file)
+        return _FileDraft(file, (snapshot.index, snapshot.term), self)
 
     def while_usable(self, act):
         """Do something with the disk and return its result, as `save` would; for drafts."""
@@ -289,6 +292,9 @@ class FileStore:
             raise StorageError(f'{self._directory}: the store is closed')
         self._failure = self._failure or 'reopening'
         try:
+            interrupted = self._draft_file and self._draft_file()
+            if interrupted:
+                interrupted.release()
             segments.try_room(self._disk, self._directory)
             self._open()
             self._failure = None

@@ -3,16 +3,19 @@
 """
 What a process said last, kept where its death does not reach it.
 
-The first part of the file is memory that the process shares with the system: who it is, how it
-did a second ago, and the newest log lines in a ring. To write there costs no call of the system,
-and it is there after a SIGKILL, too. Behind it Python's fault handler writes where each thread
-was, if the process aborts or touches what it must not. The file is locked while its process lives.
+The first part of the file holds the identity of the process, its state a second ago, and the
+newest log lines in a ring. It survives a SIGKILL. Behind it Python's fault handler writes the
+stack of each thread if the process aborts. The file is locked while its process lives.
+
+All space is allocated at the start, so the file can still be written when the disk is full. It is
+not memory-mapped: a copy-on-write file system needs new blocks even then, and a mapping would
+report their lack by SIGBUS.
 """
 
+from contextlib import suppress
 import faulthandler
 import fcntl
 import json
-import mmap
 import os
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, NamedTuple, Optional
@@ -22,6 +25,7 @@ _PAGE = 4096
 _WHO, _STATE, _LINES = 4 * _PAGE, 8 * _PAGE, 16 * _PAGE
 """The parts of the file [bytes]: who it is, how it did, the ring; then the fault handler's."""
 _SIZE = _WHO + _STATE + _LINES
+_FAULTS = 8 * _PAGE  # allocated for stack traces; longer ones extend the file
 _LINE_MAX = 2000
 
 
@@ -39,15 +43,19 @@ class BlackBox:
 
     def __init__(self, path: Path, who: Mapping[str, Any]):
         """Make the file, and have faults written there; raises OSError."""
-        self.path, self._at = path, 0
+        self.path, self._at, self._is_kept = path, 0, False
         # Not emptied before it is locked: it may be of another process with this name.
         self._file = open(os.open(path, os.O_RDWR | os.O_CREAT, 0o640), 'rb+', buffering=0)
         try:
             fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            self._file.truncate(0)
-            self._file.truncate(_SIZE)
-            self._shared = mmap.mmap(self._file.fileno(), _SIZE)
         except OSError:
+            self._file.close()
+            raise
+        try:
+            self._file.truncate(0)
+            os.posix_fallocate(self._file.fileno(), 0, _SIZE + _FAULTS)
+        except OSError:
+            path.unlink(missing_ok=True)
             self._file.close()
             raise
         self._put(0, _WHO, who)
@@ -58,12 +66,11 @@ class BlackBox:
         """Keep a line; the oldest ones give way."""
         data = line.rstrip('\n').encode(errors='replace')[:_LINE_MAX] + b'\n'
         start = _WHO + _STATE
-        first = data[:_LINES - self._at]
-        self._shared[start + self._at:start + self._at + len(first)] = first
-        rest = data[len(first):]
-        self._shared[start:start + len(rest)] = rest
+        marked, room = data + b'\0', _LINES - self._at  # the zero marks the newest line
+        self._write(start + self._at, marked[:room])
+        if len(marked) > room:
+            self._write(start, marked[room:])
         self._at = (self._at + len(data)) % _LINES
-        self._shared[start + self._at] = 0  # the newest line ends here
 
     def tell(self, state: Mapping[str, Any]) -> None:
         """Keep how the process does, in place of what was told before."""
@@ -73,17 +80,27 @@ class BlackBox:
         """Return what would be left behind now."""
         return _left(self.path.read_bytes())
 
+    def keep_fault(self, trace: str) -> None:
+        """Store a fault whose report could not be written; the file then outlives `close`."""
+        self._write(_SIZE, trace.encode(errors='replace')[:_FAULTS].ljust(_FAULTS, b'\0'))
+        self._is_kept = True
+
     def close(self) -> None:
         """Take the file away: the process ends as it should, or has told of its end."""
         faulthandler.disable()
-        self.path.unlink(missing_ok=True)
-        self._shared.close()
+        if not self._is_kept:
+            with suppress(OSError):
+                self.path.unlink()
         self._file.close()
 
     def _put(self, start: int, size: int, content: Mapping[str, Any]) -> None:
         data = json.dumps(content, default=str).encode()
         if len(data) < size:  # what is too long would be cut, and then be no JSON
-            self._shared[start:start + len(data) + 1] = data + b'\0'
+            self._write(start, data + b'\0')
+
+    def _write(self, at: int, data: bytes) -> None:
+        with suppress(OSError, ValueError):  # the disk failed, or another thread closed the file
+            os.pwrite(self._file.fileno(), data, at)
 
 
 def left_behind(path: Path) -> Optional[Left]:
@@ -102,7 +119,7 @@ def _left(data: bytes) -> Left:
     lines = (oldest.partition(b'\n')[2] if oldest.strip(b'\0') else b'') + newest
     return Left(_json(data[:_WHO]), _json(data[_WHO:_WHO + _STATE]),
                 lines.replace(b'\0', b'').decode(errors='replace').splitlines(),
-                data[_SIZE:].decode(errors='replace'))
+                data[_SIZE:].rstrip(b'\0').decode(errors='replace'))
 
 
 def _json(data: bytes) -> Dict[str, Any]:

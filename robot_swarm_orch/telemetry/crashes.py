@@ -17,6 +17,7 @@ import traceback
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.telemetry.black_box import Left, left_behind, SUFFIX
+from robot_swarm_orch.whole_files import write_whole
 
 FOLDER = 'crashes'
 REPORTS_MAX = 20
@@ -86,9 +87,7 @@ def write(folder: Path, report: Dict[str, Any]) -> Path:
     """Keep a report, and no more than REPORTS_MAX; return its path. Raises OSError."""
     stamp = re.sub(r'\W', '', report['time'])
     path = folder / f'{stamp}-{report["node"]}.json'
-    new = path.with_suffix('.new')
-    new.write_text(json.dumps(report, indent=2) + '\n', encoding='utf-8')
-    new.replace(path)
+    _write_json(path, report)
     for old in sorted(folder.glob('*.json'))[:-REPORTS_MAX]:
         old.unlink(missing_ok=True)
     return path
@@ -136,4 +135,8 @@ def unsent(folder: Path) -> Iterator[Tuple[Path, Dict[str, Any]]]:
 
 def note_sent(path: Path, report: Dict[str, Any]) -> None:
     """Note that a service has taken a report."""
-    path.write_text(json.dumps({**report, 'sent': True}, indent=2) + '\n', encoding='utf-8')
+    _write_json(path, {**report, 'sent': True})
+
+
+def _write_json(path: Path, report: Dict[str, Any]) -> None:
+    write_whole(path, f'{json.dumps(report, indent=2)}\n'.encode())

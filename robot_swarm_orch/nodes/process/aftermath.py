@@ -8,6 +8,7 @@ be written is said in the log, a service that does not answer is asked again at 
 """
 
 from contextlib import suppress
+from math import inf
 import os
 from pathlib import Path
 from threading import Thread
@@ -20,6 +21,9 @@ from robot_swarm_orch.telemetry import crashes
 from robot_swarm_orch.telemetry.black_box import BlackBox, SUFFIX
 from robot_swarm_orch.telemetry.sentry import send_new, Service, service_of
 
+RETRY_S = 5.0
+"""A black box that could not be created is tried again after this time [s]."""
+
 
 class Aftermath:
     """Keeps what this process says last, and reports its crash and those before."""
@@ -30,6 +34,12 @@ class Aftermath:
         self._folder = _folder_of(host)
         self._box: Optional[BlackBox] = None
         self.trouble = ''  # what keeps it from its work, in words
+        self._host, self._retry_s = host, inf
+        self._open()
+
+    def _open(self) -> None:
+        """Report earlier crashes and create the black box, or note why that failed."""
+        host, self._retry_s = self._host, inf
         if self._folder is None:
             return
         node = host.get_fully_qualified_name().strip('/').replace('/', '.')
@@ -41,10 +51,17 @@ class Aftermath:
         except OSError as error:
             # Said by a node that runs on: what ends it at once has a line of its own.
             self.trouble = f'no report will be left of a crash: {error}'
+            self._retry_s = time.monotonic() + RETRY_S
             return
+        self.trouble = ''
         host.event_log.keep = self._box.note
         if self._service is not None:
             Thread(target=_send, args=(self._folder, self._service), daemon=True).start()
+
+    def retry(self) -> None:
+        """Create the black box if that failed before and another attempt is due."""
+        if time.monotonic() >= self._retry_s:
+            self._open()
 
     def tell(self, state: Mapping[str, Any]) -> None:
         """Keep how the process does."""
@@ -53,11 +70,16 @@ class Aftermath:
 
     def crashed(self, error: BaseException) -> str:
         """Write the report of this process; return where it is, '' if nowhere."""
-        if self._box is None or self._folder is None:
+        box = self._box
+        if box is None or self._folder is None:
             return ''
         try:
-            path = crashes.write(self._folder, crashes.report_of(
-                self._box.left(), time.time(), error))
+            report = crashes.report_of(box.left(), time.time(), error)
+            try:
+                path = crashes.write(self._folder, report)
+            except OSError:  # the next start makes the report from the black box
+                box.keep_fault(f"{report['what']}\n{report['trace']}")
+                return ''
         except Exception:  # the end of a process goes on, whatever its report runs into
             return ''
         if self._service is not None:

@@ -383,6 +383,8 @@ class Host(LifecycleNode):
         """Publish one diagnostic status for this process, and look for new keys."""
         if self.endpoints.guard is not None:
             self.endpoints.guard.files.look(time.time())
+        if self.aftermath is not None:
+            self.aftermath.retry()
         if self.shared.diagnostics or self._exporter is not None:
             self.gather()
             self._standing.say(time.monotonic(), self.lacks())

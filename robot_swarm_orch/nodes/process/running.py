@@ -88,7 +88,8 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
     except ExternalShutdownException:
         return 0
     except Exception as error:
-        traceback.print_exc()
+        with contextlib.suppress(OSError):
+            traceback.print_exc()
         code = _complain(host, 'ended by a fault of the program, see above', EXIT_FAILED)
         if host is not None and host.aftermath is not None:
             host.event_log.close()  # its last lines belong to the report
@@ -197,7 +198,8 @@ def _end(host: Any) -> int:
 def _complain(host: Any, text: str, code: int) -> int:
     """Say what is wrong, stop safely, and return the exit code."""
     program = Path(sys.argv[0]).stem.replace('__main__', 'swarm')  # a verb of the command line
-    print(f'{program}: {text}', file=sys.stderr, flush=True)
+    with contextlib.suppress(OSError):  # stderr may be on a full disk; robots must still stop
+        print(f'{program}: {text}', file=sys.stderr, flush=True)
     if host is not None:
         host.active = False
         host.stop_safely()

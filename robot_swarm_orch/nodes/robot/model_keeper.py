@@ -7,6 +7,7 @@ Nothing of this is in a tick: words are heard twice a second, files come in a th
 goes over to a model that is loaded and warm.
 """
 
+from contextlib import suppress
 from pathlib import Path
 import time
 from typing import Any, Dict, Mapping, Optional
@@ -23,6 +24,7 @@ from robot_swarm_orch.nodes.robot.model_store import ModelStore
 from robot_swarm_orch.rollout import in_words, Model, name_of, read_plan, Rollout, Stage
 from robot_swarm_orch.signatures import check, read_keys
 from robot_swarm_orch.telemetry.event_log import WARNING
+from robot_swarm_orch.whole_files import write_whole
 from std_msgs.msg import String
 
 PERIOD_S = 0.5
@@ -55,6 +57,7 @@ class ModelKeeper:
         self.rollout: Optional[Rollout] = None
         self._word, self._tell_s = ModelWord(), 0.0
         self._told: Optional[ModelWord] = None
+        self._is_unsaved = False
         if self._file.exists():
             host.wire.hear(self._take, String(data=self._file.read_text(errors='replace')))
 
@@ -63,6 +66,9 @@ class ModelKeeper:
         now_s = time.monotonic()
         for msg in self._in.all():
             self._host.wire.hear(self._take, msg)
+        if self._is_unsaved:
+            with suppress(OSError):
+                self._write()
         if self.rollout is not None:
             for robot, camera in self._cameras.items():
                 self._lead(now_s, robot, camera)
@@ -94,7 +100,7 @@ class ModelKeeper:
             self._refused.clear()
         try:
             self._write()
-        except OSError as error:  # then it is heard again from others after the next start
+        except OSError as error:  # `step` retries
             self._host.event_log.event('model_rollout_not_kept', WARNING, reason=str(error))
         self._host.metrics.set('model_undone', rollout.stage is Stage.UNDONE)
         self._host.event_log.event('model_rollout', reason=in_words(rollout))
@@ -102,10 +108,10 @@ class ModelKeeper:
     def _write(self) -> None:
         """Keep what is known, and of the models those that may be needed."""
         rollout: Any = self.rollout
-        plan, new = rollout.plan, self._file.with_suffix('.new')
+        plan, self._is_unsaved = rollout.plan, True
         self._file.parent.mkdir(parents=True, exist_ok=True)
-        new.write_text(write_model_word(self._word).data, encoding='utf-8')
-        new.replace(self._file)
+        write_whole(self._file, write_model_word(self._word).data.encode())
+        self._is_unsaved = False
         self._store.keep({model.digest for model in (plan.model, plan.before) if model})
 
     def _lead(self, now_s: float, robot: str, camera: LaneCamera) -> None:

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Fetches models and loads them beside the control loop; gives out only what is as planned."""
 
+from contextlib import suppress
+import errno
 from hashlib import sha256
 import os
 from pathlib import Path
@@ -26,15 +28,19 @@ def fetch(model: Model, folder: Path) -> Path:
     path = folder / f'{model.digest}.onnx'
     if _digest_of(path) == model.digest:
         return path
-    folder.mkdir(parents=True, exist_ok=True)
     new, found = path.with_suffix('.new'), sha256()
     try:
+        folder.mkdir(parents=True, exist_ok=True)
         with (urlopen(model.place, timeout=_PATIENCE_S) if '://' in model.place
               else open(model.place, 'rb')) as source, open(new, 'wb') as target:
             while target.tell() <= model.size and (data := source.read(_CHUNK)):
                 found.update(data)
                 target.write(data)
     except (OSError, ValueError) as error:  # whatever a server may answer is one of these
+        with suppress(OSError):
+            new.unlink()  # the robots' journals may need the space
+        if getattr(error, 'errno', None) in (errno.ENOSPC, errno.EDQUOT):
+            raise NotThere(f'the disk of {folder} is full: free it') from error
         raise NotThere(f'{model.place} cannot be read: {error}') from error
     if found.hexdigest() != model.digest:
         new.unlink()

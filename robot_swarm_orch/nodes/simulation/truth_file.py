@@ -11,6 +11,7 @@ Each line has `t`, the fleet's clock [s] (simulation time, or the steady clock),
     watchdog       robot                             a moving base heard no cmd_vel in time
     overlap        robots [a, b], gap_m              a contact began
     positions      xy [[x, y], ...]                  each second, in the order of `start`
+    gap            lines                             so many were dropped while the disk was full
     end            overlaps                          the simulation ended in good order
 """
 
@@ -24,6 +25,8 @@ from robot_swarm_orch.sim.judges.checks import OverlapJudge
 from robot_swarm_orch.sim.world import World
 
 POSITIONS_PERIOD_S = 1.0
+PENDING_BYTES_MAX = 16 << 20
+"""So much is buffered while the disk is full; later lines are dropped and counted."""
 
 
 class TruthFile:
@@ -39,12 +42,14 @@ class TruthFile:
         self._judge = OverlapJudge(world.robots, world.radii_m)
         self._positions_s = 0.0
         self._file = None
+        self._pending, self._dropped = bytearray(), 0
+        self.trouble = ''  # why the file cannot be written now
         if path:
             if run:
                 with suppress(OSError):
                     os.replace(path, f'{path}.before-reset-{run}')
             try:
-                self._file = open(path, 'w', encoding='utf-8')
+                self._file = open(path, 'wb', buffering=0)
             except OSError as error:
                 raise StorageError(f'cannot write truth_path {path}: {error.strerror}') from error
         self._write([{'t': now_s(), 'event': 'start', 'robots': list(world.robots),
@@ -80,10 +85,29 @@ class TruthFile:
 
     def _write(self, lines):
         """Write lines and hand them to the system, so that a killed simulation loses none."""
-        if self._file is not None and lines:
-            self._file.write(''.join(json.dumps(line, separators=(',', ':')) + '\n'
-                                     for line in lines))
-            self._file.flush()
+        if self._file is None:
+            return
+        self._flush()
+        if len(self._pending) >= PENDING_BYTES_MAX:
+            self._dropped += len(lines)
+            return
+        if self._dropped:
+            lines = [{'t': self._now_s(), 'event': 'gap', 'lines': self._dropped}, *lines]
+            self._dropped = 0
+        self._pending += ''.join(json.dumps(line, separators=(',', ':')) + '\n'
+                                 for line in lines).encode()
+        self._flush()
+
+    def _flush(self) -> None:
+        """Write what is buffered, as far as the disk takes it."""
+        try:
+            while self._pending:
+                del self._pending[:self._file.write(self._pending)]
+        except OSError as error:
+            self.trouble = (f'cannot write truth_path {self._file.name}: {error.strerror}. Free '
+                            'the disk; the write is retried')
+        else:
+            self.trouble = ''
 
     def close(self) -> None:
         """Write the last line."""
