@@ -10,21 +10,24 @@ The folder of whoever gives out keys: one secret that signs the roster, and what
 A new roster goes to the machines before a new key does: they then know both keys of its member.
 """
 
+from contextlib import ExitStack
 from dataclasses import replace
 from hashlib import blake2b
-from math import inf
+from math import ceil, inf
 import os
 from pathlib import Path
-from typing import Any, Iterable, List, Tuple
+import time
+from typing import Any, Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.signatures import ed25519_of_cryptography, keys_of, private_key, public_line
 from robot_swarm_orch.spelling import is_id, is_ros_name
 from robot_swarm_orch.text_files import read_text
 from robot_swarm_orch.trust.keys import (
-    check_private, Secret, SECRET_SIZE, SUFFIX, write_private, write_secret)
+    check_private, PRIVATE, Secret, SECRET_SIZE, secret_text, SUFFIX, write_private)
 from robot_swarm_orch.trust.roster import (
-    lock, Member, read_roster, ROLES, Roster, write_roster)
+    IN_COMMON, lock, Member, read_roster, ROLES, Roster, write_roster)
+from robot_swarm_orch.whole_files import staged, write_whole
 
 AUTHORITY, ROSTER = 'authority.key', 'roster'
 SPREADS_S = 60.0
@@ -45,7 +48,11 @@ def found(folder: Path, site: str) -> 'Authority':
         serialization.Encoding.PEM, serialization.PrivateFormat.OpenSSH,
         serialization.NoEncryption()).decode())
     authority = Authority(folder, Roster(site, os.urandom(8).hex(), 0))
-    authority.write(((1, 0.0),))
+    try:
+        authority.write(((1, 0.0),))
+    except OSError:
+        (folder / AUTHORITY).unlink()  # so that the command can be repeated
+        raise
     return authority
 
 
@@ -75,18 +82,30 @@ class Authority:
                 raise ConfigError(f'{name} has a key already: `swarm keys rotate {name}` makes '
                                   'a new one')
         made = [self._make(name, role) for name in names]
-        self._change(self.roster.members + tuple(member for member, _ in made))
-        return self._hand_out(made)
+        return self._hand_out(made, self.roster.members + tuple(member for member, _ in made))
 
-    def rotate(self, names: Iterable[str], until_s: float) -> List[Path]:
-        """Make new keys for members, whose present ones end at a time; return the files."""
+    def rotate(self, names: Iterable[str], until_s: float,
+               now_s: Optional[float] = None) -> List[Path]:
+        """
+        Make new keys for members, whose present ones end at a time; return the files.
+
+        The common key changes when they end, since they can decrypt the one in use.
+        """
+        now_s = time.time() if now_s is None else now_s
         names = list(dict.fromkeys(names))
         made = [self._make(name, self._known(name)[0].role) for name in names]
         # Who has two keys already keeps the newer one of them.
         kept = [replace(self.roster.of(name)[0], until_s=until_s) for name in names]
         others = [member for member in self.roster.members if member.name not in names]
-        self._change((*others, *(member for member, _ in made), *kept))
-        return self._hand_out(made)
+        members = (*others, *(member for member, _ in made), *kept)
+        if not any(member.role in IN_COMMON for member in kept):
+            return self._hand_out(made, members)
+        change_s = max(_next_change_s(until_s), now_s + SPREADS_S)
+        unchanged = [(old.number, old.from_s) for old in self.roster.common
+                     if old.from_s < change_s and not any(
+                         old.from_s < new.from_s < now_s - SPREADS_S
+                         for new in self.roster.common)]
+        return self._hand_out(made, members, (*unchanged, *self._new_common(change_s, members)))
 
     def revoke(self, names: Iterable[str], now_s: float) -> None:
         """Take members out of the fleet, and give the others a new common key."""
@@ -95,10 +114,23 @@ class Authority:
             self._known(name)
         # One that has not begun yet is known to who is shut out now, so it never begins.
         present = [(old.number, old.from_s) for old in self.roster.common if old.from_s <= now_s]
-        self._change(tuple(member for member in self.roster.members if member.name not in names),
-                     (*present[-1:], (self.roster.number + 1, now_s + SPREADS_S)))
+        members = tuple(member for member in self.roster.members if member.name not in names)
+        self._change(members, (*present[-1:], *self._new_common(now_s + SPREADS_S, members)))
         for name in names:
             (self.folder / f'{name}{SUFFIX}').unlink(missing_ok=True)
+
+    def _new_common(self, first_s: float, members: Tuple[Member, ...]) -> List[Tuple[int, float]]:
+        """
+        Return (number, start [s]) of new common keys: at `first_s`, and at each later change.
+
+        Changes that were scheduled before get new keys too, since earlier rosters contain theirs.
+        """
+        later = {*(old.from_s for old in self.roster.common),
+                 *(_next_change_s(member.until_s) for member in members
+                   if member.role in IN_COMMON and first_s < member.until_s < inf)}
+        used = max((self.roster.number, *(old.number for old in self.roster.common)))
+        return list(enumerate(
+            [first_s, *sorted(from_s for from_s in later if from_s > first_s)], used + 1))
 
     def _known(self, name: str) -> Tuple[Member, ...]:
         members = self.roster.of(name)
@@ -115,31 +147,42 @@ class Authority:
             if member.id not in known:
                 return member, seed
 
-    def _hand_out(self, made: List[Tuple[Member, bytes]]) -> List[Path]:
-        paths = []
-        for member, seed in made:
-            paths.append(self.folder / f'{member.name}{SUFFIX}')
-            write_secret(paths[-1], member.name, seed, self._line)
+    def _hand_out(self, made: List[Tuple[Member, bytes]], members: Tuple[Member, ...],
+                  common: Tuple[Tuple[int, float], ...] = ()) -> List[Path]:
+        """Write new key files and the roster; on a full disk none of them changes."""
+        paths = [self.folder / f'{member.name}{SUFFIX}' for member, _ in made]
+        with ExitStack() as files:
+            for path, (member, seed) in zip(paths, made):
+                files.enter_context(
+                    staged(path, secret_text(member.name, seed, self._line).encode(), PRIVATE))
+            self._change(members, common)
         return paths
 
     def _change(self, members: Tuple[Member, ...],
                 common: Tuple[Tuple[int, float], ...] = ()) -> None:
-        self.roster = replace(self.roster, members=members)
-        self.write(common or tuple((old.number, old.from_s) for old in self.roster.common))
+        before, self.roster = self.roster, replace(self.roster, members=members)
+        try:
+            self.write(common or tuple((old.number, old.from_s) for old in before.common))
+        except OSError:
+            self.roster = before
+            raise
 
     def write(self, common: Tuple[Tuple[int, float], ...]) -> None:
         """Write the next roster; common: number of each common key, and when it begins [s]."""
         self.roster = replace(self.roster, number=self.roster.number + 1, common=tuple(
             lock(number, from_s, self._common_key(number), Secret('', os.urandom(SECRET_SIZE)),
                  self.roster.members) for number, from_s in common))
-        new = self.folder / f'{ROSTER}.new'
-        new.write_text(write_roster(self.roster, self._key), encoding='utf-8')
-        new.replace(self.folder / ROSTER)
+        write_whole(self.folder / ROSTER, write_roster(self.roster, self._key).encode())
 
     def _common_key(self, number: int) -> bytes:
         """Return a common key, which only who holds the authority's secret can work out."""
         return blake2b(self._key.private_bytes_raw() + number.to_bytes(8, 'little'),
                        digest_size=32, person=b'swarm common').digest()
+
+
+def _next_change_s(until_s: float) -> float:
+    """Return when the common key changes for a key that ends; those of one minute share it."""
+    return until_s if until_s == inf else ceil(until_s / SPREADS_S) * SPREADS_S
 
 
 def listing(roster: Roster, now_s: float) -> List[str]:

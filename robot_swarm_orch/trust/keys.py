@@ -11,7 +11,6 @@ to be signed.
 import base64
 from hashlib import blake2b
 import json
-import os
 from pathlib import Path
 from typing import Any, Tuple
 

@@ -61,10 +61,14 @@ class Common:
 
 def lock(number: int, from_s: float, key: bytes, box: Secret,
          members: Tuple[Member, ...]) -> Common:
-    """Lock a common key for all members that may know it; box: a secret made for this alone."""
+    """
+    Encrypt a common key for the keys of robots and coordinators that are valid when it begins.
+
+    box: a secret made for this alone.
+    """
     return Common(number, from_s, box.public, {
         member.id: _mixed(key, box, member.public)
-        for member in members if member.role in IN_COMMON})
+        for member in members if member.role in IN_COMMON and from_s < member.until_s})
 
 
 def _mixed(key: bytes, ours: Secret, theirs: bytes) -> bytes:

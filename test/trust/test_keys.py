@@ -15,6 +15,8 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.signatures import BEGIN, NAMESPACE, private_key, public_line
 from robot_swarm_orch.trust.authority import Authority, found, SPREADS_S
 from robot_swarm_orch.trust.key_files import KeyFiles, KEYS, SETTLES_S
+from robot_swarm_orch.trust.keys import read_secret
+from robot_swarm_orch.trust.ring import Ring
 
 
 @pytest.fixture
@@ -140,3 +142,46 @@ def test_a_signed_demo_has_keys_for_all_who_speak_in_it(tmp_path, monkeypatch):
             names = [spec.parameters['node_id']]
         assert KeyFiles(place, plan.site_id, names, spec.kind).ring.own
     assert KeyFiles(os.environ[KEYS], plan.site_id).ring.roles == {'operator'}
+
+
+def opened_by(secret, *rosters):
+    """Return the common keys that a secret decrypts in some rosters."""
+    return {common.open(secret) for roster in rosters for common in roster.common} - {b''}
+
+
+@pytest.mark.parametrize('act', ['nothing', 'revoke early', 'revoke late', 'issue', 'rotate'])
+def test_an_expired_key_opens_no_common_key_that_is_used_afterwards(folder, act):
+    authority, (old, _) = Authority(folder), read_secret(folder / 'r1.key')
+    rosters = [authority.roster]
+    authority.rotate(['r2'], 9000.0, 1000.0)  # schedules a change while the old key has no end
+    rosters.append(authority.roster)
+    authority.rotate(['r1'], 6000.0, 1001.0)
+    rosters.append(authority.roster)
+    {'nothing': lambda: None, 'revoke early': lambda: authority.revoke(['r2'], 2000.0),
+     'revoke late': lambda: authority.revoke(['r2'], 7000.0),
+     'issue': lambda: authority.issue('robot', ['r3']),
+     'rotate': lambda: authority.rotate(['c1'], 20_000.0, 7000.0)}[act]()
+    rosters.append(Authority(folder).roster)
+    new, c1 = (KeyFiles(str(folder), 'hall', [name]).ring for name in ('r1', 'c1'))
+    for now_s in (7000.0, 8000.0, 9000.0, 30_000.0):
+        assert new.common_now(now_s) == c1.common_now(now_s)
+        assert new.common_now(now_s)[1] not in opened_by(old, *rosters)
+    if act in ('nothing', 'revoke early', 'issue'):  # until it ends, the old key works
+        assert Ring([old], rosters[-1]).common_now(5999.0) == new.common_now(5999.0)
+    assert '"format": 1' in (folder / 'roster').read_text()
+
+
+def test_a_revoked_key_opens_no_common_key_that_a_rotation_had_scheduled(folder):
+    authority, (stolen, _) = Authority(folder), read_secret(folder / 'r2.key')
+    authority.rotate(['r1'], 6000.0, 1000.0)
+    known = opened_by(stolen, authority.roster)
+    authority.revoke(['r2'], 2000.0)
+    ring = KeyFiles(str(folder), 'hall', ['c1']).ring
+    assert known.isdisjoint(ring.common_now(now_s)[1] for now_s in (2060.0, 6000.0))
+
+
+def test_a_key_that_ends_at_once_leaves_time_to_distribute_the_roster(folder):
+    before = KeyFiles(str(folder), 'hall', ['c1']).ring.common_now(1200.0)
+    Authority(folder).rotate(['r1'], 1200.0, 1200.0)
+    ring = KeyFiles(str(folder), 'hall', ['c1']).ring
+    assert ring.common_now(1199.0 + SPREADS_S) == before != ring.common_now(1200.0 + SPREADS_S)
