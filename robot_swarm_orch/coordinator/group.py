@@ -169,11 +169,21 @@ def reachable(raft):
             and raft.tick_count - peer.contact_tick <= raft.config.election_ticks_max]
 
 
-def group_word(raft, applied_index, tick_s):
+def why_foreign(raft) -> str:
+    """Return the error of a replica that another group counts as its member, '' otherwise."""
+    if not raft.foreign_group or raft.group_id:
+        return ''
+    return (f'{raft.config.node_id} has the log of another group than the other coordinators '
+            f'(group {raft.foreign_group:x}), so it does not vote or replicate. Choose the group '
+            'to keep: docs/operations.md, "Two groups of one name"')
+
+
+def group_word(raft, applied_index, tick_s, disk_refusal: str = ''):
     """Return what this coordinator knows of the group, as JSON can carry it; ages in seconds."""
     status = raft.status()
     return {
-        'node_id': status.node_id, 'group': f'{raft.group_id:x}' if raft.group_id else '',
+        'node_id': status.node_id, 'disk_refusal': disk_refusal,
+        'group': f'{raft.group_id:x}' if raft.group_id else 'unnamed' * bool(raft.foreign_group),
         'role': status.role.value, 'term': status.term,
         'leader': status.leader_id, 'commit_index': status.commit_index,
         'applied_index': applied_index, 'last_index': status.last_index,

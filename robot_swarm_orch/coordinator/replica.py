@@ -144,7 +144,7 @@ class Replica:
         To be called before each `poll` by a shell that hears of other groups.
         """
         joins = self.config.join or is_there
-        if joins != self._joins:
+        if joins != self._joins and not self._disk.refusal:  # a failed store cannot be read
             self._joins = joins
             hard_state, snapshot, entries = self.store.load()
             if not (hard_state.term or snapshot or entries):
@@ -529,7 +529,7 @@ class Replica:
 
     def group_word(self):
         """Return what this replica knows of the group of coordinators, as JSON can carry it."""
-        return group_word(self.raft, self.state.index, self.config.tick_s)
+        return group_word(self.raft, self.state.index, self.config.tick_s, self._disk.refusal)
 
     def hand_over(self):
         """

@@ -9,6 +9,7 @@ from robot_swarm_orch.clocks import ALIKE, SIMULATED_S
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
+from robot_swarm_orch.insight.group import DISK_FAILED, group_rows, NO_CONTACT, OTHER_GROUP
 from robot_swarm_orch.insight.own_causes import no_lease
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.types import BARS
@@ -50,7 +51,29 @@ def fleet_heard(facts: Facts) -> List[Finding]:
 
 def consensus(facts: Facts) -> List[Finding]:
     """Look whether somebody leads, and whether all coordinators are there."""
-    picture = facts.picture
+    return _quorum(facts.picture) + _unavailable_members(facts.picture)
+
+
+def _unavailable_members(picture: Picture) -> List[Finding]:
+    """Name the coordinators that run, but cannot vote or replicate."""
+    found = []
+    for row in group_rows(dict(picture.members)) if picture.members else ():
+        name = row['coordinator']
+        if row['part'] == OTHER_GROUP:
+            found.append(Finding(
+                Level.ERROR, f'{name} has the log of another group, so it is no voter of this one',
+                'choose the group to keep: docs/operations.md, "Two groups of one name"'))
+        elif row['role'] == DISK_FAILED:
+            found.append(Finding(Level.ERROR, f'{name} cannot write its log, so it does not vote',
+                                 f'free or repair the disk of {name}; it then rejoins by itself'))
+        elif row['role'] == NO_CONTACT:
+            found.append(Finding(
+                Level.WARN, f'{name} runs, but the leader gets no valid replies from it',
+                f'check the network between the coordinators, and the keys and the log of {name}'))
+    return found
+
+
+def _quorum(picture: Picture) -> List[Finding]:
     if picture.lease is None:
         why, remedy = no_lease(picture)
         return [Finding(Level.ERROR, f'no consensus: {why}; the robots stand', remedy)]

@@ -14,6 +14,9 @@ from typing import Dict, List, Optional
 _HEAD = ('coordinator', 'part', 'role', 'term', 'commit', 'applied', 'lag', 'last contact')
 _WIDTHS = (13, 13, 15, 7, 10, 10, 7, 0)
 _NUMBERS = ('term', 'commit_index', 'applied_index')
+OTHER_GROUP, DISK_FAILED, NO_CONTACT = 'other group', 'disk failed', 'no contact'
+CONTACT_S = 2.0
+"""A member that has not answered its leader for this long does not count as available [s]."""
 
 
 def read_word(text: str) -> Optional[dict]:
@@ -31,9 +34,20 @@ def read_word(text: str) -> Optional[dict]:
 
 def leader_of(words: Dict[str, dict]) -> Optional[dict]:
     """Return the word of whoever leads in the newest term, None if nobody says that it leads."""
-    leaders = [word for word in words.values() if word['role'] == 'leader']
-    newest = max((word['term'] for word in words.values()), default=0)
-    return next((word for word in leaders if word['term'] == newest), None)
+    return next((word for word in words.values() if word['role'] == 'leader' and not any(
+        other['term'] > word['term'] and not _of_two_groups(word, other)
+        for other in words.values())), None)
+
+
+def _of_two_groups(one: dict, other: dict) -> bool:
+    """Return whether two coordinators have the logs of different groups."""
+    return len({one.get('group') or '', other.get('group') or ''} - {''}) > 1
+
+
+def _reference(words: Dict[str, dict]) -> dict:
+    """Return the status that defines the group: the leader's, else the most advanced one."""
+    return leader_of(words) or max(words.values(), key=lambda word: (
+        sum(not _of_two_groups(word, other) for other in words.values()), word['commit_index']))
 
 
 def is_complete(words: Dict[str, dict]) -> bool:
@@ -45,7 +59,7 @@ def is_complete(words: Dict[str, dict]) -> bool:
 def group_rows(words: Dict[str, dict]) -> List[dict]:
     """Return a row for each coordinator that belongs to the group or speaks."""
     leader = leader_of(words)
-    newest = leader or max(words.values(), key=lambda word: word['commit_index'])
+    newest = _reference(words)
     members = newest['voters'] + newest['learners']
     names = sorted(members) + sorted(set(words) - set(members))
     return [_row(name, words.get(name), newest, leader) for name in names]
@@ -53,21 +67,27 @@ def group_rows(words: Dict[str, dict]) -> List[dict]:
 
 def _row(name, word, newest, leader) -> dict:
     """Return what is known of one coordinator; None stands for what nobody knows."""
-    groups = {word.get('group') for word in (word, newest) if word is not None} - {'', None}
-    part = ('other group' if len(groups) > 1 else 'voter' if name in newest['voters']
+    part = (OTHER_GROUP if word is not None and _of_two_groups(word, newest)
+            else 'voter' if name in newest['voters']
             else 'learner' if name in newest['learners'] else 'outside')
     row = {'coordinator': name, 'part': part, 'role': 'silent' if word is None else word['role'],
            **{key: None if word is None else word[key] for key in _NUMBERS},
            'lag': None, 'contact_s': None}
-    if leader is None:
+    if word is not None and word.get('disk_refusal'):
+        row['role'] = DISK_FAILED
+    if leader is None or part == OTHER_GROUP:
         return row
     peer = leader['peers'].get(name)
     if name == leader['node_id']:
         row['lag'] = 0
     elif peer is not None:
         row.update(lag=leader['last_index'] - peer['match_index'], contact_s=peer['contact_s'])
-    if word is not None and word.get('amnesic'):
+    if word is None or row['role'] == DISK_FAILED:
+        return row
+    if word.get('amnesic'):
         row['role'] = 'catching up'
+    elif peer is not None and (peer['contact_s'] is None or peer['contact_s'] > CONTACT_S):
+        row['role'] = NO_CONTACT
     return row
 
 
@@ -75,8 +95,9 @@ def group_lines(words: Dict[str, dict]) -> List[str]:
     """Return the table for people, its first line saying who leads and what may still fail."""
     rows = group_rows(words)
     leader = leader_of(words)
-    voters = [row for row in rows if row['part'] == 'voter']
-    heard = sum(row['role'] != 'silent' for row in voters)
+    voters = _reference(words)['voters']
+    heard = sum(row['part'] == 'voter' and row['role'] not in ('silent', DISK_FAILED, NO_CONTACT)
+                for row in rows)
     needed = len(voters) // 2 + 1
     spare = heard - needed
     head = (f'{leader["node_id"]} leads in term {leader["term"]}' if leader

@@ -67,7 +67,8 @@ class Picture:
     alive, voters: coordinators that spoke, and that are known to vote. leaders: (term, id) in the
     order in which they were heard, each change once. boots: boot ids of each robot, in the same
     manner. offsets_s: least arrival minus stamp of each sender's messages [s]. logs: cluster ids.
-    simulation: the simulator's clock, None for a fleet in real time.
+    simulation: the simulator's clock, None for a fleet in real time. members: the status of each
+    coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
     """
 
     site_id: str
@@ -95,6 +96,8 @@ class Picture:
     lacks: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     doors: Mapping[str, str] = field(default_factory=dict)
     simulation: Optional[ClockState] = None
+    members: Mapping[str, dict] = field(default_factory=dict)
+    rejected: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def is_paused(self) -> bool:

@@ -66,6 +66,7 @@ from robot_swarm_orch.raft.core import Raft
 from robot_swarm_orch.raft.errors import (
     CorruptLog, DiskRefused, MalformedMessage, MembershipRefused, RaftMisuse, StoreLocked)
 from robot_swarm_orch.raft.log import RaftLog
+from robot_swarm_orch.raft.members import FOUNDED
 from robot_swarm_orch.raft.messages import (
     Append, AppendReply, CONFIG, Entry, HardState, InstallSnapshot, may_precede_save, Members,
     NOOP, NORMAL, PreVote, PreVoteReply, Snapshot, SnapshotReply, TimeoutNow, Vote, VoteReply)
@@ -75,8 +76,8 @@ from robot_swarm_orch.raft.wire import decode, encode
 
 __all__ = [
     'Append', 'AppendReply', 'CONFIG', 'CorruptLog', 'decode', 'DiskRefused', 'encode', 'Entry',
-    'FileStore', 'HardState', 'InstallSnapshot', 'MalformedMessage', 'may_precede_save', 'Members',
-    'MembershipRefused', 'MemoryStore', 'NOOP', 'NORMAL', 'NotLeader', 'PreVote', 'PreVoteReply',
-    'Raft', 'RaftConfig', 'RaftLog', 'RaftMisuse', 'ReadState', 'Ready', 'Role', 'Snapshot',
-    'SnapshotReply', 'Status', 'StoreLocked', 'TimeoutNow', 'Vote', 'VoteReply',
+    'FileStore', 'FOUNDED', 'HardState', 'InstallSnapshot', 'MalformedMessage', 'may_precede_save',
+    'Members', 'MembershipRefused', 'MemoryStore', 'NOOP', 'NORMAL', 'NotLeader', 'PreVote',
+    'PreVoteReply', 'Raft', 'RaftConfig', 'RaftLog', 'RaftMisuse', 'ReadState', 'Ready', 'Role',
+    'Snapshot', 'SnapshotReply', 'Status', 'StoreLocked', 'TimeoutNow', 'Vote', 'VoteReply',
 ]

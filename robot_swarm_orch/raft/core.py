@@ -17,7 +17,7 @@ from robot_swarm_orch.raft.amnesia import Amnesia
 from robot_swarm_orch.raft.election import Election
 from robot_swarm_orch.raft.errors import MembershipRefused, RaftMisuse
 from robot_swarm_orch.raft.leader import Leadership
-from robot_swarm_orch.raft.members import changed, pack_members
+from robot_swarm_orch.raft.members import changed, FOUNDED, pack_members
 from robot_swarm_orch.raft.messages import (
     Append, AppendReply, CONFIG, Entry, HardState, InstallSnapshot, may_precede_save, Members,
     NOOP, NORMAL, PreVote, PreVoteReply, Snapshot, SnapshotReply, TimeoutNow, Vote, VoteReply)
@@ -54,6 +54,7 @@ class Raft:
         self.last_applied = log.snapshot_index
         self.tick_count = 0
         self.messages_refused = 0
+        self.foreign_group = 0  # a group that takes this replica of an unnamed log for its own
         self.last_step_down = ''
         self.received_snapshot = None
         self.incoming = None
@@ -131,9 +132,31 @@ class Raft:
         if message.to != self.config.node_id:
             return False
         if kind in _ANSWERS:
-            return message.sender in self._peers
-        return message.sender != self.config.node_id and (
-            group_id is None or self.group_id in (0, group_id))
+            return message.sender in self._peers and not (
+                group_id == 0 and self._confirms_group_id(message))
+        if message.sender == self.config.node_id:
+            return False
+        if group_id is None or self.group_id:
+            return group_id in (None, self.group_id)
+        if group_id and self.commit_index and (
+                group_id & FOUNDED or group_id == self.foreign_group
+                or kind is Append and self._contradicts(message)):
+            self.foreign_group = group_id
+            return False
+        return True
+
+    def _confirms_group_id(self, reply) -> bool:
+        """Return whether a reply claims that its sender has an entry with the group's id."""
+        return (type(reply) is AppendReply and not reply.rejected and bool(self.group_id)
+                and reply.index >= self.log.configurations.index)
+
+    def _contradicts(self, append: Append) -> bool:
+        """Return whether a leader's entries differ from committed ones, as none of ours can."""
+        log = self.log
+        return append.term >= self.term and any(
+            entry.term > log.term_at(self.commit_index) or entry.index >= log.first_index
+            and log.slice(entry.index, entry.index)[0] != entry
+            for entry in append.entries if entry.index <= self.commit_index)
 
     def _enter_term_of(self, message, kind):
         """Follow a message of a later term (paper, section 5.1); False if it must be ignored."""
@@ -207,7 +230,8 @@ class Raft:
         NotLeader, and MembershipRefused while another change is under way.
         """
         self._check_leading()
-        return self._regroup('name', None, replace(self.members, group_id=self.config.group_id))
+        return self._regroup('name', None, replace(
+            self.members, group_id=self.config.group_id & ~FOUNDED))
 
     def _regroup(self, kind, node_id, members):
         """Append the entry that puts `members` into effect, unless something stands against it."""

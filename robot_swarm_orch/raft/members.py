@@ -24,6 +24,11 @@ that its founder draws. It counts once it is committed; from then on a replica h
 no candidate whose log has another id, or none (`Raft.step`). That shuts nobody out who could lead
 the group: such a log lacks a committed entry. A group that was founded without an id gets one from
 `Raft.name_group`.
+
+A replica whose committed log has no id must accept a leader with one, which may have named the
+group meanwhile. It rejects a leader that provably has another history: one whose id has the bit
+FOUNDED, or whose entries differ from those committed here. A leader in turn does not count a
+follower that confirms the entry with the id and still names none.
 """
 
 from bisect import bisect_right
@@ -33,6 +38,9 @@ import msgpack
 
 from robot_swarm_orch.raft.errors import MalformedMessage, MembershipRefused
 from robot_swarm_orch.raft.messages import CONFIG, Members
+
+FOUNDED = 1 << 61
+"""A bit that only ids in the first entry of a log have: `Raft.name_group` clears it."""
 
 
 def changed(members, kind, node_id):

@@ -7,6 +7,7 @@ from random import Random
 from coordinator_bench import Group, move
 import pytest
 from robot_swarm_orch.coordinator.disk_watch import DiskWatch, RETRY_S_MAX, RETRY_S_MIN
+from robot_swarm_orch.insight.group import group_lines, group_rows
 from robot_swarm_orch.raft import CorruptLog, FileStore
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.types import Clearance, Mode, OrderState
@@ -244,3 +245,17 @@ def test_looks_at_a_bad_disk_become_rarer_up_to_a_bound():
     watch.mended(now_s + 11.0)
     watch.refused(now_s + 11.0 + RETRY_S_MAX + 1.0, OSError('another day'))
     assert watch.is_due(now_s + 11.0 + RETRY_S_MAX + 1.0 + RETRY_S_MIN)
+
+
+def test_a_replica_on_a_full_disk_survives_when_the_others_come_and_go():
+    group = joined()
+    name = next(voter for voter in group.voters if voter != group.leader)
+    group.disks[name].free_bytes = 0
+    group.submit(move('o'))
+    group.run(until=group.refusals)
+    for is_there in (True, False):
+        group.replicas[name].found_or_join(is_there)
+    words = {voter: replica.group_word() for voter, replica in group.replicas.items()}
+    assert '2 of 3 voters answer' in group_lines(words)[0]
+    assert [row['coordinator'] for row in group_rows(words)
+            if row['role'] == 'disk failed'] == [name]

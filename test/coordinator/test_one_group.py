@@ -10,10 +10,14 @@ from coordinator_bench import Group, move, ROBOT
 from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.group import check_voters
+from robot_swarm_orch.coordinator.group import check_voters, why_foreign
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.raft import FileStore, Members, MemoryStore
+from robot_swarm_orch.insight.findings import Facts, Level
+from robot_swarm_orch.insight.fleet_checks import consensus
+from robot_swarm_orch.insight.group import group_lines, group_rows
+from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.raft import FileStore, FOUNDED, Members, MemoryStore
 from robot_swarm_orch.types import GroupAct, GroupVerb, OrderState
 
 STORED = Path(__file__).with_name('stored') / 'cb304bb-group.tar.xz'
@@ -144,3 +148,67 @@ def test_an_empty_disk_founds_nothing_beside_a_group_that_is_there_and_does_once
     replica.tick(group.now_s)
     replica.poll(group.now_s)
     assert replica.leads
+
+
+def beside_a_new_group(stored, group_id, orders):
+    """Return a group that c2 and c3 founded on empty disks, and the status of each member."""
+    group = Group(robots=1, make_store=lambda voter: (
+        stored(voter) if voter == 'c1' else MemoryStore()))
+    group.kill('c1')
+    group.group_ids = dict.fromkeys(group.voters, group_id)
+    group.start('c2')
+    group.start('c3')
+    group.run(until=lambda: group.leader)
+    for number in range(orders):
+        group.submit(move(f'o{number}'))
+        group.run(seconds=0.05)
+    kept = group.stores['c1'].load()[2]
+    group.start('c1')
+    group.submit(move('new'))
+    group.run(seconds=5.0)
+    assert group.stores['c1'].load()[2] == kept
+    return group, {voter: replica.group_word() for voter, replica in group.replicas.items()}
+
+
+@pytest.mark.parametrize('orders', [0, 100])
+def test_an_old_log_beside_a_group_that_release_6f2e686_founded_is_not_counted(stored, orders):
+    _, members = beside_a_new_group(stored, 12, orders)
+    assert '2 of 3 voters answer' in group_lines(members)[0]
+
+
+@pytest.mark.parametrize('orders', [0, 100])
+def test_an_old_log_beside_a_group_that_two_empty_disks_founded_is_no_voter(stored, orders):
+    group, members = beside_a_new_group(stored, FOUNDED | 12, orders)
+    assert 'Two groups of one name' in why_foreign(group.replicas['c1'].raft)
+    assert [row['part'] for row in group_rows(members)] == ['other group', 'voter', 'voter']
+    assert group_lines(members)[0].startswith(f'{group.leader} leads')
+    assert group_lines(members)[0].endswith('2 of 3 voters answer, 2 are needed: none may fail')
+    voters = frozenset(group.voters)
+    finding, = consensus(Facts(None, Picture(
+        'ring', 5.0, lease=group.leases[-1], alive=voters, voters=voters, members=members)))
+    assert finding.level == Level.ERROR and finding.text.startswith('c1 has the log of another')
+
+
+def test_a_member_that_missed_the_naming_of_its_group_rejoins(stored):
+    group = Group(robots=1, make_store=stored)
+    group.group_ids = dict.fromkeys(group.voters, FOUNDED | 12)
+    group.cut = {'c2'}
+    for voter in group.voters:
+        group.start(voter)
+    group.run(until=lambda: group.replicas['c1'].raft.group_id)
+    assert not group.replicas['c2'].raft.group_id
+    group.cut = set()
+    group.run(until=lambda: group.replicas['c2'].raft.group_id == 12)
+
+
+def test_a_voter_whose_replies_do_not_reach_the_leader_is_not_counted():
+    group = Group(robots=1)
+    group.run(until=lambda: group.leader)
+    name = next(voter for voter in group.voters if voter != group.leader)
+    group.cut = {name}
+    group.run(seconds=3.0)
+    members = {voter: replica.group_word() for voter, replica in group.replicas.items()}
+    assert '2 of 3 voters answer' in group_lines(members)[0]
+    finding, = consensus(Facts(None, Picture('ring', 5.0, lease=group.leases[-1],
+                                             members=members)))
+    assert finding.text.startswith(f'{name} runs, but')

@@ -68,7 +68,7 @@ class Lookout:
         self._safety_in, self._grants_in = {}, {}
         self._reports, self._offsets, self._boots = {}, {}, {}
         self._safeties, self._grants, self._statuses = {}, {}, {}
-        self._lacks = {}
+        self._lacks, self._members = {}, {}
         self._processes, self._leaders, self._logs = {}, [], set()
         self._alive, self._voters = set(), set()
         self._view = self._lease = None
@@ -247,6 +247,7 @@ class Lookout:
             word = read_word(values.get('group', ''))
             if word is not None and status.hardware_id == self.site_id:
                 self._voters = set(word['voters'])
+                self._members[word['node_id']] = word, now_s
             if 'metrics' in values and status.hardware_id == self.site_id:
                 level = status.level[0] if isinstance(status.level, bytes) else int(status.level)
                 before = self._processes.get(status.name)
@@ -298,7 +299,9 @@ class Lookout:
              if now_s - told[4] < _PROCESS_GONE_S},
             self._matching_site(reports),
             {robot: lacks for robot, (lacks, heard_s) in self._lacks.items()
-             if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation)
+             if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation,
+            {name: word for name, (word, heard_s) in self._members.items()
+             if now_s - heard_s < _PROCESS_GONE_S})
 
     def _matching_site(self, reports):
         """Return the fleet's site: the known one, or as its leader tells it; None if neither."""
