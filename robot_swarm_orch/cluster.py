@@ -3,6 +3,8 @@
 """Work on a Ray cluster, for whom one machine is not enough; nothing else connects to one."""
 
 from collections import deque
+from contextlib import contextmanager
+import os
 from pathlib import Path
 from typing import Any, Callable, Deque, Dict, Iterable, Iterator, List
 
@@ -11,10 +13,34 @@ from robot_swarm_orch.installing import pip_install
 
 LOCAL = 'local'
 """In place of an address: a cluster on this machine, for as long as it is needed."""
+# Keeps a local cluster on this machine. Ray reads the first when it is imported, and then uses
+# loopback. Even with usage statistics off, it asks the metadata services of three clouds where it
+# runs, and has no switch for that: a proxy without a host fails those requests before they leave.
+_LOCAL_ENVIRONMENT = {'RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER': '0', 'RAY_USAGE_STATS_ENABLED': '0',
+                      'http_proxy': 'http://', 'no_proxy': 'localhost,127.0.0.1'}
 
 
 def connect(address: str) -> Any:
     """Return Ray, connected to a cluster, whose machines get this package; ConfigError if not."""
+    with _environment(_LOCAL_ENVIRONMENT if address == LOCAL else {}):
+        return _connect(address)
+
+
+@contextmanager
+def _environment(variables: Dict[str, str]) -> Iterator[None]:
+    """Set environment variables for the processes that are started in the block."""
+    before = {name: os.environ[name] for name in variables if name in os.environ}
+    os.environ.update(variables)
+    try:
+        yield
+    finally:
+        for name in variables:
+            os.environ.pop(name, None)
+        os.environ.update(before)
+
+
+def _connect(address: str) -> Any:
+    """Import Ray and start or join the cluster."""
     try:
         import ray
     except ImportError as error:

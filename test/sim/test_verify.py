@@ -3,6 +3,7 @@
 """`swarm verify`: schedules from seeds, exact replay, a few seeds of each kind, and its report."""
 
 from dataclasses import replace
+from importlib.util import find_spec
 import io
 import json
 import os
@@ -123,8 +124,8 @@ def test_impossible_faults_are_refused(wrong):
         FaultOptions(**wrong)
 
 
+@pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_for_whom_a_ray_cluster_has_no_core_keep_nobody_waiting():
-    pytest.importorskip('ray', reason='Ray is not installed: pip install ray')
     workers = 2 * os.cpu_count()
     jobs = range(-workers - 2, 0)
     assert list(shared_out(abs, jobs, workers, 'local')) == [-job for job in jobs]
