@@ -38,7 +38,6 @@ class SystemPackage:
 SYSTEM_PACKAGES = (
     SystemPackage('chromium', ('test/desk',),
                   (os.environ.get('CHROMIUM') or 'chromium', 'google-chrome')),
-    SystemPackage('fontconfig', ('test/desk',), ('fc-list',)),  # brings a font for Chromium
     SystemPackage('npm', ('test/desk', 'test/vda5050', 'test/gateway/test_generated_clients.py',
                           'test/gateway/test_examples.py', 'test/site/test_curves.py'), ('npm',)),
     SystemPackage('libosmesa6', ('test/perception', 'test/nodes/test_camera',

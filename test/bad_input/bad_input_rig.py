@@ -20,7 +20,7 @@ from rosgraph_msgs.msg import Clock
 from sensor_msgs.msg import Image, LaserScan
 
 sys.path.insert(0, str(Path(__file__).parent.parent / 'nodes'))
-from fleet_rig import Fleet, Watcher  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 
 ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED)
 STEP_S = 0.05
@@ -51,7 +51,7 @@ def run_again(fleet, name, as_name, **parameters):
         bringup.write_parameters(spec, fleet.folder)))
 
 
-def said_within(fleet, name, words, patience_s=20.0):
+def said_within(fleet, name, words, patience_s=PATIENCE_S):
     """Wait until a process has said all of some words; return what it said."""
     end_s = time.monotonic() + patience_s
     while True:
@@ -82,6 +82,7 @@ class Base:
         self.speed_mps = self.rate_radps = 0.0
         self.offset_s = 0.0
         self.driven_m = 0.0
+        self.played_s = 0.0  # time without the stalls of this process
         self.safety = []
         self.loads = []
         self.spoil_odometry = self.spoil_scan = lambda msg: msg
@@ -133,6 +134,7 @@ class Base:
             self._heard_s = now_s
         elif now_s - self._heard_s > WATCHDOG_S:
             self._wanted = 0.0, 0.0
+        self.played_s += passed_s
         most = ACCELERATION_MPS2 * passed_s
         self.speed_mps += max(-most, min(most, self._wanted[0] - self.speed_mps))
         self.rate_radps += max(-3.0 * most, min(3.0 * most, self._wanted[1] - self.rate_radps))
@@ -207,20 +209,24 @@ class Stage(Watcher):
         self.place()
         self.until(drives, 'the robot drives')
 
-    def until_it_has_driven(self, way_m, patience_s=20.0):
+    def until_it_has_driven(self, way_m, patience_s=PATIENCE_S):
         """Wait until the robot has driven on for a way [m], whichever orders that takes."""
         from_m = self.base.driven_m
         self.until(lambda: self.base.driven_m > from_m + way_m, f'it drives on by {way_m} m',
                    again=self.place, patience_s=patience_s)
 
     def until_it_stands(self, reason=None, patience_s=6.0):
-        """Wait until the robot stands, for a reason."""
+        """Wait until the robot stands, for a reason; it must halt within `patience_s`."""
+        end_s = self.base.played_s + patience_s
+        self.until(lambda: self.base.stands or self.base.played_s > end_s, 'the base is played')
+        assert self.base.stands, f'the robot still moves after {patience_s} s'
+
         def stands():
             return self.base.stands and (reason is None or (
                 self.base.safety and self.base.safety[-1][1:] == (reason, True)))
-        self.until(stands, f'the robot stands for {reason}', patience_s=patience_s)
+        self.until(stands, f'the robot stands for {reason}')
 
-    def warned(self, node, words, patience_s=10.0):
+    def warned(self, node, words, patience_s=PATIENCE_S):
         """Wait until a node's health warns with all of some words; return the message."""
         def told():
             status = self.health.get(node)

@@ -5,6 +5,7 @@
 from pathlib import Path
 import resource
 import sys
+import time
 
 import pytest
 
@@ -18,7 +19,7 @@ from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from bad_input_rig import planned_fleet, run_again, said_within, Stage  # noqa: E402,I100
-from fleet_rig import running  # noqa: E402,I100
+from fleet_rig import PATIENCE_S, running  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
 
@@ -46,7 +47,8 @@ def stage(fleet):
 def submit(stage, order_id):
     """Hand an order in until it is accepted; return its state."""
     order = stage.wire.write_order(Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk'))
-    for _ in range(20):
+    end_s = time.monotonic() + PATIENCE_S  # an election takes time, not a number of calls
+    while time.monotonic() < end_s:
         answer = stage.call(SubmitOrder, '/fleet/ring/submit_order',
                             SubmitOrder.Request(order=order))
         if answer.accepted:
@@ -68,7 +70,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
         return ('speaks version 9' in said and 'RaftMessage.payload' in said
                 and 'refused' in stage.health['/coordinator_c1'].message)
     stage.until(lambda: '/coordinator_c1' in stage.health, 'c1 is heard')
-    stage.until(told, 'c1 has said it', patience_s=10.0)
+    stage.until(told, 'c1 has said it')
     message = stage.warned('/coordinator_c1', ["'c2' speaks version 9", 'the same release'])
     assert 'RaftMessage.payload' in message
     said = fleet.said('coordinator_c1')
@@ -84,7 +86,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
 def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name, changes, words):
     """It ends with the code for configuration, before it has voted; the first ones go on."""
     process = run_again(fleet, 'coordinator_c1', 'intruder', data_dir=str(tmp_path), **changes)
-    code = process.wait(30.0)
+    code = process.wait(PATIENCE_S)
     said = fleet.said('intruder')
     assert code == 2, said
     for word in words:

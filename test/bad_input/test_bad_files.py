@@ -11,7 +11,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 sys.path.insert(0, str(Path(__file__).parent))
-from bad_input_rig import Fleet  # noqa: E402,I100
+from bad_input_rig import Fleet, PATIENCE_S  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
 
@@ -66,7 +66,7 @@ def ended(tmp_path_factory):
 
     def collect():
         name, process = running.pop(0)
-        results[name] = process.wait(40.0), fleet.said(name)
+        results[name] = process.wait(PATIENCE_S), fleet.said(name)
     try:
         for name, (content, flag, _) in FILES.items():
             path = folder / 'files' / name
@@ -109,7 +109,7 @@ def test_a_file_for_a_whole_fleet_may_name_parameters_of_other_nodes(tmp_path):
     try:
         process = fleet.run('whole', 'edge_node',
                             ['--ros-args', *EDGE, '--params-file', str(path)])
-        assert process.wait(40.0) == 2
+        assert process.wait(PATIENCE_S) == 2
         assert 'speed_mps' in fleet.said('whole') and 'no parameter' not in fleet.said('whole')
     finally:
         fleet.close()

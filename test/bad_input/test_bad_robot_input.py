@@ -213,12 +213,12 @@ def test_a_second_robot_of_the_same_name_is_refused_and_both_sides_say_it(fleet,
     boot_id = stage.reports['r001'].boot_id
     run_again(fleet, 'edge_r001', 'double', data_dir=str(tmp_path))
     stage.until(lambda: "two boots speak as robot 'r001'" in fleet.said('coordinator_c1'),
-                'the coordinator says it', again=stage.place, patience_s=20.0)
+                'the coordinator says it', again=stage.place)
     stage.until(lambda: 'another process wants to join as r001' in fleet.said('edge_r001'),
-                'the first robot says it', again=stage.place, patience_s=10.0)
+                'the first robot says it', again=stage.place)
     stage.until(lambda: 'r001 may not join' in fleet.said('double')
                 and 'another boot of it is alive' in fleet.said('double'),
-                'the second robot says it', again=stage.place, patience_s=10.0)
+                'the second robot says it', again=stage.place)
     stage.until_it_has_driven(3.0)
     assert fleet.end('double')[0] == 0
     stage.until(lambda: stage.reports['r001'].boot_id == boot_id, 'only the first one is left')

@@ -4,10 +4,10 @@
 
 import json
 import os
-import random
 import subprocess
 import sys
 
+from free_domains import free_domain
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -18,7 +18,7 @@ pytestmark = pytest.mark.dds
 
 def test_two_leaders_are_killed_and_the_report_says_how_long_it_took(tmp_path):
     """Ours always, etcd's where it is installed; bounds are judged, but not by this test."""
-    domain = random.SystemRandom().randint(1, 100)
+    domain = free_domain()
     done = subprocess.run(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'bench', 'consensus', '--trials', '2',
          '--writes', '20',

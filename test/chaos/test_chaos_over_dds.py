@@ -9,6 +9,7 @@ import subprocess
 import sys
 import time
 
+from free_domains import free_domain
 import pytest
 from robot_swarm_orch.demo import namespaces
 
@@ -17,7 +18,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 pytestmark = pytest.mark.dds
 
-DOMAIN = 10 + os.getpid() % 30
 PATIENCE_S = 240.0
 # Figures of time depend on what else the machine does; their judges have tests of their own.
 TIMING = ('tick_overrun_ratio', 'decision_s', 'route_s', 'resume_s_max', 'safe_stop_s_max',
@@ -29,8 +29,8 @@ def start(out, scenario, duration_s, *arguments):
     return subprocess.Popen(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'chaos', '--scenario', scenario,
          '--robots', '4', '--duration', str(duration_s), '--out', str(out), '--domain',
-         str(DOMAIN), *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        start_new_session=True)
+         str(free_domain()), *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+        text=True, start_new_session=True)
 
 
 def chaos(out, scenario, duration_s):

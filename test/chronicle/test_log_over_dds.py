@@ -8,13 +8,14 @@ import os
 import signal
 import subprocess
 import sys
+import threading
 import time
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.srv import GetOrder, ListOrders  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
@@ -57,7 +58,7 @@ def swarm(fleet, *arguments, **more):
 
 def said(fleet, *arguments):
     process = swarm(fleet, *arguments)
-    out, err = process.communicate(timeout=60)
+    out, err = process.communicate(timeout=PATIENCE_S)
     assert process.returncode == 0, err
     return out.splitlines()
 
@@ -70,6 +71,8 @@ def leader(fleet):
 def test_who_follows_sees_each_line_once_over_a_leaders_death(fleet, watcher):
     carry_out(watcher, 'before', 'desk')
     follower = swarm(fleet, 'log', '--site', 'ring', '--follow', '--json', '--timeout', '30')
+    deadline = threading.Timer(3.0 * PATIENCE_S, follower.kill)  # readline has no timeout
+    deadline.start()
     try:
         seen = [json.loads(follower.stdout.readline())]
         while not (seen[-1]['order_id'] == 'before' and 'DONE' in seen[-1]['text']):
@@ -79,6 +82,7 @@ def test_who_follows_sees_each_line_once_over_a_leaders_death(fleet, watcher):
         while not (seen[-1]['order_id'] == 'after' and 'DONE' in seen[-1]['text']):
             seen.append(json.loads(follower.stdout.readline()))
     finally:
+        deadline.cancel()
         follower.kill()
         follower.communicate()
     places = [(line['index'], line['position']) for line in seen]
@@ -103,7 +107,7 @@ def test_orders_are_read_from_whoever_leads(fleet, watcher):
 
 def test_the_disk_of_a_running_coordinator_can_be_read(fleet, watcher):
     carry_out(watcher, 'disk', 'shelf')
-    time_end = time.monotonic() + 30.0
+    time_end = time.monotonic() + PATIENCE_S
     folder = fleet.folder / f'coordinator_{leader(fleet)}'
     while True:
         online = said(fleet, 'log', '--site', 'ring', '--order', 'disk', '--timeout', '20')

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 
+from free_domains import free_domain
 import pytest
 from robot_swarm_orch.bringup import one_host_environment
 
@@ -18,19 +19,18 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 pytestmark = pytest.mark.dds
 
-DOMAIN = 40 + os.getpid() % 30
 PATIENCE_S = 150.0
 # Figures of time depend on what else the machine does; their judge has tests of its own.
 TIMING = ('tick_overrun_ratio', 'decision_s', 'route_s', 'resume_s_max', 'safe_stop_s_max',
           'robots_stopped_in_failover')
 
 
-def demo(out, *arguments):
+def demo(out, *arguments, domain=None):
     """Start a demo in a process group of its own."""
     return subprocess.Popen(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'demo', '--out', str(out), '--domain',
-         str(DOMAIN), *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        start_new_session=True)
+         str(domain or free_domain()), *arguments], stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT, text=True, start_new_session=True)
 
 
 def fleet_processes(out):
@@ -67,12 +67,13 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
 
 
 def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_path):
+    domain = free_domain()
     process = demo(tmp_path, '--robots', '3', '--duration', '20', '--speed', 'max', '--no-gateway',
-                   '--faults', 'replace@2+2')
+                   '--faults', 'replace@2+2', domain=domain)
     try:
         assert any('started coordinator_c4' in line for line in process.stdout)
         subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'sim', 'reset', '--timeout',
-                        '30'], env=one_host_environment(os.environ, DOMAIN), check=True)
+                        '30'], env=one_host_environment(os.environ, domain), check=True)
         text, _ = process.communicate(timeout=PATIENCE_S)
     finally:
         process.kill()

@@ -3,9 +3,9 @@
 """A small fleet of real processes on real DDS, and a client that watches it."""
 
 from contextlib import contextmanager
+import json
 import os
 from pathlib import Path
-import random
 import signal
 import subprocess
 import sys
@@ -25,6 +25,9 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.trust.key_files import KeyFiles
 import yaml
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))
+from free_domains import free_domain  # noqa: E402,I100
+
 # A one-way ring of 6 by 4 m with a shelf, a desk and two parking pockets.
 SITE = {
     'name': 'ring', 'zone_size_m': 25.0,
@@ -37,19 +40,16 @@ SITE = {
     'places': {'shelf': ['storage', 'd'], 'desk': ['station', 'f'],
                'park_1': ['parking', 'p'], 'park_2': ['parking', 'q']},
 }
-PATIENCE_S = 60.0
-_drawn = set()  # domains of fleets of this process
+PATIENCE_S = 120.0  # only a failing test waits so long; a busy machine must not fail one
 
 
 class Fleet:
     """Processes of this package's nodes, each ended with the test."""
 
     def __init__(self, folder: Path, robots: int = 2, drawing=SITE):
-        """Prepare a fleet; nothing runs yet. The domain is drawn, so that tests do not meet."""
+        """Prepare a fleet; nothing runs yet. It gets a domain of its own."""
         self.folder = folder
-        self.domain = random.SystemRandom().choice([
-            number for number in range(1, 101) if number not in _drawn])
-        _drawn.add(self.domain)
+        self.domain = free_domain()
         site_file = folder / f'{drawing["name"]}.yaml'
         site_file.write_text(yaml.safe_dump(drawing))
         self.site = load_site(site_file)
@@ -88,11 +88,21 @@ class Fleet:
         """Return what a process wrote to its terminal."""
         return (self.folder / f'{name}.log').read_text()
 
+    def events(self):
+        """Return the simulator's ground truth so far, without a line that is being written."""
+        return [json.loads(line) for line in self.truth.read_text().split('\n')[:-1]]
+
+    def exits(self) -> str:
+        """Describe the processes that have exited without being told to."""
+        return ''.join(f'\n{name} has exited with {process.returncode}: {self.said(name)[-1500:]}'
+                       for name, process in list(self.processes.items())
+                       if process.poll() is not None)
+
     def end(self, name, number=signal.SIGTERM):
         """Send a signal and return (exit code, seconds until the end)."""
         process, began_s = self.processes.pop(name), time.monotonic()
         process.send_signal(number)
-        return process.wait(20.0), time.monotonic() - began_s
+        return process.wait(PATIENCE_S), time.monotonic() - began_s
 
     def close(self):
         """End everything that still runs."""
@@ -137,20 +147,23 @@ class Watcher:
         self._statuses = self.endpoints.inbox(self.node, topics.TASK_STATUS)
         self._health = self.endpoints.inbox(self.node, topics.DIAGNOSTICS)
         self.reports, self.statuses, self.health = {}, {}, {}
+        self._clients = {}
 
     def until(self, holds, what, again=None, patience_s=PATIENCE_S):
-        """Wait until `holds()` is true; call `again()` each second; fail by name after a while."""
+        """Return `holds()` once it is true, calling `again()` each second; else fail by name."""
         end_s, next_s = time.monotonic() + patience_s, 0.0
         while True:
             self.hear()
-            if holds():
-                return
+            found = holds()
+            if found:
+                return found
             now_s = time.monotonic()
             if now_s > end_s:
                 raise AssertionError(
                     f'not within {patience_s} s (domain {self.fleet.domain}): {what}; '
                     f'last heard: {self.reports} '
-                    f'{({order: heard[-1] for order, heard in self.statuses.items()})}')
+                    f'{({order: heard[-1] for order, heard in self.statuses.items()})}'
+                    f'{self.fleet.exits()}')
             if again is not None and now_s >= next_s:
                 next_s = now_s + 1.0
                 again()
@@ -170,22 +183,29 @@ class Watcher:
                 self.health[status.name] = status
 
     def call(self, service_type, name, request, patience_s=PATIENCE_S):
-        """Call a service and return its answer; call again when nobody answers for 2 s."""
-        client = self.node.create_client(service_type, name)
-        end_s = time.monotonic() + patience_s
+        """
+        Call a service, again every 2 s, and return the answer to the earliest answered call.
+
+        A late answer counts: a repeated call may be rejected because the first one took effect.
+        """
+        if name not in self._clients:
+            self._clients[name] = self.node.create_client(service_type, name)
+        client, calls, end_s = self._clients[name], [], time.monotonic() + patience_s
+        self.executor.add_node(self.node)
         try:
             while time.monotonic() < end_s:
-                if not client.wait_for_service(timeout_sec=1.0):
-                    continue
-                future = client.call_async(request)
-                self.executor.add_node(self.node)
-                self.executor.spin_until_future_complete(future, timeout_sec=2.0)
-                self.executor.remove_node(self.node)
-                if future.done():
-                    return future.result()
-            raise AssertionError(f'{name} did not answer within {patience_s} s')
+                if client.wait_for_service(timeout_sec=0.0 if calls else 1.0):
+                    calls.append(client.call_async(request))
+                repeat_s = time.monotonic() + 2.0
+                while calls and time.monotonic() < repeat_s:
+                    self.executor.spin_once(timeout_sec=0.05)
+                    for call in calls:
+                        if call.done():
+                            return call.result()
+            raise AssertionError(
+                f'{name} did not answer within {patience_s} s{self.fleet.exits()}')
         finally:
-            self.node.destroy_client(client)
+            self.executor.remove_node(self.node)
 
     def close(self):
         """Close everything."""

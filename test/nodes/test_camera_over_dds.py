@@ -52,7 +52,10 @@ def test_a_robot_stops_before_a_pallet_that_only_its_camera_sees(tmp_path, drawi
                   start_parameter_services=False)
     detections = watcher.endpoints.inbox(beside, topics.DETECTIONS)
     try:
-        fleet.start()
+        # The pallet's time runs from the start of the simulator, so the others start before it.
+        fleet.start('coordinator_c1', 'edge')
+        watcher.until(lambda: {'/coordinator_c1', '/edge'} <= set(watcher.health), 'both are up')
+        fleet.start('sim')
         watcher.until(lambda: 'r001' in watcher.reports, 'the robot reports')
         order = Order('o1', 't1', OrderKind.GO, '', 'desk')
         watcher.until(lambda: watcher.statuses.get('o1'), 'the order is accepted',

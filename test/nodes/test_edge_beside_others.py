@@ -141,8 +141,10 @@ def test_the_robots_topics_hang_on_the_node_that_people_look_at(robot):
             node.get_subscriber_names_and_types_by_node('edge', '/r001'))), 'subscriptions')
     for name, namespace in node.get_node_names_and_namespaces():
         if namespace == '/r001' and not name.startswith('_'):
-            services = dict(node.get_service_names_and_types_by_node(name, namespace))
-            assert f'/r001/{name}/list_parameters' in services
+            robot.watcher.until(
+                lambda: f'/r001/{name}/list_parameters' in dict(
+                    node.get_service_names_and_types_by_node(name, '/r001')),
+                f'{name} has parameter services')
 
 
 def test_a_running_robot_may_be_made_more_careful_and_nothing_else(robot):
@@ -159,6 +161,9 @@ def test_a_robot_that_its_manager_shuts_down_ends_well(tmp_path, state):
     robot = Robot(tmp_path)
     try:
         robot.stands_for(Reason.STALE_ODOM)
+        # This also connects the client: there is no time for discovery once the process ends.
+        now = robot.watcher.call(GetState, '/r001/edge/get_state', GetState.Request())
+        assert now.current_state.label == 'active'
         for step in {'active': (), 'inactive': (DEACTIVATE,),
                      'unconfigured': (DEACTIVATE, CLEANUP)}[state] + (SHUTDOWN[state],):
             request = ChangeState.Request()
@@ -197,7 +202,9 @@ def test_qos_may_be_set_by_the_names_that_ros_gives_it(tmp_path):
         robot.start('edge', '-p', f'{name}:=reliable',
                     '-p', 'qos_overrides./r002/odom.subscription.depth:=5')
         robot.stands_for(Reason.STALE_ODOM)
-        info, = robot.watcher.node.get_subscriptions_info_by_topic('/r001/odom')
+        info, = robot.watcher.until(
+            lambda: robot.watcher.node.get_subscriptions_info_by_topic('/r001/odom'),
+            'the subscription is discovered')
         assert info.qos_profile.reliability.name == 'RELIABLE'
     finally:
         robot.close()

@@ -3,7 +3,6 @@
 """Real processes on real DDS: a coordinator, a simulation, and an edge node with two robots."""
 
 from collections import Counter
-import json
 from pathlib import Path
 import signal
 import sys
@@ -22,7 +21,7 @@ from robot_swarm_orch.types import (  # noqa: E402
     EmergencyStop, Mode, Order, OrderKind, OrderState, Reason)
 
 sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
 
@@ -53,9 +52,10 @@ def ended(watcher, order_id):
                for status in watcher.statuses.get(order_id, ()))
 
 
-def events(fleet):
-    """Return the ground truth so far."""
-    return [json.loads(line) for line in fleet.truth.read_text().splitlines()]
+def wait_for_drop(fleet, watcher, order_id):
+    """Wait for an order's drop in the ground truth, which may be written after it is reported."""
+    watcher.until(lambda: any(line['event'] == 'drop' and line['order'] == order_id
+                              for line in fleet.events()), 'the drop is in the ground truth')
 
 
 def test_an_order_on_the_topic_is_carried_out_exactly_once(fleet, watcher):
@@ -64,9 +64,10 @@ def test_an_order_on_the_topic_is_carried_out_exactly_once(fleet, watcher):
     watcher.until(lambda: ended(watcher, 'dds-1'), 'the order has ended',
                   lambda: watcher.orders.send(watcher.wire.write_order(order)))
     assert watcher.statuses['dds-1'][-1].state == OrderState.DONE
-    done = Counter(line['event'] for line in events(fleet) if line.get('order') == 'dds-1')
+    wait_for_drop(fleet, watcher, 'dds-1')
+    done = Counter(line['event'] for line in fleet.events() if line.get('order') == 'dds-1')
     assert done == {'pick_started': 1, 'pick': 1, 'drop_started': 1, 'drop': 1}
-    assert not any(line['event'] == 'overlap' for line in events(fleet))
+    assert not any(line['event'] == 'overlap' for line in fleet.events())
 
 
 def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
@@ -152,18 +153,20 @@ def test_killing_the_edge_node_stops_its_robots_by_their_own_watchdog(fleet, wat
                   lambda: watcher.orders.send(watcher.wire.write_order(order)))
     before = {robot: report.boot_id for robot, report in watcher.reports.items()}
     fleet.end('edge', signal.SIGKILL)
-    watcher.until(lambda: any(line['event'] == 'watchdog' for line in events(fleet)),
+    watcher.until(lambda: any(line['event'] == 'watchdog' for line in fleet.events()),
                   'a watchdog has tripped')
-    moving = {line['robot']: line['event'] for line in events(fleet)
+    moving = {line['robot']: line['event'] for line in fleet.events()
               if line['event'] in ('moves', 'rests')}
     watcher.until(lambda: 'moves' not in {
-        line['robot']: line['event'] for line in events(fleet)
+        line['robot']: line['event'] for line in fleet.events()
         if line['event'] in ('moves', 'rests')}.values(), f'all robots rest, not {moving}')
     fleet.start('edge')
     watcher.until(lambda: ended(watcher, 'dds-4'), 'the order has ended')
     assert watcher.statuses['dds-4'][-1].state == OrderState.DONE
-    assert all(watcher.reports[robot].boot_id != boot for robot, boot in before.items())
-    drops = [line for line in events(fleet)
+    watcher.until(lambda: all(watcher.reports[robot].boot_id != boot
+                              for robot, boot in before.items()), 'both robots have restarted')
+    wait_for_drop(fleet, watcher, 'dds-4')
+    drops = [line for line in fleet.events()
              if line['event'] == 'drop_started' and line['order'] == 'dds-4']
     assert len(drops) == 1
 
@@ -176,7 +179,8 @@ def test_processes_end_cleanly_when_they_are_asked_to(tmp_path, number):
         fleet.start()
         watcher = Watcher(fleet)
         try:
-            watcher.until(lambda: len(watcher.health) >= 3, 'all processes are up')
+            watcher.until(lambda: {'/edge', '/sim', '/coordinator_c1'} <= set(watcher.health),
+                          'all processes are up')
         finally:
             watcher.close()
         for name in list(fleet.processes):
@@ -186,7 +190,7 @@ def test_processes_end_cleanly_when_they_are_asked_to(tmp_path, number):
             assert 'Traceback' not in fleet.said(name)
     finally:
         fleet.close()
-    assert events(fleet)[-1]['event'] == 'end'
+    assert fleet.events()[-1]['event'] == 'end'
 
 
 @pytest.mark.parametrize('executable, arguments, word', [
@@ -205,7 +209,7 @@ def test_a_wrong_parameter_ends_a_node_with_one_clear_line(tmp_path, executable,
     fleet = Fleet(tmp_path)
     try:
         process = fleet.run('wrong', executable, ['--ros-args', *arguments])
-        assert process.wait(40.0) != 0
+        assert process.wait(PATIENCE_S) != 0
         said = fleet.said('wrong')
         assert word in said and len(said.splitlines()) == 1, said
     finally:

@@ -10,6 +10,7 @@ from pathlib import Path
 import signal
 import sys
 import threading
+import time
 
 import pytest
 
@@ -17,10 +18,12 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import main  # noqa: E402,I100
 from robot_swarm_orch.nodes import topics  # noqa: E402
+from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, Watcher  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
+from free_domains import free_domain  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -69,12 +72,19 @@ def ask(fleet, watcher, monkeypatch):
     return run
 
 
-def until_said(ask, watcher, words, *verb, tries=8, code=None):
+def attempts():
+    """Yield until the patience is used up; a command may listen too briefly on a busy machine."""
+    end_s = time.monotonic() + PATIENCE_S
+    while time.monotonic() < end_s:
+        yield
+
+
+def until_said(ask, watcher, words, *verb, code=None, also=()):
     """Ask until an answer contains some words, with an exit code; fail with the last answer."""
-    for _ in range(tries):
+    for _ in attempts():
         watcher.hear()
         ended, text = ask(*verb)
-        if words in text and code in (None, ended):
+        if all(part in text for part in (words, *also)) and code in (None, ended):
             return text
     raise AssertionError(f'{" ".join(verb)} never said {words!r}, but {text!r}')
 
@@ -86,9 +96,9 @@ def findings(ask, fleet, *more, domain=None):
                   for check in json.loads(out)['checks']}
 
 
-def until_found(ask, fleet, check, words, tries=6):
+def until_found(ask, fleet, check, words):
     """Ask the doctor until a check finds something; fail with what it found last."""
-    for _ in range(tries):
+    for _ in attempts():
         code, found = findings(ask, fleet)
         text = next((text for text in found[check] if words in text), None)
         if text is not None:
@@ -102,14 +112,15 @@ def chatter(watcher, report, stamp_offset_s=0.0):
     """Let somebody report as this robot, ten times a second, by a clock that is off."""
     outlet = watcher.endpoints.outlet(watcher.node, topics.ROBOT_REPORT)
     ended = threading.Event()
+    wire = Wire('ring', watcher.fleet.site.node_count)  # the watcher sets the time of its own
 
     def talk():
         seq = report.seq
         while not ended.wait(0.1):
             seq += 1
             now_ns = watcher.node.get_clock().now().nanoseconds
-            watcher.wire.set_time(now_ns + int(stamp_offset_s * 1e9))
-            outlet.send(watcher.wire.write_report(replace(report, seq=seq)))
+            wire.set_time(now_ns + int(stamp_offset_s * 1e9))
+            outlet.send(wire.write_report(replace(report, seq=seq)))
     thread = threading.Thread(target=talk)
     thread.start()
     try:
@@ -125,11 +136,16 @@ def chatter(watcher, report, stamp_offset_s=0.0):
 def test_a_healthy_fleet_has_no_finding_and_an_idle_robot_says_so(ask, fleet, watcher):
     until_said(ask, watcher, 'r001 is idle at park_1: it has no order', 'why', 'r001')
     # Processes may complain that a busy machine makes them late, and a disk may be slow.
-    _, found = findings(ask, fleet)
-    healthy = set(found) - {'processes', 'disk', 'shared_memory', 'multicast'}
-    remark, = found.pop('signatures')
+    for _ in attempts():
+        _, found = findings(ask, fleet)
+        remarks = found.pop('signatures')
+        wrong = {name: texts for name, texts in found.items()
+                 if texts and name not in ('processes', 'disk', 'shared_memory', 'multicast')}
+        if remarks and not wrong:
+            break
+    assert not wrong
+    remark, = remarks
     assert 'this fleet is open' in str(remark)
-    assert not {name: found[name] for name in healthy & set(found) if found[name]}
 
 
 def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
@@ -142,7 +158,8 @@ def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
 
 
 def test_the_table_shows_leader_work_and_robots(ask, watcher):
-    text = until_said(ask, watcher, ' leads, term ', 'top', '--once')
+    text = until_said(ask, watcher, ' leads, term ', 'top', '--once',
+                      also=(' cores in ', '\nr001', '\nr002'))
     lines = text.splitlines()
     assert 'orders: ' in lines[0] and ' cores in ' in lines[0]
     assert {line.split()[0] for line in lines[4:]} == {'r001', 'r002'}
@@ -161,8 +178,11 @@ def test_an_emergency_stop_is_told_with_who_did_it(ask, watcher):
 
 
 def test_a_wrong_domain_is_told_with_the_right_one(ask, fleet):
-    other = fleet.domain - 1 if fleet.domain > 1 else 3
-    code, found = findings(ask, fleet, domain=other)
+    other = free_domain()
+    for _ in attempts():
+        code, found = findings(ask, fleet, domain=other)
+        if str(fleet.domain) in str(found['fleet']).partition('but it is on domain')[2]:
+            break
     assert code == 1
     # Another test on this machine may run a fleet of the same name on a domain of its own.
     text, = found['fleet']
@@ -202,7 +222,8 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
         fleet.end(f'coordinator_{name}', signal.SIGKILL)
     watcher.until(lambda: all(report.safety == Reason.LEASE
                               for report in watcher.reports.values()), 'all robots stand')
-    text = until_said(ask, watcher, 'of 3 only c3 is heard', 'why', 'r001')
+    text = until_said(ask, watcher, 'of 3 only c3 is heard', 'why', 'r001',
+                      also=('r001 stands: safe stop, no lease since ',))
     assert text.startswith('r001 stands: safe stop, no lease since ')
     assert 'last leader c' in text and 'start c1, c2' in text
     until_found(ask, fleet, 'consensus', 'of 3 only c3 is heard')

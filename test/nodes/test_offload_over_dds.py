@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot asks a real perception node over real DDS, and does without when that fails."""
 
+from importlib.util import find_spec
 import os
-import random
 
+from free_domains import free_domain
 import pytest
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
@@ -24,7 +25,7 @@ def start(tmp_path, monkeypatch):
     rigs = []
 
     def begin(**perception):
-        domain = random.SystemRandom().randrange(1, 101)
+        domain = free_domain()
         environment = one_host_environment(os.environ, domain)
         for name, value in environment.items():
             monkeypatch.setenv(name, value)
@@ -62,6 +63,6 @@ def test_a_robot_does_without_a_perception_node_that_dies_lags_or_talks_nonsense
     assert rig.go_on(PATIENCE_S, lambda: rig.figure('lanes_blocked') > blocked)
 
 
+@pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_of_a_ray_cluster_look_too(start):
-    pytest.importorskip('ray', reason='Ray is not installed: pip install ray')
     start(ray='local', ray_cpu_workers=1)

@@ -3,7 +3,6 @@
 """Real processes on simulation time: pause, reset, a frozen process, a dead simulator."""
 
 from dataclasses import replace
-import json
 from pathlib import Path
 import signal
 import sys
@@ -90,6 +89,7 @@ def test_a_pause_expires_no_lease_and_makes_no_order_late(operator):
 
 def test_after_a_reset_the_fleet_works_from_the_start_and_old_data_is_kept(operator):
     operator.order('first')
+    operator.until(lambda: len(operator.reports) == 2, 'a robot does not report')
     boots = {report.boot_id for report in operator.reports.values()}
     operator.command(Command.RESET)
     operator.until(lambda: all(report.boot_id not in boots and report.mode == t.Mode.AUTOMATIC
@@ -101,8 +101,7 @@ def test_after_a_reset_the_fleet_works_from_the_start_and_old_data_is_kept(opera
     operator.order('second')
     operator.until(lambda: operator.is_done('second'), 'the order is not done')
     assert not operator.is_done('first')
-    assert {json.loads(line).get('order') for line in fleet.truth.read_text().splitlines()} == {
-        None, 'second'}
+    assert {event.get('order') for event in fleet.events()} == {None, 'second'}
     for folder in ('coordinator_c1', 'coordinator_c1/reset-1'):
         assert any((fleet.folder / folder).glob('segment-*.log'))
 
@@ -113,8 +112,7 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     coordinator = operator.fleet.processes['coordinator_c1']
     coordinator.send_signal(signal.SIGSTOP)
     try:
-        operator.until(lambda: t.Reason.LEASE in operator.reasons, 'no lease expires',
-                       patience_s=20.0)
+        operator.until(lambda: t.Reason.LEASE in operator.reasons, 'no lease expires')
     finally:
         coordinator.send_signal(signal.SIGCONT)
     operator.command(Command.SPEED, float('inf'))
@@ -142,7 +140,8 @@ def test_robots_stop_when_the_simulator_is_killed(operator):
     operator.until(all_stop, 'robots do not stop')
     assert max(stopped.values()) - killed_s < safe_stop_bound_s(
         RobotConfig(), CoordinatorConfig(node_id='c1', voters=('c1',)))
-    operator.until(lambda: 'no simulator of this site' in operator.health['/edge'].message,
+    operator.until(lambda: '/edge' in operator.health
+                   and 'no simulator of this site' in operator.health['/edge'].message,
                    'the edge node does not say why')
     operator.fleet.end('edge', signal.SIGKILL)  # else DDS waits for the simulator to acknowledge
 

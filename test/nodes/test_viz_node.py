@@ -25,11 +25,9 @@ from robot_swarm_orch.types import first_seq, Mode, Pose, Report  # noqa: E402
 from robot_swarm_orch.viz.roadmap import occupancy  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
-
-PATIENCE_S = 30.0
 
 
 class Stand:
@@ -102,7 +100,8 @@ def stand(tmp_path_factory):
 
 def test_while_nobody_looks_it_does_not_even_listen(stand):
     """The robots speak all the time, and the node has no subscription to their reports."""
-    assert stand.node.count_publishers(topics.MARKERS.name(site='ring')) == 1
+    stand.until(lambda: stand.node.count_publishers(topics.MARKERS.name(site='ring')) == 1,
+                'its publisher of markers was discovered')
     stand.health = None
     stand.until(lambda: stand.health is not None, 'the viz node told its health again')
     word, metrics = stand.health
@@ -177,7 +176,7 @@ def test_publish_tf_without_its_messages_is_said_in_one_line(stand, tmp_path):
         from tf2_msgs.msg import TFMessage
     except ImportError:
         process = stand.fleet.run('viz_tf', spec.executable, spec.arguments(path))
-        assert process.wait(20.0) == 2
+        assert process.wait(PATIENCE_S) == 2
         assert 'publish_tf needs tf2_msgs' in stand.fleet.said('viz_tf')
         return
     stand.fleet.run('viz_tf', spec.executable, spec.arguments(path))

@@ -16,7 +16,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from bad_input_rig import planned_fleet, run_again  # noqa: E402,I100
-from fleet_rig import Fleet, running, Watcher  # noqa: E402
+from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 
@@ -30,7 +30,7 @@ def swarm(fleet, *arguments):
     done = subprocess.run(
         [sys.executable, '-m', 'robot_swarm_orch.cli', *arguments, '--site', 'ring',
          '--timeout', '20'], env=bringup.one_host_environment(os.environ, fleet.domain),
-        capture_output=True, text=True, timeout=60, check=False)
+        capture_output=True, text=True, timeout=PATIENCE_S, check=False)
     return done.returncode, done.stdout + done.stderr
 
 
@@ -50,7 +50,7 @@ def parked(fleet):
             if row.get('speed_mps') == 0.0 and row['y_m'] < -1.9]
 
 
-def until(look, holds, patience_s=60.0):
+def until(look, holds, patience_s=PATIENCE_S):
     """Look again and again until what is seen holds; return it."""
     end_s = time.monotonic() + patience_s
     while True:
@@ -58,6 +58,11 @@ def until(look, holds, patience_s=60.0):
         if holds(seen):
             return seen
         assert time.monotonic() < end_s, f'not within {patience_s} s: {seen}'
+
+
+def leader_of(fleet):
+    """Return the leader; there is none for a moment after a transfer or a stall."""
+    return until(lambda: table(fleet), lambda told: told['leader'])['leader']
 
 
 @pytest.fixture(scope='module')
@@ -70,23 +75,23 @@ def fleet(tmp_path_factory):
 
 def test_the_lead_is_handed_over_by_command_and_before_a_process_ends(fleet):
     """A transfer to a named one; then SIGTERM to the leader, which ends well and soon."""
-    leader = table(fleet)['leader']
+    leader = leader_of(fleet)
     heir = next(name for name in IDS if name != leader)
     status, said = swarm(fleet, 'coordinators', 'transfer', heir)
     assert status == 0 and said.startswith(f'{heir} leads in term '), said
-    old = until(lambda: table(fleet), lambda told: told['leader'])['leader']
+    old = leader_of(fleet)
     code, ended_s = fleet.end(f'coordinator_{old}', signal.SIGTERM)
     assert code == 0 and ended_s < 5.0
-    told = until(lambda: table(fleet), lambda told: told['leader'] not in (None, old))
-    assert told['coordinators'][old]['role'] == 'silent'
+    until(lambda: table(fleet), lambda told: told['leader'] not in (None, old)
+          and told['coordinators'][old]['role'] == 'silent')
     fleet.start(f'coordinator_{old}')
-    until(lambda: table(fleet), lambda told: all(
+    until(lambda: table(fleet), lambda told: told['leader'] and all(
         row['role'] != 'silent' and row['lag'] == 0 for row in told['coordinators'].values()))
 
 
 def test_who_comes_late_hears_the_present_leader_alone(fleet):
     """The one before still runs, and its last view of the fleet was latched."""
-    leader = table(fleet)['leader']
+    leader = leader_of(fleet)
     heir = next(name for name in IDS if name != leader)
     assert swarm(fleet, 'coordinators', 'transfer', heir)[0] == 0
     watcher, told = Watcher(fleet), []
@@ -108,7 +113,7 @@ def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
 
 def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path):
     """SIGKILL one, add a new one with an empty disk, remove the dead one."""
-    leader = table(fleet)['leader']
+    leader = leader_of(fleet)
     dead = next(name for name in IDS if name != leader)
     fleet.end(f'coordinator_{dead}', signal.SIGKILL)
     run_again(fleet, f'coordinator_{leader}', 'coordinator_c4', node_id='c4', join=True,
@@ -119,7 +124,8 @@ def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path):
         'c4', {}).get('part') == 'voter')
     until(lambda: swarm(fleet, 'coordinators', 'remove', dead),
           lambda answer: answer[0] == 0 or 'does not belong' in answer[1])
-    told = until(lambda: table(fleet), lambda told: dead not in told['coordinators'])
+    told = until(lambda: table(fleet),
+                 lambda told: told['leader'] and dead not in told['coordinators'])
     assert {name for name, row in told['coordinators'].items() if row['part'] == 'voter'} == {
         *IDS, 'c4'} - {dead}
     status, said = swarm(fleet, 'coordinators', 'remove', dead)
@@ -143,7 +149,7 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
                 [sys.executable, '-m', 'robot_swarm_orch.cli', 'coordinators', 'restore',
                  str(tmp_path / 'backup'), str(tmp_path / 'new' / f'coordinator_{name}'),
                  '--node', name, '--voters', ','.join(IDS), '--cluster', 'anew', '--site', 'ring'],
-                capture_output=True, text=True, timeout=60, check=False)
+                capture_output=True, text=True, timeout=PATIENCE_S, check=False)
             assert done.returncode == 0 and 'r001, r002' in done.stdout, done.stderr
         fleet.plan = replace(fleet.plan, cluster_id='anew', data_dir=str(tmp_path / 'new'))
         fleet.start(*(f'coordinator_{name}' for name in IDS))

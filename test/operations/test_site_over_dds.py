@@ -55,8 +55,16 @@ class Hall:
         raise AssertionError(f'{path} not within {PATIENCE_S} s: {told}')
 
     def post(self, path, body):
-        """Return what a request is answered."""
-        return self._http.post(path, json=body, timeout=30.0)
+        """Return the answer to a request; repeat it while there is no server or no leader."""
+        end_s = time.monotonic() + PATIENCE_S
+        while True:
+            try:
+                answer = self._http.post(path, json=body, timeout=PATIENCE_S)
+                if answer.status_code != 503 or time.monotonic() > end_s:
+                    return answer
+            except httpx.ConnectError:
+                assert time.monotonic() < end_s, f'{path}: the gateway does not listen'
+            time.sleep(0.1)
 
     def swarm(self, *words):
         """Return what a command says."""
@@ -110,7 +118,7 @@ def test_a_new_station_is_served_without_a_restart(hall):
 def test_who_starts_with_the_old_file_gets_the_site_from_the_fleet(hall, name):
     hall.begin_anew(name)
     answer = hall.post('/orders', {'order_id': f'after-{name}', 'kind': 'go', 'drop': 'dock'})
-    assert answer.status_code in (200, 201, 202, 503), answer.text
+    assert answer.status_code in (200, 201, 202), answer.text
     hall.until(f'/orders/after-{name}', is_done)
 
 

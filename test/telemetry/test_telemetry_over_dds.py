@@ -12,7 +12,6 @@ import signal
 import socket
 import subprocess
 import time
-from urllib.error import URLError
 from urllib.parse import urlencode
 from urllib.request import urlopen
 
@@ -46,7 +45,7 @@ ORDERS = 3  # one more than robots, so that one waits
 def free_ports(count):
     """Return the first of some consecutive ports that nobody uses."""
     while True:
-        first = random.SystemRandom().randint(20_000, 60_000)
+        first = random.SystemRandom().randint(20_000, 32_000)  # below those of clients
         with_all = []
         try:
             for port in range(first, first + count):
@@ -83,7 +82,7 @@ class Prometheus:
         try:
             with urlopen(address, timeout=5.0) as answer:
                 found = json.load(answer)
-        except (URLError, ConnectionError):
+        except OSError:  # refused, reset or timed out
             return []
         return [(one['metric'], float(one['value'][1])) for one in found['data']['result']]
 
@@ -145,11 +144,13 @@ class Watched:
                 if order.order_id not in watcher.statuses:
                     watcher.orders.send(watcher.wire.write_order(order))
         watcher.until(lambda: len(watcher.statuses) == ORDERS, 'all are accepted', hand_in)
-        watcher.until(self.leader, 'one says that it leads')
+        watcher.until(lambda: {f'/coordinator_c{number}' for number in (1, 2, 3)}
+                      <= set(watcher.health), 'all coordinators are up')
         watcher.until(self.follow, 'the others follow')
-        self.killed = self.leader()
-        watcher.until(lambda: self.fleet.said(self.killed).count('order_accepted') == ORDERS,
-                      'the leader has written down what it accepted')
+        watcher.until(lambda: sum(self.fleet.said(spec.name).count('order_accepted')
+                                  for spec in self.specs) >= ORDERS,
+                      'leaders have written down what they accepted')
+        self.killed = watcher.until(self.leader, 'one says that it leads')
         self.fleet.end(self.killed, signal.SIGKILL)
         watcher.until(self.leader, 'another leads')
         watcher.until(lambda: all(any(
@@ -191,7 +192,7 @@ def test_prometheus_answers_a_query_for_every_metric(watched):
             found = ask(f'max(max_over_time({name}[5m]))')
         return found[0][1] if found else 0.0
     watched.watcher.until(lambda: all(value(name) > 0 for name in PROMISED),
-                          f'none of {PROMISED} is zero', patience_s=20.0)
+                          f'none of {PROMISED} is zero')
     done = ask('sum(max_over_time(orders_total{status="done", task_type="move"}[5m]))')
     assert 0 < done[0][1] <= ORDERS
     kinds = {labels['kind'] for labels, _ in ask('decision_seconds_count > 0')}
@@ -300,7 +301,7 @@ def test_diagnostics_may_be_turned_off_and_on_while_the_node_runs(watched):
     time_s, sent = time.monotonic(), messages_sent(watched, spec)
     watcher.until(lambda: time.monotonic() - time_s > 1.5, 'another period has passed')
     assert name not in watcher.health
-    assert messages_sent(watched, spec) > sent
+    watcher.until(lambda: messages_sent(watched, spec) > sent, 'its metrics go on')
     assert changed(watched, spec.node_name, diagnostics=True, log_format='json').successful
     watcher.until(lambda: name in watcher.health, 'it speaks again')
 

@@ -157,9 +157,8 @@ def test_true_words_said_again_are_refused(watcher):
             words.setdefault(topic, []).extend(inbox.all_raw()[:1])
         return all(len(found) > 1 for found in words.values())
     # A robot that has nothing new to say gets no grants.
-    watcher.orders.send(watcher.wire.write_order(
-        Order('signed-2', '', OrderKind.MOVE, 'shelf', 'desk')))
-    watcher.until(record, 'words were recorded')
+    watcher.until(record, 'words were recorded', lambda: watcher.orders.send(
+        watcher.wire.write_order(Order('signed-2', '', OrderKind.MOVE, 'shelf', 'desk'))))
     expected = {f'refused.{topic.type_name.rsplit("/", 1)[1]}.replayed' for topic in kinds}
     say(plain, watcher.node, words, lambda again: watcher.until(
         lambda: expected <= refused(watcher).keys(), 'replays are refused', again))
