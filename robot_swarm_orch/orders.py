@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orders as they are handed in, and what the world is told of them."""
 
-from dataclasses import astuple, dataclass, replace
+from dataclasses import astuple, dataclass, field, replace
 from enum import IntEnum
 from hashlib import blake2b
 import re
@@ -131,8 +131,8 @@ class Order:
 
     def __post_init__(self):
         """Name places in the Unicode form in which the site does, however they were typed."""
-        for field, value in composed_fields(self, *_NAMES, 'group').items():
-            object.__setattr__(self, field, value)
+        for name, value in composed_fields(self, *_NAMES, 'group').items():
+            object.__setattr__(self, name, value)
         legs = tuple(replace(leg, **composed_fields(leg, *_NAMES)) for leg in self.legs)
         if legs != self.legs:
             object.__setattr__(self, 'legs', legs)
@@ -192,7 +192,7 @@ class OrderFacts:
     What an order asks for, and when it was taken and done [s, ROS time], 0 for not known or not.
 
     Of a sequence: the part under way, or the last one. drop: where the load, or the robot, goes or
-    went.
+    went. changed_s: in an event, when it took place.
     """
 
     kind: OrderKind
@@ -203,6 +203,7 @@ class OrderFacts:
     group: str = ''
     accepted_s: float = 0.0
     ended_s: float = 0.0
+    changed_s: float = field(default=0.0, compare=False)
 
 
 @dataclass(frozen=True)

@@ -19,6 +19,7 @@ from robot_swarm_orch.breaker import Breaker
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.client.reign import Reign
 from robot_swarm_orch.client.repeating import pause_s
+from robot_swarm_orch.client.replica_reads import ask_with_fallback
 from robot_swarm_orch.client.rows import in_turn
 from robot_swarm_orch.client.simulation import age_scale, confirms, is_paused, PAUSED
 from robot_swarm_orch.loads import LoadSearch
@@ -237,8 +238,10 @@ class Desk:
         return done, reason
 
     async def ask(self, question):
-        """Call the leader with a question until it answers."""
-        return await self._call(question, self._config.repeat_first_s, '')
+        """Call the leader with a question until it answers; followers, if it lacks the answer."""
+        return await ask_with_fallback(
+            lambda asked: self._call(asked, self._config.repeat_first_s, ''), question,
+            self.leader)
 
     async def explain(self, robot='', order_id=''):
         """Return why something does not get on; whoever leads, this is found out by listening."""

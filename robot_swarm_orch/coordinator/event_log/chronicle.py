@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.event_log.hour_fold import Applied
 from robot_swarm_orch.coordinator.event_log.load_history import LoadHistory
 from robot_swarm_orch.coordinator.event_log.log_clock import SAME_MS
 from robot_swarm_orch.coordinator.event_log.named_orders import NamedOrders
+from robot_swarm_orch.coordinator.event_log.order_details import unpacked
 from robot_swarm_orch.coordinator.event_log.wording import (
     event_at, events_of, gap_line, line_of, who_of)
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
@@ -231,13 +232,15 @@ class Chronicle(NamedOrders, LoadHistory):
                 found, upto = self._positions(last - 1, _FOR_EVER, order_id, robot, last), last
         else:
             upto = max(after, self.reach()[1])
-        result = [gap_line(first, last) for first, last in self.gaps() if after < first <= upto]
-        known = lru_cache(16)(self._told)
+        result = [gap_line(max(first, after + 1), last) for first, last in self.gaps()
+                  if after < last and max(first, after + 1) <= upto]
+        known, details = lru_cache(16)(self._told), lru_cache(1)(self._details)
+        has_details = self._rows("SELECT 1 FROM sqlite_master WHERE name = 'detail'")
         for index, position, why_not in found:
-            kept, events = known(index)
+            (kept, events), changes = known(index), self._changes(index, position)
             result.append(line_of(kept.entry, kept.ros_time_ms, position,
-                                  event_at(events, position), why_not,
-                                  self._changes(index, position)))
+                                  event_at(events, position), why_not, changes,
+                                  details(index) if changes and has_details else None))
         return sorted(result, key=lambda line: (line.index, line.position)), upto
 
     def robots(self) -> Tuple[str, ...]:
@@ -271,6 +274,26 @@ class Chronicle(NamedOrders, LoadHistory):
         return [Change(position, *row) for row in self._rows(
             'SELECT order_id, state, robot, reason FROM happening WHERE idx = ? AND position = ? '
             'ORDER BY order_id', index, position)]
+
+    def _details(self, index):
+        """Return by order id the full status of each order that an entry changed."""
+        found = {}
+        for order_id, data, accepted_ms in self._rows(
+                'SELECT order_id, data, (SELECT ros_time_ms FROM happening JOIN entry USING (idx) '
+                'WHERE happening.order_id = detail.order_id AND time_ms = detail.placed_ms ORDER '
+                'BY idx LIMIT 1) FROM detail WHERE idx = ?', index):
+            found[order_id] = unpacked(data)
+            if accepted_ms:  # a replica that was started again may have estimated it
+                found[order_id]['accepted_s'] = 0.001 * accepted_ms
+        return found
+
+    def accepted_ms(self, order_id: str) -> int:
+        """Return the ROS time at which an order was accepted [ms], 0 if that entry is not kept."""
+        rows = self._rows(
+            'SELECT ros_time_ms FROM detail JOIN entry USING (idx) WHERE order_id = ? AND idx = '
+            '(SELECT min(idx) FROM happening WHERE order_id = ?) AND time_ms = placed_ms',
+            order_id, order_id)
+        return rows[0][0] if rows else 0
 
     def times(self) -> Iterator[Tuple[int, int]]:
         """Go through (log time, ROS time) [ms] of entries, one for each time they ran apart."""

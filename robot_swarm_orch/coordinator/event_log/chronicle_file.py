@@ -9,9 +9,10 @@ the whole record of each order that ended; `snapshot` the state at some indices,
 the entries that are missing in between. Keys are log indices, so writing something twice changes
 nothing.
 
-Two tables were added later, without which earlier releases do as before: `named` finds the orders
+Some tables were added later, without which earlier releases do as before: `named` finds the orders
 that ended by the loads and places that they name, and by when they were placed; `moved` is where
-each load was.
+each load was; `detail` is an order's full status after each entry that changed it; `unlisted` has
+the first index of each run of missing entries whose ended orders are still to be backfilled.
 
 Readers and the writer do not wait for each other (SQLite's write-ahead log). Nothing is synced at
 each write: after a power cut the newest seconds may be gone, never what was there before.
@@ -53,6 +54,9 @@ CREATE TABLE IF NOT EXISTS moved (load_key TEXT, idx INTEGER, number INTEGER, ro
                                   load TEXT, state INTEGER, place TEXT, robot TEXT, order_id TEXT,
                                   who TEXT, PRIMARY KEY (load_key, idx, number)) WITHOUT ROWID;
 CREATE INDEX IF NOT EXISTS moved_idx ON moved (idx);
+CREATE TABLE IF NOT EXISTS detail (idx INTEGER, order_id TEXT, placed_ms INTEGER, data BLOB,
+                                   PRIMARY KEY (idx, order_id)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS unlisted (first INTEGER PRIMARY KEY);
 """
 _CACHE_KIB = 4096
 _CHECKPOINT_PAGES = 1000

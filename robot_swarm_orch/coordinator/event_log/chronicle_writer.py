@@ -13,14 +13,15 @@ import zlib
 
 from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.event_log import chronicle_file, load_history, named_orders
+from robot_swarm_orch.coordinator.event_log.backfill import SHORT, StateNote
 from robot_swarm_orch.coordinator.event_log.chronicle import (
     Chronicle, order_subject, robot_subject)
-from robot_swarm_orch.coordinator.event_log.notes import Note
+from robot_swarm_orch.coordinator.event_log.notes import Note, SnapshotNote
 
 _GONE_AT_ONCE = 5000
 """Entries that one call of `prune` removes at most, so that nobody waits for it long."""
 
-_TABLES = ('entry', 'line', 'about', 'happening', 'ended', 'named')
+_TABLES = ('entry', 'line', 'about', 'happening', 'ended', 'named', 'detail')
 _NAMED = 'INSERT OR IGNORE INTO named VALUES (?, ?, ?, ?)'
 
 
@@ -88,6 +89,10 @@ class ChronicleWriter(Chronicle):
         """Put all rows in, in the transaction that is open; return the newest index."""
         entries = [note for note in notes if type(note) is Note]
         many = self._db.executemany
+        # Orders that were backfilled in short form are replaced when their entries are applied.
+        many('DELETE FROM named WHERE idx = ? AND order_id = ?', (
+            (note.index, order.order_id) for note in entries if note.index <= self._newest
+            for order in note.ended))
         many('INSERT OR IGNORE INTO entry VALUES (?, ?, ?, ?, ?, ?)', (
             (note.index, note.term, note.kind, note.time_ms, note.ros_time_ms, note.data)
             for note in entries))
@@ -98,6 +103,9 @@ class ChronicleWriter(Chronicle):
         many('INSERT OR IGNORE INTO happening VALUES (?, ?, ?, ?, ?, ?)', (
             (change.order_id, note.index, change.position, change.state, change.robot,
              change.reason) for note in entries for change in note.changes))
+        many('INSERT OR IGNORE INTO detail VALUES (?, ?, ?, ?)', (
+            (note.index, one.status.order_id, one.placed_ms, one.packed())
+            for note in entries for one in note.details))
         many('INSERT OR REPLACE INTO ended VALUES (?, ?, ?, ?, ?, ?)', (
             (order.order_id, note.index, int(order.state), order.robot,
              order.client, pack(order))
@@ -108,16 +116,40 @@ class ChronicleWriter(Chronicle):
              load_history.rows_of(entries))
         many('INSERT OR IGNORE INTO snapshot VALUES (?, ?, ?, ?)', (
             (note.index, note.term, note.time_ms, zlib.compress(note.data, 1))
-            for note in notes if type(note) is not Note))
+            for note in notes if type(note) is SnapshotNote))
         newest = self._newest
         for first, last in _runs(note.index for note in entries):
+            if first > newest + 1:
+                self._db.execute('INSERT OR IGNORE INTO unlisted VALUES (?)', (newest + 1,))
             if newest and first > newest + 1:
                 self._db.execute('INSERT OR REPLACE INTO gap VALUES (?, ?)',
                                  (newest + 1, first - 1))
             elif first <= newest:
                 self._fill(first, last)
             newest = max(newest, last)
+        for note in notes:
+            if type(note) is StateNote:
+                self._backfill(note)
         return newest
+
+    def _backfill(self, note):
+        """List the orders that ended in missing entries up to a StateNote."""
+        first = self._rows('SELECT min(first) FROM unlisted WHERE first <= ?', note.index)[0][0]
+        if first is None:
+            return
+        for order in note.ended_since(first, note.time_ms - int(1000.0 * self._bounds.age_s)):
+            if self._db.execute('INSERT OR IGNORE INTO ended VALUES (?, ?, ?, ?, ?, ?)', (
+                    order.order_id, order.index, int(order.state), order.robot, order.client,
+                    pack(order))).rowcount:
+                subjects = named_orders.subjects_of(order) if order.trace_id else ('', SHORT)
+                self._db.executemany(_NAMED, (
+                    (subject, order.placed_ms, order.order_id, order.index)
+                    for subject in subjects))
+        self._db.execute('DELETE FROM unlisted WHERE first <= ?', (note.index,))
+
+    def needs_state(self) -> bool:
+        """Return whether ended orders are missing until a StateNote is written."""
+        return bool(self._rows('SELECT 1 FROM unlisted LIMIT 1'))
 
     def _fill(self, first, last):
         """Take the entries `first..last` out of the gaps."""

@@ -14,6 +14,7 @@ from sqlite3 import Connection
 from typing import Any, Callable, Iterable, Iterator, List, Optional, Set, Tuple
 
 from robot_swarm_orch.codec import unpack
+from robot_swarm_orch.coordinator.event_log.backfill import SHORT
 from robot_swarm_orch.coordinator.event_log.chronicle_file import told
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.state import saga
@@ -25,11 +26,16 @@ from robot_swarm_orch.orders import OrderFacts, OrderKind, OrderSearch, OrderSta
 
 def facts_of(order: OrderRecord, clock: LogClock) -> OrderFacts:
     """Return what an order asks for, and when it was taken and done."""
-    leg = order.present
+    return facts_at(order, clock.ros_s(order.placed_ms) if order.trace_id else 0.0,
+                    clock.ros_s(order.changed_ms))
+
+
+def facts_at(order: OrderRecord, accepted_s: float, changed_s: float) -> OrderFacts:
+    """Return an order's facts, given the ROS times of its acceptance and its last change [s]."""
     return OrderFacts(
-        OrderKind(order.kind), leg.load_id, order.place('pick'), order.place('drop'),
-        order.client, order.group, clock.ros_s(order.placed_ms),
-        clock.ros_s(order.changed_ms) if order.state in saga.ENDED else 0.0)
+        OrderKind(order.kind), order.present.load_id, order.place('pick'), order.place('drop'),
+        order.client, order.group, accepted_s, changed_s if order.state in saga.ENDED else 0.0,
+        changed_s)
 
 
 def with_facts(statuses: Iterable[OrderStatus], state: Any,
@@ -79,6 +85,7 @@ class NamedOrders:
 
     path: Path
     _db: Connection
+    reach: Callable[[], Tuple[int, int]]
     index_at: Callable[[int], int]
     ended_order: Callable[[str], Optional[OrderRecord]]
 
@@ -97,7 +104,8 @@ class NamedOrders:
             states = [int(one) for one in saga.ENDED if saga.PUBLIC[one] in search.states]
             query += f' AND ended.state IN ({", ".join(map(str, sorted(states)))})'
         if search.since_s:
-            query += ' AND ended.idx > ?'
+            # From the last entry that is kept: orders of a gap behind it may have ended later.
+            query += ' AND ended.idx > (SELECT coalesce(max(idx), 0) FROM entry WHERE idx <= ?)'
             values.append(self.index_at(int(1000.0 * search.since_s)))
         if not search.newest_first:
             query += ' AND ended.order_id > ? ORDER BY ended.order_id'
@@ -114,6 +122,26 @@ class NamedOrders:
                 order = unpack(record)
                 if fits(order):
                     yield order
+
+    def why_incomplete(self, index: int, search: OrderSearch, clock: LogClock) -> str:
+        """Return why a search may miss orders that ended up to a log index, '' if it cannot."""
+        with told(self.path):
+            if (self.reach()[1] < index
+                    or self._db.execute('SELECT 1 FROM unlisted LIMIT 1').fetchall()):
+                return "the leader's event log is not up to date yet"
+            if not (search.client or search.until_s or wanted_subjects(search)):
+                return ''
+            fits = filter_of(
+                OrderSearch(search.states, search.robot, since_s=search.since_s), clock)
+            for record, in self._db.execute(
+                    'SELECT record FROM named JOIN ended USING (order_id) WHERE subject = ? '
+                    'ORDER BY placed_ms DESC', (SHORT,)):
+                order = unpack(record)
+                if fits(order):
+                    return (f"the leader's event log has only the outcome of {order.order_id} "
+                            'and other orders; filter by state, robot or since only, or give a '
+                            'later since')
+        return ''
 
     def placed_ms(self, order_id: str) -> int:
         """Return the log time at which an order was placed that ended, -1 if it is not kept."""

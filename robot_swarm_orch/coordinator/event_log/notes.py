@@ -13,7 +13,9 @@ from collections import deque
 from dataclasses import dataclass
 from typing import List, Tuple, Union
 
+from robot_swarm_orch.coordinator.event_log.backfill import StateNote
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
+from robot_swarm_orch.coordinator.event_log.order_details import Detail, OrderDetails
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
 from robot_swarm_orch.loads import LoadPlace
@@ -44,7 +46,7 @@ class Note:
     An applied entry: its bytes as they are in the log, and what came of it.
 
     time_ms, ros_time_ms: as in `events.Batch`. ended: orders that it ended, whole. moves: where
-    loads are since then.
+    loads are since then. details: full status of each order that it changed.
     """
 
     index: int
@@ -57,6 +59,7 @@ class Note:
     changes: Tuple[Change, ...] = ()
     ended: Tuple[OrderRecord, ...] = ()
     moves: Tuple[LoadPlace, ...] = ()
+    details: Tuple[Detail, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,10 +80,12 @@ class Notebook:
     """
     Notes that wait to be written down; one thread may put, another one take.
 
-    clock: says when, by ROS time, what was noted took place.
+    clock: says when, by ROS time, what was noted took place. details: the statuses that events
+    are made from. wants_state: set it, and the next entry is followed by a StateNote.
     """
 
-    __slots__ = ('_notes', '_put_bytes', '_taken_bytes', '_bound_bytes', 'dropped', 'clock')
+    __slots__ = ('_notes', '_put_bytes', '_taken_bytes', '_bound_bytes', 'dropped', 'clock',
+                 'details', 'wants_state', '_next')
 
     def __init__(self, bound_bytes: int = BOUND_BYTES):
         """Start empty; what is put beyond `bound_bytes` is dropped and counted."""
@@ -89,6 +94,9 @@ class Notebook:
         self._bound_bytes = bound_bytes
         self.dropped = 0
         self.clock = LogClock()
+        self.details = OrderDetails(self.clock)
+        self.wants_state = False
+        self._next = 1  # the entry that follows the last one noted
 
     def batch(self, entry, batch, effects, state) -> None:
         """Note a Raft entry that held an events.Batch, and what it did to the FleetState."""
@@ -99,27 +107,43 @@ class Notebook:
             for position, event in enumerate(batch.events) if type(event) not in QUIET)
         ended = tuple(state.ended[order_id] for mark, order_id in effects.marks
                       if mark == 'ended' and order_id in state.ended)
-        self._put(Note(entry.index, entry.term, entry.kind, entry.data, state.time_ms,
-                       batch.ros_time_ms, facts, tuple(effects.changes), ended,
-                       tuple(effects.moves)))
+        details = self.details.note(state, effects, batch.ros_time_ms) if effects.changes else ()
+        self._put_entry(Note(entry.index, entry.term, entry.kind, entry.data, state.time_ms,
+                             batch.ros_time_ms, facts, tuple(effects.changes), ended,
+                             tuple(effects.moves), details), state)
 
     def other(self, entry, state) -> None:
         """Note an entry of Raft's own: a term that begins, or another group."""
-        self._put(Note(entry.index, entry.term, entry.kind, entry.data, state.time_ms,
-                       facts=(Fact(0, '', '', ''),)))
+        self._put_entry(Note(entry.index, entry.term, entry.kind, entry.data, state.time_ms,
+                             facts=(Fact(0, '', '', ''),)), state)
 
     def snapshot(self, snapshot: Snapshot, time_ms: int) -> None:
         """Note a snapshot, taken here or received."""
         self._put(SnapshotNote(snapshot.index, snapshot.term, time_ms, snapshot.data))
 
+    def _put_entry(self, note, state):
+        """Put the note of an entry; after missed entries also the orders of the state."""
+        if not self._put(note):
+            return
+        if note.index > self._next or self.wants_state:
+            self.wants_state = False
+            self.details.forget_ended(state)
+            self._append(StateNote(note.index, state.time_ms, state.ended.freeze(),
+                                   tuple(state.live)))
+        self._next = note.index + 1
+
     def _put(self, note):
         if self._put_bytes - self._taken_bytes > self._bound_bytes:
             self.dropped += 1
-            return
+            return False
+        self._append(note)
+        return True
+
+    def _append(self, note):
         self._put_bytes += _size(note)
         self._notes.append(note)
 
-    def take(self) -> List[Union[Note, SnapshotNote]]:
+    def take(self) -> List[Union[Note, SnapshotNote, StateNote]]:
         """Return all notes, oldest first, and forget them."""
         notes = []
         for _ in range(len(self._notes)):
@@ -136,4 +160,6 @@ class Notebook:
 
 def _size(note):
     """Return about how much memory a note takes [bytes]."""
-    return len(note.data) + 200
+    if type(note) is StateNote:
+        return 100 * len(note.ended.late[-1]) + 8 * len(note.live) + 200
+    return len(note.data) + 200 + (400 * len(note.details) if type(note) is Note else 0)

@@ -19,6 +19,7 @@ from robot_swarm_orch.raft.members import unpack_members
 from robot_swarm_orch.types import CommandKind, Outcome
 
 TEXT_MAX = 256
+_JSON_MAX = 1 << 20  # clients reject a longer line
 
 
 def events_of(entry) -> tuple:
@@ -49,8 +50,13 @@ class _Other:
         self.kind, self.text = kind, text
 
 
-def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes) -> LogLine:
-    """Return the line of an event of an entry; `changes` is what it did to orders."""
+def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes,
+            details=None) -> LogLine:
+    """
+    Return the line of an event of an entry; `changes` is what it did to orders.
+
+    details: by order id, the full status after the entry (`order_details.py`).
+    """
     values = dict(_plain(event)) if is_dataclass(event) else {}
     if why_not:
         values['why_not'] = why_not
@@ -58,13 +64,15 @@ def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes
         values['orders'] = [
             {'order_id': change.order_id, 'state': OrderState(change.state).name,
              'robot': change.robot, 'reason': change.reason} for change in changes]
+    text = json.dumps({**values, 'statuses': {
+        change.order_id: details.get(change.order_id) for change in changes}}) if details else ''
     order_id, robot = getattr(event, 'order_id', ''), getattr(event, 'robot', '')
     for change in changes:
         order_id, robot = order_id or change.order_id, robot or change.robot
     return LogLine(
         entry.index, position, 0.001 * ros_time_ms, entry.term, kind_of(event),
         _shortened(_sentence(event, why_not, changes)), order_id, robot, who_of(event),
-        json.dumps(values, ensure_ascii=True))
+        text if 0 < len(text) <= _JSON_MAX else json.dumps(values))
 
 
 def gap_line(first: int, last: int) -> LogLine:
@@ -72,6 +80,13 @@ def gap_line(first: int, last: int) -> LogLine:
     return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} are missing here: this '
                    'replica received a snapshot instead, or could not write them down',
                    json=json.dumps({'first': first, 'last': last}))
+
+
+def pending_line(first: int, last: int) -> LogLine:
+    """Return the line that reports entries which this replica may be able to give later."""
+    return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} cannot be read now: the '
+                   'event log is not written. `swarm doctor` shows why',
+                   json=json.dumps({'first': first, 'last': last, 'pending': True}))
 
 
 def kind_of(event) -> str:

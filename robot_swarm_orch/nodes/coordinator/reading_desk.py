@@ -6,6 +6,10 @@ The services that read: one order with its history, orders by id or search, the 
 A call reaches every coordinator; only the leader answers. It first lets a majority confirm that it
 still leads (`coordinator/questions.py`), so no answer is older than the call. What is on its disk
 is looked up by the scribe's thread, and the answer leaves with the step after.
+
+A leader whose event log lacks what is asked for marks its answer, and the client asks again in a
+way that any replica may answer (`client/replica_reads.py`). A follower that has it answers at
+once. The leader waits for them, and then gives what it has.
 """
 
 from dataclasses import dataclass, replace
@@ -13,22 +17,28 @@ from functools import partial
 from itertools import islice
 from typing import Optional
 
+from robot_swarm_orch.client.replica_reads import (
+    ANY_REPLICA, COMPLETE, incomplete, is_incomplete, unmark)
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.named_orders import (
     facts_of, filter_of, page_of)
-from robot_swarm_orch.coordinator.event_log.wording import gap_line
+from robot_swarm_orch.coordinator.event_log.wording import pending_line
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.nodes.coordinator.group_desk import look_group
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.services import CallInbox
+from robot_swarm_orch.orders import OrderSearch, OrderState
 from robot_swarm_orch.srv import FindOrders, GetLog, GetOrder, ListOrders
 
 PATIENCE_S = 5.0
+FOLLOWERS_FIRST_S = 1.5
 WAITING_MAX = 1000
 _PAGE = 100
+_UNWRITTEN = ('the leader cannot write its event log. Free space in its data_dir; `swarm doctor` '
+              'shows the cause')
 
 
 @dataclass(frozen=True)
@@ -41,8 +51,17 @@ class _Call:
     until_s: float
 
 
+def _index_wanted(request):
+    """Return the index from which any replica may answer a request; None: the leader alone."""
+    if isinstance(request, GetLog.Request):
+        return request.after + 1 if request.limit & ANY_REPLICA else None
+    if isinstance(request, GetOrder.Request):
+        return unmark(request.order_id)[0]
+    return unmark(getattr(request, 'after', ''))[0]
+
+
 class ReadingDesk:
-    """Answers who reads, while its replica leads."""
+    """Answers who reads, while its replica leads, and in place of a leader that cannot."""
 
     def __init__(self, replica, scribe: Scribe, wire: Wire, order: CallInbox, orders: CallInbox,
                  log: CallInbox, group: Optional[CallInbox] = None,
@@ -58,18 +77,44 @@ class ReadingDesk:
             self._looks += ((search, self._look_found),)
         self._calls = {}  # request number -> _Call
         self._number = 0
+        self._open_to_all = []  # (index wanted, when the leader takes it [s], _Call)
 
     def serve(self, now_s: float) -> None:
-        """Take calls in, and tell the answers that have been found; followers take none."""
+        """Take calls in, and tell the answers that have been found."""
         for desk, look in self._looks:
             for ticket, request in desk.requests():
-                if self._replica.leads and len(self._calls) < WAITING_MAX:
-                    self._number += 1
-                    self._calls[self._number] = _Call(look, ticket, request, now_s + PATIENCE_S)
-                    self._replica.read(now_s, ('reading desk', self._number))
+                call, index = _Call(look, ticket, request, now_s + PATIENCE_S), None
+                if desk in (self._order, self._orders, self._log, self._search):
+                    index = _index_wanted(request)
+                if index is None:
+                    self._confirm(now_s, call)
+                elif len(self._open_to_all) < WAITING_MAX:
+                    self._open_to_all.append((index, now_s + FOLLOWERS_FIRST_S, call))
+        if self._open_to_all:
+            self._serve_open_calls(now_s)
         self._scribe.deliver()
         for number in [number for number, call in self._calls.items() if call.until_s < now_s]:
             del self._calls[number]
+
+    def _confirm(self, now_s, call):
+        """Let a majority confirm the lead before a call is answered; a follower drops it."""
+        if self._replica.leads and len(self._calls) < WAITING_MAX:
+            self._number += 1
+            self._calls[self._number] = call
+            self._replica.read(now_s, ('reading desk', self._number))
+
+    def _serve_open_calls(self, now_s):
+        """Look up the calls that any replica may answer, as soon as it is this one's turn."""
+        waiting, self._open_to_all = self._open_to_all, []
+        # One that hears no leader may hold the log of another group.
+        follows = not self._replica.leads and self._replica.hears_leader(now_s)
+        for index, leader_s, call in waiting:
+            if follows and self._replica.state.index >= index:
+                call.look(call.ticket, call.request, False)
+            elif now_s >= leader_s:
+                self._confirm(now_s, call)
+            else:
+                self._open_to_all.append((index, leader_s, call))
 
     def answer(self, reads) -> None:
         """Look up what is asked for by the calls whose requests (Outputs.reads) are named."""
@@ -80,22 +125,26 @@ class ReadingDesk:
 
     # One order
 
-    def _look_order(self, ticket, request):
-        state, order_id = self._replica.state, request.order_id
+    def _look_order(self, ticket, request, leads=True):
+        state, order_id = self._replica.state, unmark(request.order_id)[1]
         order = state.order(order_id)
         if order is None:
-            self._order.answer(ticket, GetOrder.Response(found=False))
+            if leads:
+                self._order.answer(ticket, GetOrder.Response(found=False))
             return
         status = state.status_of(order, self._replica.term)
         live = order_asked(order) if order.trace_id else None  # without: it ended long ago
         self._scribe.ask(lambda chronicle: (chronicle.ended_order(order_id),
                                             chronicle.order_history(order_id)),
-                         partial(self._tell_order, ticket, status, live))
+                         partial(self._tell_order, ticket, status, live, leads))
 
-    def _tell_order(self, ticket, status, order, found):
+    def _tell_order(self, ticket, status, order, leads, found):
         wire = self._wire
         ended, history = (None, []) if isinstance(found, ChronicleRefused) else found
-        if order is None and ended is not None:
+        if not leads and not (history and history[0].state == OrderState.ACCEPTED
+                              and history[-1].index >= status.seq):
+            return
+        if order is None and ended is not None and ended.trace_id:
             order = order_asked(ended)
             status = self._replica.state.status_of(ended, status.term)
         response = GetOrder.Response(
@@ -107,77 +156,110 @@ class ReadingDesk:
 
     # Orders by id
 
-    def _look_orders(self, ticket, request):
-        state, term = self._replica.state, self._replica.term
-        limit = min(request.limit or _PAGE, LINES_MAX)
+    def _look_orders(self, ticket, request, leads=True):
+        state, term = self._replica.state, self._replica.raft.term
+        limit, after = min(request.limit or _PAGE, LINES_MAX), unmark(request.after)[1]
         wanted = frozenset(request.states)
         live = [order for order in state.live.values()
-                if order.order_id > request.after
+                if order.order_id > after
                 and (not wanted or saga.PUBLIC[order.state] in wanted)
                 and request.robot_id in ('', order.robot)
                 and request.client in ('', order.client)]
         statuses = {order.order_id: state.status_of(order, term)
                     for order in sorted(live, key=lambda order: order.order_id)[:limit + 1]}
         ends = [one for one in sorted(saga.ENDED) if not wanted or saga.PUBLIC[one] in wanted]
-        tell = partial(self._tell_orders, ticket, statuses, len(state.live), limit, term)
-        if not ends:
-            tell([])
-            return
-        self._scribe.ask(lambda chronicle: chronicle.ended_orders(
-            request.after, limit + 1, ends, request.robot_id, request.client), tell)
+        self._list(
+            request, OrderSearch(tuple(wanted), request.robot_id, request.client), leads,
+            lambda chronicle: chronicle.ended_orders(
+                after, limit + 1, ends, request.robot_id, request.client) if ends else [],
+            partial(self._tell_orders, ticket, statuses, len(state.live), limit, term))
 
-    def _tell_orders(self, ticket, statuses, live, limit, term, ended):
-        if isinstance(ended, ChronicleRefused):
-            ended = []
+    def _tell_orders(self, ticket, statuses, live, limit, term, ended, marked):
         state = self._replica.state
-        for order in ended:
+        for order in ended or ():
             statuses.setdefault(order.order_id, state.status_of(order, term))
         names = sorted(statuses)
         page = names[:limit]
         self._orders.answer(ticket, ListOrders.Response(
             orders=[self._wire.write_status(statuses[name]) for name in page],
-            next=page[-1] if len(names) > limit else '', live=live))
+            next=marked(page[-1] if len(names) > limit else ''), live=live))
+
+    def _list(self, request, search, leads, find, tell):
+        """
+        Let the scribe `find` the ended orders of a list, and check that none is missing.
+
+        tell: called with what was found (None without the event log) and a function that marks
+        the page's `next`; on a follower only if the list is complete.
+        """
+        index, clock = self._replica.state.index, self._scribe.notes.clock
+        prefix = '' if unmark(request.after)[0] is None else COMPLETE
+        needs_ended = not is_incomplete(request.after) and (not search.states or any(
+            saga.PUBLIC[one] in search.states for one in saga.ENDED))
+
+        def look(chronicle):
+            return find(chronicle), needs_ended and chronicle.why_incomplete(index, search, clock)
+
+        def done(answer):
+            found, why = ((None, needs_ended and _UNWRITTEN)
+                          if isinstance(answer, ChronicleRefused) else answer)
+            if leads or not why:
+                tell(found, lambda after: incomplete(index, why) if why else prefix + after)
+        if needs_ended or search.newest_first and search.after:
+            self._scribe.ask(look, done)
+        else:
+            done((None, ''))
 
     # Orders by what they are about
 
-    def _look_found(self, ticket, request):
+    def _look_found(self, ticket, request, leads=True):
         search = self._wire.hear(self._wire.read_order_search, request)
         if search is None:
-            self._search.answer(ticket, FindOrders.Response())
+            if leads:
+                self._search.answer(ticket, FindOrders.Response())
             return
-        search = replace(search, limit=min(search.limit or _PAGE, LINES_MAX))
+        search = replace(search, limit=min(search.limit or _PAGE, LINES_MAX),
+                         after=unmark(search.after)[1])
         fits = filter_of(search, self._scribe.notes.clock)
         live = [order for order in self._replica.state.live.values() if fits(order)]
-        self._scribe.ask(
+        self._list(
+            request, search, leads,
             lambda chronicle: (list(islice(chronicle.find_orders(search, fits), search.limit + 1)),
                                chronicle.placed_ms(search.after)),
             partial(self._tell_found, ticket, search, live))
 
-    def _tell_found(self, ticket, search, live, found):
-        ended, placed_ms = ([], -1) if isinstance(found, ChronicleRefused) else found
+    def _tell_found(self, ticket, search, live, found, marked):
+        ended, placed_ms = found or ([], -1)
         state, wire = self._replica.state, self._wire
-        if search.after in state.live:
-            placed_ms = state.live[search.after].placed_ms
+        last = state.order(search.after)
+        if last is not None and last.trace_id:
+            placed_ms = last.placed_ms
         page, has_more = page_of(search, live, ended, placed_ms)
-        clock, term = self._scribe.notes.clock, self._replica.term
+        clock, term = self._scribe.notes.clock, self._replica.raft.term
         self._search.answer(ticket, FindOrders.Response(
             orders=[wire.write_status(state.status_of(order, term)) for order in page],
             facts=[wire.write_facts(facts_of(order, clock)) for order in page],
-            next=page[-1].order_id if has_more else '', live=len(state.live)))
+            next=marked(page[-1].order_id if has_more else ''), live=len(state.live)))
 
     # The event log
 
-    def _look_log(self, ticket, request):
-        limit = min(request.limit or _PAGE, LINES_MAX)
+    def _look_log(self, ticket, request, leads=True):
+        limit = min(request.limit & ~ANY_REPLICA or _PAGE, LINES_MAX)
         self._scribe.ask(
             lambda chronicle: (*chronicle.lines(request.after, limit, request.order_id,
                                                 request.robot_id), chronicle.reach()[0]),
-            partial(self._tell_log, ticket, request.after))
+            partial(self._tell_log, ticket, request.after, leads))
 
-    def _tell_log(self, ticket, after, found):
+    def _tell_log(self, ticket, after, leads, found):
         if isinstance(found, ChronicleRefused):
-            upto = self._replica.state.index
-            found = [gap_line(after + 1, upto)] if after < upto else [], upto, upto
+            if not leads:
+                return
+            upto = max(after, self._replica.state.index)
+            found = [pending_line(after + 1, upto)] if after < upto else [], upto, after + 1
         lines, upto, oldest = found
+        if not leads:  # only what follows `after` without a gap; 0 stands for the oldest entry
+            upto = min([upto, *(line.index - 1 for line in lines if line.kind == 'Gap')])
+            lines = [line for line in lines if line.index <= upto]
+            if upto <= after or after and oldest > after + 1:
+                return
         self._log.answer(ticket, GetLog.Response(
             lines=[self._wire.write_log_line(line) for line in lines], next=upto, oldest=oldest))

@@ -13,9 +13,12 @@ itself.
 """
 
 from collections import deque
+from contextlib import suppress
+import sqlite3
 from threading import Event, Thread
 import time
 
+from robot_swarm_orch.coordinator.event_log.backfill import StateNote
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused, NAME, set_aside
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
 from robot_swarm_orch.coordinator.event_log.hour_fold import Places
@@ -111,6 +114,7 @@ class Scribe:
                 for times in self._chronicle.times():
                     self.notes.clock.note(*times)
             self._chronicle.write(notes)
+            self._follow_up(notes)
             self._sum_up(now_s)
             if now_s >= self._prune_s:
                 self._prune_s = now_s if self._chronicle.prune() else now_s + PRUNE_PERIOD_S
@@ -120,6 +124,16 @@ class Scribe:
             self._refused(now_s, error)
         except Exception as error:  # an entry that nobody can write must not stop the others
             self._refused(now_s, ChronicleRefused(f'a fault of the program: {error!r}'))
+
+    def _follow_up(self, notes):
+        """After missed entries: ask for the state, and recall when live orders were accepted."""
+        if notes and self._chronicle.needs_state():
+            self.notes.wants_state = True
+        accepted_ms = self.notes.details.accepted_ms
+        for note in notes:
+            for order_id in note.live if type(note) is StateNote else ():
+                if order_id not in accepted_ms:
+                    accepted_ms[order_id] = self._chronicle.accepted_ms(order_id)
 
     def _sum_up(self, now_s):
         """Sum up what was written, a part at a time; what is refused here stops nothing else."""
@@ -147,7 +161,8 @@ class Scribe:
     def _close_sums(self):
         hours, self._hours = self._hours, None
         if hours is not None:
-            hours.close()
+            with suppress(sqlite3.Error):
+                hours.close()
 
     def _refused(self, now_s, error):
         """Say so, and begin anew in a while."""
@@ -173,5 +188,6 @@ class Scribe:
     def _shut(self):
         chronicle, self._chronicle = self._chronicle, None
         if chronicle is not None:
-            chronicle.close()
+            with suppress(sqlite3.Error):  # the thread must outlive a failing disk
+                chronicle.close()
         self._close_sums()

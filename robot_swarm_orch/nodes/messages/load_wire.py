@@ -12,6 +12,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
     id_or_empty, member, refuse, robot_name, seconds_of, short_text, time_msg)
 from robot_swarm_orch.orders import OrderFacts, OrderKind, OrderSearch, OrderState, OrderStatus
 from robot_swarm_orch.srv import FindLoads, FindOrders
+from std_msgs.msg import Header
 
 
 class LoadWire:
@@ -42,8 +43,13 @@ class LoadWire:
 
     def write_news(self, statuses: Iterable[OrderStatus]) -> OrderNews:
         """Return the message of what has become of orders, whose statuses have facts."""
-        told = [(self.write_status(one), self.write_facts(one.facts))
-                for one in statuses if one.facts is not None]
+        told = []
+        for one in statuses:
+            if one.facts is not None:
+                status = self.write_status(one)
+                if one.facts.changed_s:  # here the stamp is the time of the event
+                    status.header = Header(stamp=time_msg(one.facts.changed_s))
+                told.append((status, self.write_facts(one.facts)))
         return OrderNews(orders=[status for status, _ in told], facts=[facts for _, facts in told])
 
     def read_told(self, statuses: Iterable[TaskStatus],
@@ -54,7 +60,8 @@ class LoadWire:
 
     def _read_told(self, pair: Tuple[TaskStatus, FactsMsg]) -> OrderStatus:
         status, facts = pair
-        return replace(self.read_status(status), facts=self.read_facts(facts))
+        return replace(self.read_status(status), facts=replace(
+            self.read_facts(facts), changed_s=seconds_of(status.header.stamp)))
 
     @staticmethod
     def write_order_search(value: OrderSearch) -> FindOrders.Request:

@@ -1,0 +1,50 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Orders that ended in log entries which a replica never saw.
+
+A replica misses entries when it receives a snapshot, starts from a restored backup, or cannot
+write its event log for a long time. The fleet state still knows the orders that ended meanwhile,
+the newest in full and the others in short form, so they are copied from there.
+"""
+
+from dataclasses import dataclass, replace
+from typing import Iterator, Tuple
+
+from robot_swarm_orch.codec import unpack
+from robot_swarm_orch.coordinator.state.ended import FrozenEnded
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.types import Leg, OrderKind
+
+SHORT = 'short'
+"""Subject in the table `named` of orders whose client, loads, places and group are not known."""
+
+
+@dataclass(frozen=True, slots=True)
+class StateNote:
+    """The orders of the fleet state after the entry `index`; live: ids of those not ended."""
+
+    index: int
+    time_ms: int
+    ended: FrozenEnded
+    live: Tuple[str, ...]
+
+    def ended_since(self, first: int, time_ms: int) -> Iterator[OrderRecord]:
+        """Go through the orders that ended from an entry and a log time on, newest first."""
+        for order in self._newest_first():
+            if order.index < first or order.changed_ms < time_ms:
+                return
+            yield order
+
+    def _newest_first(self) -> Iterator[OrderRecord]:
+        yield from reversed(self.ended.whole)
+        for part in reversed((*self.ended.old, *self.ended.late)):
+            for order_id, short in reversed(part.items()):
+                yield _listable(OrderRecord.from_short(order_id, unpack(short)))
+
+
+def _listable(order: OrderRecord) -> OrderRecord:
+    """Return a short record with the one leg and the time by which lists treat every record."""
+    return replace(order, placed_ms=order.changed_ms,
+                   places=('',) if order.kind == OrderKind.INSPECT else (),
+                   legs=(Leg(OrderKind.GO),) if order.kind == OrderKind.SEQUENCE else ())
