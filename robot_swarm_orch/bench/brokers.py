@@ -103,7 +103,7 @@ class Broker:
 class Nats(Broker):
     """A JetStream that stores on disk."""
 
-    program = shutil.which('nats-server') or ''
+    program = shutil.which('nats-server', path='/usr/sbin') or shutil.which('nats-server') or ''
     url, orders = 'nats://127.0.0.1:{port}/fleet.events', 'fleet.orders'
     _next = 1  # message of the stream that was not taken yet
 

@@ -5,7 +5,7 @@
 import asyncio
 from contextlib import suppress
 from math import inf
-from typing import Optional
+from typing import Callable
 
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.client.simulation import age_scale, is_paused
@@ -13,6 +13,7 @@ from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frames import Frames
 from robot_swarm_orch.gateway.heat import Heat
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.supervision import Supervised
 
 _FIRST_FRAME_S = 2.0
 
@@ -20,7 +21,8 @@ _FIRST_FRAME_S = 2.0
 class Film:
     """Films a fleet; a context manager in the gateway's own loop."""
 
-    def __init__(self, port: FleetPort, hub: Hub, config: GatewayConfig):
+    def __init__(self, port: FleetPort, hub: Hub, config: GatewayConfig,
+                 count: Callable[[str], None] = lambda name: None):
         """Begin with nothing seen."""
         self.frames = Frames(config.history_s)
         self.heat = Heat(port.clock_s, lambda: age_scale(port.simulation()))
@@ -30,19 +32,18 @@ class Film:
         self._always = config.record_always and self._linger_s > 0.0
         self._watched_s = -inf
         self._wanted, self._rolling = asyncio.Event(), asyncio.Event()
-        self._turning: Optional[asyncio.Task] = None
+        self.task = Supervised('the recorder of frames', self._turn, count)
         port.listen(self.frames)
         port.listen(self.heat)
 
     def __enter__(self) -> 'Film':
         """Be ready to film."""
-        self._turning = asyncio.ensure_future(self._turn())
+        self.task.start()
         return self
 
     def __exit__(self, *_: object) -> None:
         """End."""
-        if self._turning is not None:
-            self._turning.cancel()
+        self.task.cancel()
 
     def watch(self) -> None:
         """Note a viewer: start to film, or go on for longer."""
@@ -52,7 +53,7 @@ class Film:
     async def catch_up(self) -> None:
         """Note a viewer, and wait for a current frame if the gateway was idle."""
         self.watch()
-        if self._turning is not None:
+        if self.task.is_running:
             with suppress(asyncio.TimeoutError):
                 await asyncio.wait_for(self._rolling.wait(), _FIRST_FRAME_S)
 

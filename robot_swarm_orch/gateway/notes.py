@@ -10,7 +10,6 @@ most matters when there is none; one that was said twice may stand there twice.
 
 import asyncio
 from collections import deque
-from contextlib import suppress
 import random
 from typing import Callable
 
@@ -18,6 +17,7 @@ from robot_swarm_orch.acts import AuditNote
 from robot_swarm_orch.client.repeating import pause_s
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.gateway.door.limits import Buckets
+from robot_swarm_orch.gateway.supervision import LOG, Supervised
 
 _NOTES_PER_S, _NOTES_BURST, _NOTES_OPEN_MAX = 0.2, 10, 32
 _NOTE_MAX = 250
@@ -33,7 +33,8 @@ class Notes:
         self._port, self._clock, self._count = port, clock, count
         self._rate = Buckets(_NOTES_PER_S, _NOTES_BURST)
         self._tasks = set()
-        self._kept, self._keeper = deque(), None
+        self._kept = deque()
+        self._keeper = Supervised('the writer of audit notes', self._write_kept, count)
         self._rng = random.Random()
 
     def add(self, subject: str, what: str, result: str) -> None:
@@ -51,15 +52,18 @@ class Notes:
             self._drop()
             return
         self._kept.append(_note(subject, what, result))
-        if self._keeper is None or self._keeper.done():
-            self._keeper = asyncio.get_running_loop().create_task(self._write_kept())
+        self._keeper.start()
+
+    @property
+    def trouble(self) -> str:
+        """Return the recent failure of the task that writes kept notes, '' for none."""
+        return self._keeper.trouble
 
     async def close(self) -> None:
         """Give notes under way a moment; what is not written then is lost, and counted."""
-        tasks = [*self._tasks, *([self._keeper] if self._keeper else [])]
-        if tasks:
-            with suppress(asyncio.TimeoutError):
-                await asyncio.wait(tasks, timeout=0.2)
+        tasks = list(self._tasks)
+        await asyncio.gather(self._keeper.stop(0.2),
+                             *([asyncio.wait(tasks, timeout=0.2)] if tasks else []))
         for task in tasks:
             task.cancel()
         while self._kept:
@@ -73,6 +77,9 @@ class Notes:
         try:
             done, _ = await self._port.operate(note)
         except SwarmError:
+            done = False
+        except Exception:
+            LOG.exception('an audit note could not be written')
             done = False
         if not done:
             self._drop()

@@ -232,6 +232,11 @@ class WebServer:
         """Return whether it still serves."""
         return self._thread.is_alive()
 
+    @property
+    def failure(self):
+        """Return the exception that ended the thread, None if there was none."""
+        return self._failure
+
     def _ask_to_end(self):
         """Let the gateway say good-bye before the server closes its connections."""
         self._gateway.turn_away()

@@ -4,12 +4,12 @@
 
 from collections import Counter
 from dataclasses import replace
-from typing import Any, Dict, List, Optional, Sequence, Union
+from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, Field
-from robot_swarm_orch.client.port import GroupPage, OrderPage
+from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
 from robot_swarm_orch.gateway.told import ENDED, moment, Problem, STATES, ToldStatus
-from robot_swarm_orch.orders import Order, OrderFacts, OrderStatus
+from robot_swarm_orch.orders import Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms
 from robot_swarm_orch.types import LogLine
 from robot_swarm_orch.work import Work
 
@@ -174,6 +174,11 @@ def tell_order_line(status: OrderStatus, now_s: float) -> ToldOrderLine:
     return ToldOrderLine(**told)
 
 
+def tell_event(status: OrderStatus, now_s: float) -> ToldOrderLine:
+    """Return the data of a live event: as of its own time if that is known, like a webhook."""
+    return tell_order_line(status, status.facts and status.facts.changed_s or now_s)
+
+
 def _tell_facts(facts: OrderFacts) -> Dict[str, Any]:
     return {'kind': facts.kind.name.lower(), 'load_id': facts.load_id or None,
             'pick': facts.pick or None, 'drop': facts.drop or None,
@@ -210,8 +215,25 @@ def _facts_of(page: OrderPage) -> Optional[OrderFacts]:
         return None
     has_ended = page.status.state.name.lower() in ENDED
     accepted_s, ended_s = (history[0].time_s, history[-1].time_s) if history else (0.0, 0.0)
-    return OrderFacts(order.kind, order.load_id, order.pick, order.drop, order.client,
+    part, drop = _part_under_way(order, page.status.leg)
+    return OrderFacts(order.kind, part.load_id, part.pick, drop, order.client,
                       order.group, accepted_s, ended_s if has_ended else 0.0)
+
+
+def _part_under_way(order: Order, leg: int) -> Tuple[Union[Order, Leg], str]:
+    """Return the part of an order that has the leg with a number, and where that leg goes."""
+    parts: Sequence[Union[Order, Leg]] = order.legs or (order,)
+    legs = [(part, place) for part in parts for place in (
+        part.places if part.kind == OrderKind.INSPECT and part.places else (part.drop,))]
+    return legs[min(leg, len(legs) - 1)]
+
+
+async def with_order_terms(port: FleetPort, page: OrderPage) -> OrderPage:
+    """Return a page with its order's group and other terms, which need a request of their own."""
+    if page.order is None:
+        return page
+    terms = (await port.ask(GetGroup(order_id=page.order.order_id))).terms
+    return replace(page, order=with_terms(page.order, **terms)) if terms else page
 
 
 def status_of(page: OrderPage) -> Optional[OrderStatus]:

@@ -17,6 +17,7 @@ from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.supervision import Restarts
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.clock import ObserverClock
@@ -38,7 +39,8 @@ class GatewayNode(Host):
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
-        self._node = self._radio = self._server = self._desk = self._couriers = None
+        self._node = self._radio = self._server = self._desk = self._gateway = None
+        self._restarts, self._restart_s = Restarts('the web server', self._count), None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
 
@@ -67,9 +69,10 @@ class GatewayNode(Host):
             gateway = Gateway(self._desk, self.site, self._config, count=self._count,
                               site_word=lambda: watch.word)
             self._radio.attach(self._desk, loop)
-            self._couriers = gateway.couriers
+            self._gateway = gateway
             return gateway
         self._server = WebServer(make, self._config)
+        self._restart_s = None
         self._server.start()
         self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, its '
                                f'description at {self._server.url}/docs')
@@ -84,13 +87,14 @@ class GatewayNode(Host):
             self.pulse.period_s, self.pulse.due_s = REPORTS_PERIOD_S, time.monotonic()
 
     def _count(self, name) -> None:
-        """Count something; only the web thread does, and only under names of its own."""
+        """Count something; the web thread does, or this one when that has ended."""
         self.metrics.count(name)
 
     def _step(self) -> None:
         """Do what is done a few times a second."""
         if not self._server.is_alive:
-            raise RuntimeError('the web server has ended by itself')
+            self._restart_server()
+            return
         site = self._site_watch.look(time.monotonic())
         if site is not None:
             self.change_site(site)
@@ -101,6 +105,15 @@ class GatewayNode(Host):
         self._radio.turn_questions(now_s)
         if self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
+
+    def _restart_server(self) -> None:
+        """Report that the web thread has ended, and build everything anew after a back-off."""
+        if self._restart_s is None:
+            self._server.stop()  # clients are turned away at once, and use another gateway
+            self._restart_s = time.monotonic() + self._restarts.failed(self._server.failure)
+        elif time.monotonic() >= self._restart_s:
+            self.dismantle()
+            self._build()
 
     def dismantle(self) -> None:
         """Stop serving, then close everything."""
@@ -124,11 +137,14 @@ class GatewayNode(Host):
         """Return whether requests are served, and whether the fleet answers."""
         if not self.active or self._server is None or self._desk is None:
             return 1, 'inactive'
+        if not self._server.is_alive:
+            return 2, self._restarts.trouble or 'the web server has ended'
         if not self._desk.breaker.is_closed:
             return 2, 'the coordinators do not answer: requests are refused at once'
         leader = self._desk.leader()['leader']
-        if self._couriers is not None and self._couriers.trouble:
-            return 1, self._couriers.trouble
+        trouble = self._restarts.trouble or self._gateway is not None and self._gateway.trouble
+        if trouble:
+            return 1, trouble
         if is_paused(self.clock.simulation):
             return 0, f'serving at {self._server.url}, the simulation is paused'
         return (0, f'serving at {self._server.url}, {leader} leads') if leader else (

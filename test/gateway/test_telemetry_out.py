@@ -67,7 +67,8 @@ async def _pass(for_s):
 def test_a_receiver_that_is_away_is_told_again_once_it_is_back(fleet, tmp_path, wms):
     wms.close()
     post = Post(fleet, tmp_path, wms={'port': wms.port, 'telemetry_s': 0.1})
-    post.until(lambda: post.counts.get('gateway_telemetry_dropped', 0) >= 3)
+    post.until(lambda: fleet.way_m > 3.0)  # the fourth is made when three have failed
+    assert post.counts['gateway_telemetry_dropped'] >= 3
     assert 'refused' in post.couriers.trouble
     back = Receiver(wms.port)
     try:

@@ -71,7 +71,7 @@ def test_a_receiver_that_was_down_gets_all_that_it_missed(fleet, tmp_path, wms):
     assert post.standing().trouble == 'Connection refused'
     fleet.go('b')
     back = Receiver(wms.port)
-    post.until(lambda: len(back.taken) >= 6)
+    post.until(lambda: post.counts.get('gateway_webhook_letters') == 6)
     assert back.told() == whole('a', 'b')
     assert (post.standing().trouble, post.standing().tries) == ('', 0)
     post.close()
@@ -115,7 +115,8 @@ def test_a_slow_receiver_holds_up_no_other(fleet, tmp_path, wms):
     slow.close()
 
 
-def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, wms):
+def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, wms, monkeypatch):
+    monkeypatch.setattr(couriers, 'FINISH_S', 20.0)  # however slow this machine is
     post = begin(fleet, tmp_path, wms)
     fleet.go('a')
     post.until(lambda: len(wms.taken) == 3)
@@ -125,14 +126,14 @@ def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, w
     post.until(lambda: len(wms.taken) >= 6)
     assert wms.told() == whole('a', 'b')
     assert wms.letters()[-1]['data']['drop'] == 'd', 'what b asks for was told while it was away'
-    assert GetOrder('b') in fleet.asked and GetOrder('a') not in fleet.asked
+    assert not any(isinstance(one, GetOrder) for one in fleet.asked), 'the log has it all'
     post.close()
 
 
 def test_a_gateway_that_was_killed_repeats_rather_than_leaves_out(
         fleet, tmp_path, wms, monkeypatch):
     post = begin(fleet, tmp_path, wms)
-    monkeypatch.setattr(couriers, 'KEEP_EVERY_S', 1e9)
+    monkeypatch.setattr(couriers.PlaceFile, 'write', Mock())  # it is killed before the next write
     wms.answers.extend([(200,), (503, ('Retry-After', '300'))])
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
@@ -148,7 +149,6 @@ def test_a_gateway_that_was_killed_repeats_rather_than_leaves_out(
 def test_a_disk_that_refuses_loses_no_event(fleet, tmp_path, wms, monkeypatch):
     """What a new receiver is told begins where it was first looked for, written down or not."""
     full = OSError(28, 'No space left on device')
-    monkeypatch.setattr(couriers, '_FAULT_S', 0.05)
     with monkeypatch.context() as disk:
         disk.setattr(couriers.PlaceFile, 'write', Mock(side_effect=full))
         post = Post(fleet, tmp_path, wms={'port': wms.port})
@@ -157,7 +157,8 @@ def test_a_disk_that_refuses_loses_no_event(fleet, tmp_path, wms, monkeypatch):
         fleet.go('b')
         post.until(lambda: len(wms.taken) >= 6)
     assert wms.told() == whole('a', 'b')
-    post.until(lambda: (tmp_path / 'places' / 'wms.json').exists())
+    fleet.go('c')
+    post.until(lambda: (tmp_path / 'places' / 'wms.json').exists() and not post.couriers.trouble)
     post.close()
 
 
@@ -179,7 +180,8 @@ def test_a_receiver_must_show_a_certificate_that_is_known(fleet, tmp_path, monke
     wms.close()
 
 
-def test_what_is_gone_from_the_log_is_told_as_a_gap(fleet, tmp_path, wms):
+def test_what_is_gone_from_the_log_is_told_as_a_gap(fleet, tmp_path, wms, monkeypatch):
+    monkeypatch.setattr(log_reader, 'EXPIRED_PATIENCE_S', 0.0)
     post = begin(fleet, tmp_path, wms)
     post.close()
     fleet.go('lost')

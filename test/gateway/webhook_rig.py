@@ -16,8 +16,8 @@ from threading import Event, Thread
 import time
 
 from chronicle_rig import Fold
-from robot_swarm_orch.client.port import GetLog, LogPage, OrderPage
-from robot_swarm_orch.coordinator.event_log.named_orders import with_facts
+from robot_swarm_orch.client.port import GetGroup, GetLog, GroupPage, LogPage, OrderPage
+from robot_swarm_orch.client.replica_reads import ANY_REPLICA
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.gateway.webhooks.couriers import Couriers
 from robot_swarm_orch.types import FleetView, Mode, Pose, Report
@@ -39,8 +39,8 @@ class LoggedFleet:
         self.fold.go(order_id)
         self.fold.write()
         state = self.fold.state
-        for status in with_facts((state.status_of(state.order(order_id), 1),), state,
-                                 self.fold.notes.clock):
+        for status in self.fold.notes.details.news(
+                (state.status_of(state.order(order_id), 1),), state):
             for listener in self.listeners:
                 listener.hear_status(status)
 
@@ -72,8 +72,10 @@ class LoggedFleet:
         self.asked.append(question)
         chronicle, state = self.fold.chronicle, self.fold.state
         if isinstance(question, GetLog):
-            lines, upto = chronicle.lines(question.after, question.limit)
+            lines, upto = chronicle.lines(question.after, question.limit & ~ANY_REPLICA)
             return LogPage(tuple(lines), upto, chronicle.reach()[0])
+        if isinstance(question, GetGroup):
+            return GroupPage(terms={'group': state.order(question.order_id).group})
         order = state.order(question.order_id)
         return OrderPage(order_asked(order), state.status_of(order, 1),
                          tuple(chronicle.order_history(question.order_id)))
@@ -203,5 +205,5 @@ class Post:
     def die(self):
         """End as a killed process does: nothing is written down any more."""
         for courier in self.couriers._couriers:
-            courier._file.write = lambda place: None
+            courier._file.write = lambda *place: None
         self.close()

@@ -2,13 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The routes of orders: hand in, list, look at, change, cancel."""
 
-from dataclasses import replace
 from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, FastAPI, Header, Path, Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.acts import Amendment, Cancellation
-from robot_swarm_orch.client.port import GetGroup, GetLog, GetOrder
+from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.given import (
     ANY_ORDER_ID, GivenChange, Moment, NAME, ORDER_ID, ROBOT_ID)
@@ -19,8 +18,9 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.told import answer, STATES, ToldAct, ToldStatus
 from robot_swarm_orch.gateway.told_orders import (
-    ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders)
-from robot_swarm_orch.orders import OrderSearch, OrderState, with_terms
+    ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
+    with_order_terms)
+from robot_swarm_orch.orders import OrderSearch, OrderState
 from robot_swarm_orch.spelling import composed, did_you_mean
 
 OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
@@ -127,17 +127,9 @@ def _add_look(app, port):
              openapi_extra=needs('viewer'))
     async def get_order(order_id: OrderId):
         """Look at one order, with all that happened to it."""
-        page = await _with_terms(port, await _known(port, order_id))
+        page = await with_order_terms(port, await _known(port, order_id))
         return answer(tell_page(page, await _lines_of(port, order_id, page.history),
                                 port.time_s()))
-
-
-async def _with_terms(port, page):
-    """Return a page with what its order has to do with others, which is asked apart."""
-    if page.order is None:
-        return page
-    terms = (await port.ask(GetGroup(order_id=page.order.order_id))).terms
-    return replace(page, order=with_terms(page.order, **terms)) if terms else page
 
 
 async def _lines_of(port, order_id, history):

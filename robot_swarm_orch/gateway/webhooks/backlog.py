@@ -22,16 +22,18 @@ class Backlog:
     letters came in here. `trouble`: why the last try failed, '' if it did not.
     """
 
-    def __init__(self, after: int, rng: Random):
-        """Begin behind an entry of the log."""
-        self.read_upto = after
+    def __init__(self, after: int, rng: Random, last_id: str = ''):
+        """Begin behind an entry of the log; last_id: see `last_id`."""
+        self.read_upto, self._last = after, Letter(after + 1, last_id, b'')
         self.trouble, self.tries, self.due_s = '', 0, -inf
         self._letters: Deque[Letter] = deque()
         self._rng = rng
 
     def add(self, letters: Sequence[Letter], upto: int) -> None:
         """Take in the letters of a page of the log, which ends with the entry `upto`."""
-        self._letters += letters
+        ids = [letter.id for letter in letters]
+        self._letters += letters[ids.index(self._last.id) + 1:] if (
+            self._last.id in ids) else letters
         self.read_upto = upto
 
     @property
@@ -44,9 +46,14 @@ class Backlog:
         """Return the last entry of the log of which the receiver has taken everything."""
         return self._letters[0].entry - 1 if self._letters else self.read_upto
 
+    @property
+    def last_id(self) -> str:
+        """Return the last letter that was taken of the entry behind `taken_upto`, '' for none."""
+        return self._last.id if self._last.entry > self.taken_upto else ''
+
     def taken(self) -> None:
         """Go on: the receiver has taken the letter whose turn it was."""
-        self._letters.popleft()
+        self._last = self._letters.popleft()
         self.trouble, self.tries, self.due_s = '', 0, -inf
 
     def failed(self, now_s: float, trouble: str, wait_s: float = 0.0) -> None:

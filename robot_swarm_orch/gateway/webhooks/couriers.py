@@ -10,22 +10,24 @@ slow leaves its letters in the log.
 import asyncio
 from contextlib import suppress
 from random import Random
-from typing import Callable, cast, List, NamedTuple, Set, Union
+from typing import Callable, cast, Dict, List, NamedTuple, Optional, Tuple, Union
 
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
+from robot_swarm_orch.client.replica_reads import EventLogUnavailable
+from robot_swarm_orch.gateway.supervision import finish_cleanups, LOG, Supervised, Trouble
 from robot_swarm_orch.gateway.webhooks.backlog import Backlog
 from robot_swarm_orch.gateway.webhooks.intake import Intake
+from robot_swarm_orch.gateway.webhooks.letters import ENDS, GAP, Letter
 from robot_swarm_orch.gateway.webhooks.log_reader import LogReader
 from robot_swarm_orch.gateway.webhooks.place_file import Place, PlaceFile
-from robot_swarm_orch.gateway.webhooks.receivers import load_receivers, Receiver
+from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, load_receivers, Receiver
 from robot_swarm_orch.gateway.webhooks.reporter import Reporter
-from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Source, Untaken
+from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Source, Undeliverable, Untaken
 
 KEEP_EVERY_S = 1.0
 """So often the place of a receiver that takes letters is written down."""
-_FAULT_S = 5.0
-# Pythons before 3.12 may forget a cancellation within wait_for.
-_CLOSE_S, _CLOSE_TRIES = 0.3, 3
+FINISH_S = 1.0
+"""How long a gateway that ends waits for the answer to a delivery under way [s]."""
 
 
 class Standing(NamedTuple):
@@ -49,14 +51,17 @@ class Courier:
         self._file, self._rng = PlaceFile(folder, receiver.name), Random()
         self._kept = self._file.read()
         self._group = self._kept.group if self._kept else None  # None: it has no place yet
-        self._backlog = Backlog(self._kept.after if self._kept else 0, self._rng)
-        self._sink, self._kept_s = sink_of(receiver, wall_clock, port), 0.0
-        self._fault = ''
+        kept = self._kept or Place(0, 0)
+        self._backlog = Backlog(kept.after, self._rng, kept.last_id)
+        self._sink, self._kept_s = sink_of(receiver, wall_clock, port, folder), 0.0
+        self._writes, self._is_sending, self._is_ending = 0, False, False
+        self._sending, self._reading, self._disk = (
+            Trouble(f'webhook {self.name}{part}') for part in ('', ', log', ', position'))
 
     @property
     def trouble(self) -> str:
         """Return why the last try failed, '' if it did not."""
-        return self._backlog.trouble or self._fault
+        return self._sending.text or self._reading.text or self._disk.text
 
     def standing(self, now_s: float) -> Standing:
         """Return how the receiver does."""
@@ -64,63 +69,101 @@ class Courier:
         return Standing(self._receiver, backlog.taken_upto, self.trouble, backlog.tries,
                         max(0.0, backlog.due_s - now_s))
 
+    def finish(self) -> bool:
+        """Start no further delivery; return whether one is under way, after which `run` ends."""
+        self._is_ending = True
+        return self._is_sending
+
     async def run(self) -> None:
-        """Serve it until this is cancelled."""
+        """Serve it until `finish`, or until this is cancelled."""
         try:
-            while True:
+            while not self._is_ending:
                 try:
-                    await (self._send() if self._backlog.next else self._read_on())
-                    self._fault = ''
+                    letter = self._backlog.next
+                    await (self._send(letter) if letter else self._read_on())
+                    self._reading.set('')
                 except NoConsensus as error:
+                    if isinstance(error, EventLogUnavailable):
+                        self._reading.set(str(error))
+                    await self._keep(True)
                     await asyncio.sleep(error.retry_s)
-                except Exception as error:  # of one courier: the others, and the gateway, go on
-                    self._fault = f'a fault of the program, or of the disk: {error!r}'
-                    await asyncio.sleep(_FAULT_S)
         finally:
             self._sink.close()
             if self._group is not None:
                 with suppress(OSError):
-                    self._file.write(Place(self._group, self._backlog.taken_upto))
+                    self._file.write(*self._next_write())
 
     async def _read_on(self) -> None:
         """Fetch what is next in the log; wait if that is nothing."""
         view = await self._log.leader_view()
         if self._group is None:  # a new receiver is told what happens from now on
-            self._backlog = Backlog(view.commit_index, self._rng)
+            self._backlog = Backlog(self._log.start_of(view), self._rng)
         elif self._group and view.group_id not in (0, self._group):  # another log, from 1 on
             self._backlog = Backlog(0, self._rng)
+            self._log.forget()
         self._group = view.group_id or self._group or 0
         after = self._backlog.read_upto
         letters, upto, is_end = await self._log.read(after, self._receiver.events)
+        self._reading.set('')
         self._backlog.add(letters, upto)
         await self._keep(is_end)
         if is_end and not letters:
             self._sink.close()
             await self._log.news_behind(upto)
 
-    async def _send(self) -> None:
+    async def _send(self, letter: Letter) -> None:
         """Send the letter whose turn it is, when it is due."""
         backlog, loop = self._backlog, asyncio.get_running_loop()
-        letter = backlog.next
-        assert letter is not None
         await asyncio.sleep(backlog.due_s - loop.time())
+        self._is_sending = True
         try:
             await self._sink.send(letter)
         except Untaken as error:
             self._count('gateway_webhook_failures')
             backlog.failed(loop.time(), str(error), error.wait_s)
+            self._sending.set(str(error))
+        except Undeliverable as error:
+            self._count('gateway_traces_dropped')
+            backlog.taken()
+            self._sending.set(f'a trace was dropped: {error}')
         else:
             self._count('gateway_webhook_letters')
             backlog.taken()
-            await self._keep()
+            if letter.kind == GAP:
+                LOG.warning('webhook %s: events are lost: %s', self.name, letter.body.decode())
+            if self._receiver.scheme not in COLLECTORS or letter.kind in ENDS:
+                self._sending.set('')
+        finally:
+            self._is_sending = False
+        await self._keep(bool(backlog.tries))
 
-    async def _keep(self, is_end: bool = False) -> None:
-        """Write the place down, if the last time was a while ago or nothing more is to come."""
-        now_s = asyncio.get_running_loop().time()
-        place = Place(self._group or 0, self._backlog.taken_upto)
-        if place != self._kept and (is_end or now_s - self._kept_s >= KEEP_EVERY_S):
-            await asyncio.to_thread(self._file.write, place)
-            self._kept, self._kept_s = place, now_s
+    def _place(self) -> Place:
+        return Place(self._group or 0, self._backlog.taken_upto, self._backlog.last_id)
+
+    def _next_write(self) -> Tuple[Place, int]:
+        self._writes += 1
+        return self._place(), self._writes
+
+    async def _keep(self, before_a_wait: bool = False) -> None:
+        """Store the place once in a while, and before a wait; a full disk delays no delivery."""
+        now_s, place = asyncio.get_running_loop().time(), self._place()
+        if self._group is None or place == self._kept or not (
+                before_a_wait or now_s - self._kept_s >= KEEP_EVERY_S):
+            return
+        self._kept_s = now_s
+        try:
+            await asyncio.to_thread(self._file.write, *self._next_write())
+        except OSError as error:
+            self._count('gateway_webhook_write_failures')
+            self._disk.set(f'the position is not saved in webhooks_dir: {error.strerror}. Events '
+                           'are still sent; free some space before the gateway is restarted')
+        else:
+            self._kept = place
+            self._disk.set('')
+
+
+_Worker = Union[Courier, Intake, Reporter]
+_PARTS = {Courier: 'events', Intake: 'orders', Reporter: 'telemetry'}
 
 
 class Couriers:
@@ -130,37 +173,49 @@ class Couriers:
                  wall_clock: Callable[[], float], count: Callable[[str], None]):
         """Read who they are, and how far each is; '': nobody. Raises ConfigError."""
         receivers = load_receivers(webhooks_file) if webhooks_file else ()
-        log = LogReader(port) if receivers else None
+        log: Optional[LogReader] = LogReader(port) if receivers else None
         self._couriers: List[Courier] = [
             Courier(receiver, webhooks_dir, log, port, wall_clock, count)
             for receiver in receivers if log is not None]
-        intakes = [Intake(receiver, cast(Source, sink_of(receiver, wall_clock, port)), port, count)
-                   for receiver in receivers if receiver.orders]
-        reporters = [Reporter(receiver, sink_of(receiver, wall_clock, port), port, count)
-                     for receiver in receivers if receiver.telemetry_s]
-        self._at_work: List[Union[Courier, Intake, Reporter]] = [
-            *self._couriers, *intakes, *reporters]
-        self._tasks: Set['asyncio.Task[None]'] = set()
+        self.intakes = [
+            Intake(receiver, cast(Source, sink_of(receiver, wall_clock, port, webhooks_dir)), port,
+                   count) for receiver in receivers if receiver.orders]
+        reporters = [
+            Reporter(receiver, sink_of(receiver, wall_clock, port, webhooks_dir), port, count)
+            for receiver in receivers if receiver.telemetry_s]
+        workers: List[_Worker] = [*self._couriers, *self.intakes, *reporters]
+        self._tasks: Dict[_Worker, Supervised] = {
+            one: Supervised(f'the task for {_PARTS[type(one)]} of {one.name}', one.run, count)
+            for one in workers}
 
     def start(self) -> None:
         """Begin to serve them."""
-        self._tasks = {asyncio.ensure_future(one.run()) for one in self._at_work}
+        for task in self._tasks.values():
+            task.start()
 
     async def close(self) -> None:
-        """End; each goes on where it was, when a gateway is started again."""
-        for _ in range(_CLOSE_TRIES):
-            for task in self._tasks:
-                task.cancel()
-            if self._tasks:
-                _, self._tasks = await asyncio.wait(self._tasks, timeout=_CLOSE_S)
+        """End, after the deliveries under way; each goes on where it was after a restart."""
+        await asyncio.gather(*(
+            task.stop(FINISH_S if isinstance(one, Courier) and one.finish() else 0.0)
+            for one, task in self._tasks.items()))
+        await finish_cleanups()
 
     def standings(self) -> List[Standing]:
-        """Return how each receiver does."""
+        """Return how each receiver does, with the trouble of its orders and telemetry."""
         now_s = asyncio.get_running_loop().time()
-        return [courier.standing(now_s) for courier in self._couriers]
+        return [courier.standing(now_s)._replace(trouble=self._trouble_of(courier.name))
+                for courier in self._couriers]
+
+    def _trouble_of(self, name: str) -> str:
+        found = []
+        for one, task in self._tasks.items():
+            if one.name == name:
+                part = '' if isinstance(one, Courier) else f'{_PARTS[type(one)]}: '
+                found += [task.trouble, one.trouble and part + one.trouble]
+        return '; '.join(filter(None, found))
 
     @property
     def trouble(self) -> str:
-        """Return which receiver takes nothing, and why; '' if all do. Any thread may ask."""
-        return next((f'webhook {one.name}: {one.trouble}' for one in self._at_work
-                     if one.trouble), '')
+        """Return which receiver has trouble, and why; '' if none has. Any thread may ask."""
+        troubles = ((one.name, self._trouble_of(one.name)) for one in self._couriers)
+        return next((f'webhook {name}: {trouble}' for name, trouble in troubles if trouble), '')

@@ -18,6 +18,7 @@ from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.gateway.given_orders import GivenOrder
 from robot_swarm_orch.gateway.hand_in import check_order, judge
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.supervision import Trouble
 from robot_swarm_orch.gateway.told import moment
 from robot_swarm_orch.gateway.webhooks.letters import Letter
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
@@ -37,32 +38,48 @@ class Intake:
         """Hand orders in by a port; the broker is told of refusals."""
         self._receiver, self._broker, self.name = receiver, broker, receiver.name
         self._port, self._count = port, count
-        self.trouble = ''
+        self._trouble = Trouble(f'webhook {self.name}, orders')
+        self.is_subscribed = False
+
+    @property
+    def trouble(self) -> str:
+        """Return why no orders are taken, '' while they are."""
+        return self._trouble.text
 
     async def run(self) -> None:
-        """Take orders until this is cancelled."""
-        try:
-            while True:
-                try:
-                    await self._take(await self._broker.next())
-                    self.trouble = ''
-                except Untaken as error:
-                    self.trouble = str(error)
-                    await asyncio.sleep(_AGAIN_S)
-        finally:
-            self._broker.leave()
-
-    async def _take(self, message: Message) -> None:
-        """Hand in what a message holds, as often as it takes, and let it go."""
+        """Take orders until this is cancelled; the broker repeats those not acknowledged."""
         while True:
             try:
-                for refusal in await self._hand_in(message.body):
-                    await self._broker.send(refusal)
-                break
+                await self._broker.subscribe()
+                self.is_subscribed = True
+                while True:
+                    self._trouble.set('')
+                    await self._take(await self._broker.next())
+            except Untaken as error:
+                self._failed(str(error))
+            finally:
+                self.is_subscribed = False
+                self._broker.leave()
+            await asyncio.sleep(_AGAIN_S)
+
+    def _failed(self, why: str) -> None:
+        self._trouble.set(why)
+        self._count('gateway_broker_failures')
+
+    async def _take(self, message: Message) -> None:
+        """Submit what a message holds, as often as it takes, and acknowledge it."""
+        refusals = None
+        while refusals is None or refusals:
+            try:
+                if refusals is None:
+                    refusals = await self._hand_in(message.body)
+                else:
+                    await self._broker.send(refusals[0])
+                    del refusals[0]
             except NoConsensus as error:
                 await asyncio.sleep(error.retry_s)
             except Untaken as error:  # nobody gets refusals: the order waits, as events do
-                self.trouble = str(error)
+                self._failed(str(error))
                 await asyncio.sleep(_AGAIN_S)
         await message.let_go()
         self._count('gateway_broker_orders')
@@ -93,19 +110,21 @@ class Intake:
             judge(order, await self._port.submit(order))
         except ValidationError as error:
             first = error.errors()[0]
-            return [self._refusal(name.encode(), name, f'{".".join(map(str, first["loc"]))}: '
+            return [self._refusal(b'', name, f'{".".join(map(str, first["loc"]))}: '
                                   f'{first["msg"]}')]
+        except (ValueError, OverflowError, RecursionError) as error:  # it would block all others
+            return [self._refusal(b'', name, f'it is no order: {error}')]
         except Problem as problem:
             if problem.status_code in _COME_BACK:
                 raise NoConsensus(problem.detail, {}, _AGAIN_S) from problem
-            return [self._refusal(name.encode(), name, problem.detail)]
+            return [self._refusal(b'', name, problem.detail)]
         return []
 
     def _refusal(self, what: bytes, order_id: str, why: str) -> Letter:
         """Return the letter that says why an order was not taken."""
         data: Dict[str, Union[str, None]] = {'order_id': order_id, 'state': 'refused',
                                              'reason': why}
-        name = blake2b(what + why.encode(), digest_size=8).hexdigest()
-        return Letter(0, f'refused-{name}', json.dumps(
-            {'type': REFUSED, 'timestamp': moment(self._port.time_s()), 'data': data},
-            separators=(',', ':')).encode(), REFUSED)
+        body = json.dumps({'type': REFUSED, 'timestamp': moment(self._port.time_s()),
+                           'data': data}, separators=(',', ':')).encode()
+        return Letter(0, f'refused-{blake2b(what + body, digest_size=8).hexdigest()}', body,
+                      REFUSED)

@@ -15,9 +15,12 @@ from typing import Any, Dict, List, NamedTuple, Optional, Tuple
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.gateway.told import moment
 from robot_swarm_orch.gateway.told_orders import tell_order_line
-from robot_swarm_orch.orders import OrderEvent, OrderState, OrderStatus
+from robot_swarm_orch.orders import OrderEvent, OrderFacts, OrderKind, OrderState, OrderStatus
+from robot_swarm_orch.refusals import cut
 
 GAP = 'gap'
+ENDS = frozenset(('order.done', 'order.failed', 'order.cancelled'))
+_REASON_MAX = 256  # as in the message that a live event is made from
 
 
 class Letter(NamedTuple):
@@ -43,6 +46,24 @@ def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
             found[key] = OrderEvent(line.index, line.time_s, OrderState[change['state']],
                                     change['robot'], change['reason'])
     return [(order_id, event) for (order_id, _), event in found.items()]
+
+
+def statuses_in(page: LogPage) -> Dict[Tuple[str, int], OrderStatus]:
+    """Return by (order id, entry) the full statuses in a page; earlier releases logged none."""
+    found = {}
+    for line in page.lines:
+        content = _content(line.json)
+        for change in content.get('orders', ()):
+            order_id = change['order_id']
+            told = content.get('statuses', {}).get(order_id)
+            if told:
+                found[order_id, line.index] = OrderStatus(
+                    order_id, told['trace_id'], line.term, line.index, OrderState[change['state']],
+                    change['robot'], cut(told['reason'], _REASON_MAX), told['priority'],
+                    told['deadline_s'], 0, told['leg'], told['legs'], told['missed_deadline'],
+                    OrderFacts(OrderKind(told['kind']), told['load_id'], told['pick'],
+                               told['drop'], told['client'], told['group'], told['accepted_s']))
+    return found
 
 
 def missing_in(page: LogPage, after: int) -> List[Tuple[int, int]]:
@@ -78,7 +99,7 @@ def letter_of_gap(first: int, last: int) -> Letter:
     """Return the letter that says that events are gone from the log."""
     return _letter(last, GAP, 0.0, str(first), {
         'text': f'what happened in entries {first} to {last} of the log is not kept any more: '
-                'read /orders once', 'first': first, 'last': last})
+                'read /orders once', 'first': first, 'last': last})._replace(entry=first)
 
 
 def _letter(index: int, kind: str, time_s: float, subject: str, data: Dict[str, Any]) -> Letter:

@@ -3,25 +3,28 @@
 """Reads the fleet's log for all couriers: one page at a time, and few in a second."""
 
 import asyncio
-from collections import OrderedDict
 from contextlib import suppress
+from dataclasses import replace
 from typing import Collection, Dict, List, NamedTuple, Optional
 
 from robot_swarm_orch.client.port import FleetPort, GetLog, GetOrder, LogPage
-from robot_swarm_orch.gateway.told_orders import status_of
+from robot_swarm_orch.client.replica_reads import (
+    EventLogUnavailable, from_any_replica, is_pending)
+from robot_swarm_orch.gateway.told_orders import status_of, with_order_terms
 from robot_swarm_orch.gateway.webhooks.letters import (
-    changes_in, Letter, letter_of, letter_of_gap, missing_in, type_of)
+    changes_in, Letter, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
 from robot_swarm_orch.orders import OrderStatus
 from robot_swarm_orch.types import FleetView, Report
 
 LINES, PAGE_EVERY_S = 100, 0.2
 """Lines on a page, and the time from one page to the next: the most that the leader is asked."""
 AT_ONCE = 8
-"""So many orders that were not heard of are asked for at once, as after a start."""
+"""So many orders are asked for at once whose log lines lack their status (earlier releases)."""
 LOOK_S = 10.0
 """So often the log is looked at while nothing is heard of any order."""
+GAP_PATIENCE_S, EXPIRED_PATIENCE_S = 60.0, 3.0
+"""How long followers are asked for entries inside, and before, the leader's event log [s]."""
 _LEADER_S = 0.5
-_KNOWN_MAX = 10_000
 
 
 class Read(NamedTuple):
@@ -33,30 +36,28 @@ class Read(NamedTuple):
 
 
 class LogReader:
-    """Listens to the fleet too: so it asks when there is news, and knows what orders ask for."""
+    """Listens to the fleet too, so it asks when there is news."""
 
     def __init__(self, port: FleetPort):
         """Begin with nothing heard."""
         self._port = port
-        self._known: 'OrderedDict[str, OrderStatus]' = OrderedDict()
         self._newest = 0  # entry of the log that changed an order last, as far as was heard
         self._news = asyncio.Event()
         self._turn, self._free_s = asyncio.Lock(), 0.0
+        self._first_view: Optional[FleetView] = port.view()
+        self._missed_s: Dict[int, float] = {}  # entry -> since when those behind it are sought
         port.listen(self)
 
     def hear_status(self, status: OrderStatus) -> None:
-        """Remember where an order stands; that it does so is told when it is read in the log."""
-        known = self._known.pop(status.order_id, status)
-        self._known[status.order_id] = max(status, known, key=lambda one: one.seq)
-        if len(self._known) > _KNOWN_MAX:
-            self._known.popitem(last=False)
+        """Wake the couriers: the log has news."""
         if status.seq > self._newest:
             self._newest = status.seq
             self._news.set()
             self._news = asyncio.Event()
 
     def hear_view(self, view: FleetView) -> None:
-        """Take in nothing: the port remembers it."""
+        """Remember where the log was when this gateway first heard a leader."""
+        self._first_view = self._first_view or view
 
     def hear_report(self, report: Report) -> None:
         """Take in nothing."""
@@ -67,6 +68,16 @@ class LogReader:
             await asyncio.sleep(_LEADER_S)
         return view
 
+    def start_of(self, view: FleetView) -> int:
+        """Return the entry behind which a new receiver begins, in the log of a view's group."""
+        first = self._first_view or view
+        return (first if first.group_id in (0, view.group_id) else view).commit_index
+
+    def forget(self) -> None:
+        """Forget the indices that were heard: the fleet has another log now."""
+        self._newest = 0
+        self._missed_s.clear()
+
     async def news_behind(self, index: int) -> None:
         """Wait until an order has changed behind an entry of the log, or for a while."""
         if self._newest <= index:
@@ -76,32 +87,55 @@ class LogReader:
     async def read(self, after: int, wanted: Collection[str]) -> Read:
         """Return the letters of some types behind an entry of the log; raise NoConsensus."""
         newest = max(self._newest, (await self.leader_view()).commit_index)
-        page = await self._page(after)
-        letters = [letter_of_gap(first, last) for first, last in missing_in(page, after)]
+        page = await self._page(GetLog(after, LINES))
+        gaps = missing_in(page, after)
+        if gaps and gaps[0][0] == after + 1 and not is_pending(page):
+            page = await self._page(from_any_replica(GetLog(after, LINES)))
+            gaps = missing_in(page, after)
+        if gaps and gaps[0][0] == after + 1:
+            self._give_up(page, *gaps[0])
+            return Read([letter_of_gap(*gaps[0])], gaps[0][1], False)
+        self._missed_s.pop(after, None)
+        if gaps:  # the next page begins at the gap, which a follower may fill
+            page = replace(page, next=gaps[0][0] - 1, lines=tuple(
+                line for line in page.lines if line.index < gaps[0][0]))
+        return Read(await self._letters(page, wanted), max(after, page.next),
+                    not gaps and (page.next >= newest or page.next <= after))
+
+    def _give_up(self, page: LogPage, first: int, last: int) -> None:
+        """Return if entries that no replica gave count as lost; else raise EventLogUnavailable."""
+        if is_pending(page):
+            raise EventLogUnavailable(
+                'no coordinator can write its event log, so events wait. Free space in their '
+                'data_dir; `swarm doctor` shows the cause')
+        now_s = asyncio.get_running_loop().time()
+        patience_s = EXPIRED_PATIENCE_S if last < page.oldest else GAP_PATIENCE_S
+        if now_s - self._missed_s.setdefault(first - 1, now_s) < patience_s:
+            raise EventLogUnavailable(f"entries {first} to {last} are missing in the leader's "
+                                      'event log; waiting for a follower that has them')
+
+    async def _letters(self, page: LogPage, wanted: Collection[str]) -> List[Letter]:
         changes = [change for change in changes_in(page) if type_of(change[1]) in wanted]
-        names = list(dict.fromkeys(order_id for order_id, _ in changes))
+        logged = statuses_in(page)
+        names = list(dict.fromkeys(order_id for order_id, event in changes
+                                   if (order_id, event.index) not in logged))
         known: Dict[str, Optional[OrderStatus]] = {}
         for begin in range(0, len(names), AT_ONCE):
             some = names[begin:begin + AT_ONCE]
             known.update(zip(some, await asyncio.gather(*map(self._status, some))))
-        letters += [letter_of(order_id, event, known[order_id]) for order_id, event in changes]
-        return Read(sorted(letters, key=lambda letter: letter.entry), page.next,
-                    page.next >= newest or page.next <= after)
+        return [letter_of(order_id, event, logged.get((order_id, event.index)) or known[order_id])
+                for order_id, event in changes]
 
-    async def _page(self, after: int) -> LogPage:
+    async def _page(self, question: GetLog) -> LogPage:
         loop = asyncio.get_running_loop()
         async with self._turn:
             await asyncio.sleep(self._free_s - loop.time())
             try:
-                return await self._port.ask(GetLog(after, LINES))
+                return await self._port.ask(question)
             finally:
                 self._free_s = loop.time() + PAGE_EVERY_S
 
     async def _status(self, order_id: str) -> Optional[OrderStatus]:
-        """Return where an order stands, with its facts; the fleet is asked for those not heard."""
-        known = self._known.get(order_id)
-        if known is None or known.facts is None:
-            known = status_of(await self._port.ask(GetOrder(order_id)))
-            if known is not None:
-                self.hear_status(known)
-        return known
+        """Return an order's present status, with its facts."""
+        page = await self._port.ask(GetOrder(order_id))
+        return status_of(await with_order_terms(self._port, page))

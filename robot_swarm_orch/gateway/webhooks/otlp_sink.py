@@ -2,16 +2,21 @@
 # SPDX-License-Identifier: Apache-2.0
 """Traces for a collector of OpenTelemetry, by OTLP over HTTP with JSON."""
 
+from dataclasses import replace
 import json
+from urllib.parse import urlsplit
 
-from robot_swarm_orch.client.port import FleetPort, GetOrder
-from robot_swarm_orch.gateway.webhooks.letters import Letter
+from robot_swarm_orch.client.port import FleetPort, GetOrder, OrderPage
+from robot_swarm_orch.client.replica_reads import history_from_any_replica
+from robot_swarm_orch.gateway.webhooks.http_sink import post
+from robot_swarm_orch.gateway.webhooks.letters import ENDS, Letter
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sender import Sender
-from robot_swarm_orch.gateway.webhooks.sinks import post
+from robot_swarm_orch.gateway.webhooks.sinks import Undeliverable
 from robot_swarm_orch.gateway.webhooks.traces import is_sampled, trace_of
+from robot_swarm_orch.orders import OrderState
 
-_ENDS = frozenset(('order.done', 'order.failed', 'order.cancelled'))
+_RETRYABLE = frozenset((429, 502, 503, 504))  # OTLP forbids a retry after any other status
 
 
 class OtlpSink:
@@ -19,24 +24,35 @@ class OtlpSink:
 
     def __init__(self, receiver: Receiver, port: FleetPort):
         """Ask the fleet for what happened by its port."""
-        scheme, _, rest = receiver.url.partition('://')
-        host, _, path = rest.partition('/')
+        parts = urlsplit(receiver.url)
         self._receiver, self._port = receiver, port
-        self._sender = Sender(f'http{"s" * (scheme == "otlps")}://'
-                              f'{host if ":" in host else f"{host}:4318"}/{path or "v1/traces"}')
+        self._sender = Sender(parts._replace(
+            scheme='https' if parts.scheme == 'otlps' else 'http',
+            netloc=parts.netloc if parts.port else f'{parts.netloc}:4318',
+            path=parts.path if parts.path.strip('/') else '/v1/traces').geturl())
 
     async def send(self, letter: Letter) -> None:
-        """Send the trace of the order whose end a letter tells."""
-        if letter.kind not in _ENDS:
+        """Send the trace of the order whose end an event reports."""
+        if letter.kind not in ENDS:
             return
-        order_id = json.loads(letter.body)['data']['order_id']
+        data = json.loads(letter.body)['data']
+        page = await self._order(data['order_id'], letter.entry)
+        if page.order is None or not page.history:
+            raise Undeliverable(f'no event log has the history of order {data["order_id"]}')
+        order = replace(page.order, group=data['group'] or '')
+        if is_sampled(order, page.history, self._receiver.sample):
+            told = json.dumps(trace_of(order, page.history), separators=(',', ':'))
+            await post(self._sender, {}, told.encode(), self._receiver.timeout_s, _RETRYABLE)
+
+    async def _order(self, order_id: str, end: int) -> OrderPage:
+        """Return an order with its history up to its last entry, from a follower if needed."""
         page = await self._port.ask(GetOrder(order_id))
-        if page.order is None or not page.history or not is_sampled(
-                page.order, page.history, self._receiver.sample):
-            return
-        told = trace_of(page.order, page.history)
-        await post(self._sender, {}, json.dumps(told, separators=(',', ':')).encode(),
-                   self._receiver.timeout_s)
+        history = page.history
+        if page.order and history and (
+                history[0].state == OrderState.ACCEPTED and history[-1].index >= end):
+            return page
+        other: OrderPage = await self._port.ask(history_from_any_replica(order_id, end))
+        return other if other.history else page
 
     def close(self) -> None:
         """Close the connection."""

@@ -24,14 +24,15 @@ TIMEOUT_S, _TIMEOUTS_S = 10.0, (0.1, 60.0)
 _PERIODS_S = 0.1, 3600.0
 _NAME = re.compile(r'[A-Za-z0-9][A-Za-z0-9_-]{0,63}').fullmatch
 _FIELDS = ('url', 'secret', 'events', 'timeout_s', 'user', 'password', 'sample',
-           'orders', 'telemetry_s')
+           'orders', 'telemetry_s', 'virtual_host', 'client_id')
 BROKERS = ('nats', 'tls', 'mqtt', 'mqtts', 'amqp', 'amqps')
 """Schemes of message brokers, whose addresses end with a subject, a topic or an exchange."""
 
 COLLECTORS = ('otlp', 'otlps')
 """Schemes of collectors of OpenTelemetry, which get traces."""
 
-_FORM = {...: {'url': str, 'secret': str, 'events': str}}
+_FORM = {...: {'url': str, 'secret': str, 'events': str, 'virtual_host': str,
+               'client_id': str}}
 
 
 @dataclass(frozen=True)
@@ -48,6 +49,8 @@ class Receiver:
     orders: str = ''  # subject, topic or queue out of which orders are taken
     sample: float = 1.0  # of the usual orders, the share whose traces are sent
     telemetry_s: float = 0.0  # so often it is told how all robots do; 0: never
+    virtual_host: str = '/'  # of an AMQP broker
+    client_id: str = ''  # of the MQTT session for orders; '': one that this gateway makes
 
     @property
     def scheme(self) -> str:
@@ -84,6 +87,9 @@ def _receiver(name: str, given: Any, where: str) -> Receiver:
             ('user', 'message brokers', scheme in BROKERS),
             ('password', 'message brokers', scheme in BROKERS),
             ('orders', 'message brokers', scheme in BROKERS),
+            ('virtual_host', 'AMQP brokers', scheme in ('amqp', 'amqps')),
+            ('client_id', 'orders from MQTT brokers',
+             scheme in ('mqtt', 'mqtts') and 'orders' in given),
             ('sample', 'collectors of traces', scheme in COLLECTORS),
             ('telemetry_s', 'receivers of events', scheme not in COLLECTORS)):
         if field in given and not takes_it:
@@ -93,7 +99,8 @@ def _receiver(name: str, given: Any, where: str) -> Receiver:
                     _seconds(given, 'timeout_s', TIMEOUT_S, _TIMEOUTS_S, where),
                     str(given.get('user', '')), str(given.get('password', '')),
                     str(given.get('orders', '')), _sample(given, where),
-                    _seconds(given, 'telemetry_s', 0.0, _PERIODS_S, where))
+                    _seconds(given, 'telemetry_s', 0.0, _PERIODS_S, where),
+                    str(given.get('virtual_host') or '/'), str(given.get('client_id') or ''))
 
 
 def _url(given: Mapping[str, Any], where: str) -> str:

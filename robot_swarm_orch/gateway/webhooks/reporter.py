@@ -8,10 +8,12 @@ was meanwhile. Robots report anyhow, so nobody else in the fleet does anything f
 """
 
 import asyncio
+from hashlib import blake2b
 import json
 from typing import Callable
 
 from robot_swarm_orch.client.port import FleetPort
+from robot_swarm_orch.gateway.supervision import Trouble
 from robot_swarm_orch.gateway.told import moment, tell_robot
 from robot_swarm_orch.gateway.webhooks.letters import Letter
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
@@ -28,7 +30,12 @@ class Reporter:
         """Tell by a sink what a port hears."""
         self._period_s, self._sink, self.name = receiver.telemetry_s, sink, receiver.name
         self._port, self._count = port, count
-        self.trouble = ''
+        self._trouble = Trouble(f'webhook {self.name}, telemetry')
+
+    @property
+    def trouble(self) -> str:
+        """Return why the last try failed, '' if it did not."""
+        return self._trouble.text
 
     async def run(self) -> None:
         """Tell until this is cancelled."""
@@ -55,12 +62,13 @@ class Reporter:
         told = [tell_robot(name, view, *reports.get(name, (None, 0.0))).model_dump()
                 for name in view.robots]
         body = json.dumps({'type': ROBOTS, 'timestamp': moment(time_s), 'data': {'robots': told}},
-                          separators=(',', ':'))
+                          separators=(',', ':')).encode()
+        # The time alone is no id: gateways share it, and it stands still in a paused simulation.
+        name = f'{ROBOTS}-{round(1e3 * time_s)}-{blake2b(body, digest_size=4).hexdigest()}'
         try:
-            await self._sink.send(Letter(0, f'{ROBOTS}-{round(1e3 * time_s)}', body.encode(),
-                                         ROBOTS))
-            self.trouble = ''
+            await self._sink.send(Letter(0, name, body, ROBOTS))
+            self._trouble.set('')
             self._count('gateway_telemetry_letters')
         except Untaken as error:
-            self.trouble = str(error)
+            self._trouble.set(str(error))
             self._count('gateway_telemetry_dropped')

@@ -10,14 +10,12 @@ answered, a stream has stored it, a queue holds it. A broker where nobody would 
 taken it.
 """
 
-from typing import Any, Awaitable, Callable, Mapping, NamedTuple, Protocol
+from typing import Any, Awaitable, Callable, NamedTuple, Protocol
 
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.webhooks.letters import Letter
 from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, Receiver
-from robot_swarm_orch.gateway.webhooks.sender import Sender
-from robot_swarm_orch.gateway.webhooks.signing import signed
 from robot_swarm_orch.installing import pip_install
 
 
@@ -28,6 +26,10 @@ class Untaken(Exception):
         """Say so."""
         super().__init__(trouble)
         self.wait_s = wait_s
+
+
+class Undeliverable(Exception):
+    """A trace that must not, or cannot, be sent again; it is dropped."""
 
 
 class Sink(Protocol):
@@ -41,7 +43,7 @@ class Sink(Protocol):
 
 
 class Message(NamedTuple):
-    """What a broker hands out, until `let_go` tells it that this is done."""
+    """What a broker hands out, until `let_go` acknowledges it or raises Untaken."""
 
     body: bytes
     let_go: Callable[[], Awaitable[Any]]
@@ -50,65 +52,39 @@ class Message(NamedTuple):
 class Source(Sink, Protocol):
     """A sink that hands orders out, too."""
 
+    async def subscribe(self) -> None:
+        """Begin to take orders; raise Untaken if the broker is away or rejects that."""
+
     async def next(self) -> Message:
-        """Return the next message; raise Untaken if the broker is not there."""
+        """Return the next message; after Untaken, `leave` and `subscribe` again."""
 
     def leave(self) -> None:
         """Take no more orders, and let all connections go."""
-
-
-class HttpSink:
-    """Posts letters, signed."""
-
-    def __init__(self, receiver: Receiver, wall_clock: Callable[[], float]):
-        """Use the receiver's address."""
-        self._receiver, self._wall_clock = receiver, wall_clock
-        self._sender = Sender(receiver.url)
-
-    async def send(self, letter: Letter) -> None:
-        """Post a letter; an answer of 2xx means that it is taken."""
-        receiver = self._receiver
-        headers = signed(receiver.secrets, letter.id, self._wall_clock(), letter.body)
-        await post(self._sender, headers, letter.body, receiver.timeout_s)
-
-    def close(self) -> None:
-        """Close the connection."""
-        self._sender.close()
-
-
-async def post(sender: Sender, headers: Mapping[str, str], body: bytes, timeout_s: float) -> None:
-    """Post something; raise Untaken unless the answer is 2xx."""
-    try:
-        answer = await sender.post(headers, body, timeout_s)
-    except (OSError, ValueError) as error:
-        raise Untaken(str(error) or type(error).__name__) from error
-    if not 200 <= answer.status < 300:
-        hint = (': redirections are not followed, name the new address'
-                if 300 <= answer.status < 400 else '')
-        raise Untaken(f'it answers {answer.status}{hint}', answer.retry_after_s)
 
 
 _NEEDS = {'nats': 'nats-py', 'tls': 'nats-py', 'mqtt': 'paho-mqtt', 'mqtts': 'paho-mqtt',
           'amqp': 'aio-pika', 'amqps': 'aio-pika'}
 
 
-def sink_of(receiver: Receiver, wall_clock: Callable[[], float], port: FleetPort) -> Sink:
-    """Return the way to a receiver; ConfigError if a library for it is missing."""
-    package = _NEEDS.get(receiver.scheme)
+def sink_of(receiver: Receiver, wall_clock: Callable[[], float], port: FleetPort,
+            folder: str) -> Sink:
+    """Return a receiver's sink; folder: `webhooks_dir`. ConfigError if its library is missing."""
+    package = _NEEDS.get(receiver.scheme, 'httpx')
     try:
         if package == 'nats-py':
             from robot_swarm_orch.gateway.webhooks.nats_sink import NatsSink
             return NatsSink(receiver)
         if package == 'paho-mqtt':
             from robot_swarm_orch.gateway.webhooks.mqtt_sink import MqttSink
-            return MqttSink(receiver)
+            return MqttSink(receiver, folder)
         if package == 'aio-pika':
             from robot_swarm_orch.gateway.webhooks.amqp_sink import AmqpSink
             return AmqpSink(receiver)
+        if receiver.scheme in COLLECTORS:
+            from robot_swarm_orch.gateway.webhooks.otlp_sink import OtlpSink
+            return OtlpSink(receiver, port)
+        from robot_swarm_orch.gateway.webhooks.http_sink import HttpSink
+        return HttpSink(receiver, wall_clock)
     except ImportError as error:
         raise ConfigError(f'webhooks_file, {receiver.name}: {receiver.scheme} needs {package} '
-                          f'({error}): {pip_install(str(package))}') from error
-    if receiver.scheme in COLLECTORS:
-        from robot_swarm_orch.gateway.webhooks.otlp_sink import OtlpSink
-        return OtlpSink(receiver, port)
-    return HttpSink(receiver, wall_clock)
+                          f'({error}): {pip_install(package)}') from error
