@@ -33,3 +33,11 @@ def test_threads_of_before_and_after_wait_for_cores_but_one_with_a_policy_of_its
     if 'OSError' in ran.stderr or 'PermissionError' in ran.stderr:
         pytest.skip('this system lets no thread choose its policy')
     assert list(map(int, ran.stdout.split())) == [os.SCHED_BATCH] * 3 + [os.SCHED_IDLE], ran.stderr
+
+
+def test_a_node_that_was_started_with_a_higher_niceness_keeps_it():
+    """Lowering it raises PermissionError for anybody but root, as under `nice swarm demo`."""
+    program = ('import os; from robot_swarm_orch.nodes.process.running import step_back; '
+               'os.nice(19); step_back(2); print(os.nice(0))')
+    ran = subprocess.run([sys.executable, '-c', program], capture_output=True, text=True)
+    assert ran.stdout == '19\n', ran.stderr

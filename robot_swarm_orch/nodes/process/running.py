@@ -111,10 +111,11 @@ def _init(args: Optional[List[str]]) -> None:
 
 
 def step_back(nice: int) -> None:
-    """Give `nice` to all threads of this process."""
+    """Raise the niceness of all threads to `nice`. Only root could lower a higher one."""
     for thread in _threads():
         with contextlib.suppress(ProcessLookupError):  # it may have ended meanwhile
-            os.setpriority(os.PRIO_PROCESS, thread, nice)
+            os.setpriority(os.PRIO_PROCESS, thread,
+                           max(nice, os.getpriority(os.PRIO_PROCESS, thread)))
 
 
 def wait_for_cores() -> None:
