@@ -46,7 +46,7 @@ SYSTEM_PACKAGES = (
     SystemPackage('rabbitmq-server', ('test/gateway/test_broker',), ('rabbitmq-server',)),
     SystemPackage('mosquitto', ('test/vda5050', 'test/doors', 'test/gateway/test_broker'),
                   ('mosquitto',)),
-    SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('prometheus',)),
+    SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('promtool',)),
     SystemPackage('etcd-server', ('test/bench/test_bench_etcd.py',), ('etcd',)),
     SystemPackage('openssh-client', ('test/trust/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),

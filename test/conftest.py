@@ -4,6 +4,7 @@
 """Options, marks and scheduling of the suite, and which copy of the package it imports."""
 
 from functools import lru_cache
+import os
 from pathlib import Path
 import sys
 
@@ -18,6 +19,17 @@ sys.path.append(str(Path(__file__).resolve().parent / 'suite'))
 from suite_durations import Durations  # noqa: E402,I100
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
+
+# Most DDS tests run in real time, so one worker runs them one after another: the DDS lane. They
+# leave most of a core idle. The other workers fill that, at a lower priority.
+DDS_LANE = 'dds'
+OTHERS_NICE = 5
+# These have ROS domains of their own and assert nothing about time, so they need no place in the
+# lane, whose length bounds the time of the suite.
+BESIDE_THE_LANE = frozenset({
+    'test_bad_files.py', 'test_crashes_over_dds.py', 'test_interfaces.py',
+    'test_lifts_over_dds.py', 'test_shift_leader.py', 'test_signed_fleet.py',
+    'test_site_over_dds.py', 'test_staging.py', 'test_viz_node.py', 'test_work_over_dds.py'})
 
 
 def pytest_addoption(parser):
@@ -34,7 +46,7 @@ def pytest_configure(config):
     """Name the marks, so that a misspelt one is noticed, and register the plugins."""
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
     config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
-    config.addinivalue_line('markers', 'dds: talks over DDS; never two of these at a time')
+    config.addinivalue_line('markers', 'dds: talks over DDS; runs in the DDS lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
     config.pluginmanager.register(Retries())
     if hasattr(config, 'workerinput'):
@@ -47,8 +59,7 @@ def pytest_configure(config):
 
 def pytest_collection_modifyitems(config, items):
     """Skip slow tests unless they were asked for, or named one by one; DDS comes first."""
-    # Those wait for most of their time, while another worker does the rest.
-    items.sort(key=lambda item: item.get_closest_marker('dds') is None)
+    items.sort(key=lambda item: _lane(item.path) != DDS_LANE)
     if config.getoption('--slow') or any('::' in arg for arg in config.args):
         return
     for item in items:
@@ -57,9 +68,15 @@ def pytest_collection_modifyitems(config, items):
             item.add_marker(pytest.mark.skip(reason='slow: run it with --slow'))
 
 
+def pytest_runtest_setup(item):
+    """Lower the priority of a worker that runs beside the DDS lane, or has finished it."""
+    if hasattr(item.config, 'workerinput') and _lane(item.path) != DDS_LANE:
+        os.nice(max(0, OTHERS_NICE - os.nice(0)))
+
+
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config, log):
-    """Keep each file in one worker of pytest-xdist, and all that talk over DDS in the same one."""
+    """Keep each file in one worker of pytest-xdist, and the DDS lane in one."""
     from xdist.scheduler import LoadScopeScheduling
 
     class Lanes(LoadScopeScheduling):
@@ -76,4 +93,4 @@ def pytest_xdist_make_scheduler(config, log):
 def _lane(file):
     """Return the lane of a test file. Whoever schedules knows no marks, so its text is read."""
     is_dds = 'pytest.mark.dds' in file.read_text(encoding='utf-8')
-    return 'dds' if is_dds else str(file)
+    return DDS_LANE if is_dds and file.name not in BESIDE_THE_LANE else str(file)

@@ -15,6 +15,9 @@ from suite_retries import Retries
 from suite_skips import CONDITIONS, read_expected_skips
 
 TESTS = Path(__file__).resolve().parents[1]
+XDIST = ('-p', 'xdist.plugin', '-n', '2')
+needs_xdist = pytest.mark.skipif(not find_spec('xdist'), reason='pytest-xdist is absent')
+# The mark is spelled so that conftest.py does not take this file for one of the DDS lane.
 FAILS_ONCE = """
 import pytest
 pytestmark = getattr(pytest.mark, 'dds')
@@ -78,10 +81,8 @@ def test_expected_skips_pass_and_the_sample_runs_and_durations_are_written(run, 
         'test/test_a.py::test_slow', 'test/test_a.py::test_sampled'}
 
 
-@pytest.mark.parametrize('workers', [(), pytest.param(
-    ('-p', 'xdist.plugin', '-n', '2'),
-    marks=pytest.mark.skipif(not find_spec('xdist'), reason='pytest-xdist is absent'))],
-    ids=['alone', 'xdist'])
+@pytest.mark.parametrize('workers', [(), pytest.param(XDIST, marks=needs_xdist)],
+                         ids=['alone', 'xdist'])
 def test_an_unexpected_skip_of_a_test_or_module_fails_the_run(run, workers):
     status, output = run(
         '--strict-skips', *workers, test_a=SKIPS,
@@ -94,6 +95,19 @@ def test_an_unexpected_skip_of_a_test_or_module_fails_the_run(run, workers):
         'UNEXPECTED SKIP test/test_b.py: no module',
         'UNEXPECTED SKIP test/test_c.py::test_c: pypibt is not installed',
         'UNEXPECTED SKIP test/test_c.py::test_d: xfail: broken']
+
+
+@needs_xdist
+def test_dds_tests_share_one_worker_and_the_others_run_at_a_lower_priority(run, tmp_path):
+    test = ('import os, pytest\n{}def test_it():\n'
+            '    open(__file__ + ".out", "w").write(f"{{os.getpid()}} {{os.nice(0)}}")')
+    plain, dds = test.format(''), test.format('@pytest.mark.' + 'dds\n')
+    status, output = run(*XDIST, test_a=plain, test_b=dds, test_c=plain, test_d=dds)
+    assert status == 0, output
+    a, b, c, d = ((tmp_path / 'test' / f'test_{name}.py.out').read_text().split()
+                  for name in 'abcd')
+    assert b == d and int(b[1]) == os.nice(0)
+    assert int(a[1]) == int(c[1]) == max(5, os.nice(0))
 
 
 def test_the_lists_name_tests_that_exist_and_give_reasons():
