@@ -361,8 +361,13 @@ def off_lanes_m(fleet):
     starts, ends = site.xy[ends[0]], site.xy[ends[1]]
     angles, radius_m = np.linspace(0.0, 2.0 * np.pi, 72), ROBOT.footprint_radius_m
     border = radius_m * np.stack([np.cos(angles), np.sin(angles)], axis=1)[:, None]
-    return max(float(point_segment_m(border + at, starts, ends).min(axis=1).max()) - radius_m
-               for at in zip(fleet.world.x, fleet.world.y))
+
+    def off_m(at):
+        # Only these lanes can be the nearest one to a point of the border.
+        from_centre_m = point_segment_m(at, starts, ends)
+        near = from_centre_m <= from_centre_m.min() + 2.0 * radius_m
+        return point_segment_m(border + at, starts[near], ends[near]).min(axis=1).max()
+    return float(max(map(off_m, np.stack([fleet.world.x, fleet.world.y], axis=1)))) - radius_m
 
 
 @pytest.mark.parametrize('options', [{}, {'physics': 'gazebo', 'drive': 'wheels'}], ids=repr)
