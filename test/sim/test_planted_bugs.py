@@ -229,12 +229,21 @@ BUGS = {
 }
 
 
+# What .ci/run tries: bugs that most seeds reveal, in each layer. The seeds bound a miss's time.
+SAMPLE = (lease_kept_without_quorum, ack_before_commit, node_freed_too_early,
+          command_carried_out_twice, limiter_speeds_up)
+SAMPLE_SEEDS = 20
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize('plant', BUGS, ids=lambda plant: plant.__name__)
+@pytest.mark.parametrize('plant', [
+    pytest.param(plant, marks=[pytest.mark.planted_bugs] if plant in SAMPLE else [])
+    for plant in BUGS], ids=lambda plant: plant.__name__)
 def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
     plant(monkeypatch)
-    for seed in range(1, SEEDS + 1):
+    seeds = SAMPLE_SEEDS if plant in SAMPLE else SEEDS
+    for seed in range(1, seeds + 1):
         found = run_trial(Trial(seed)).violations
         if any(BUGS[plant] in text for text in found):
             return
-    pytest.fail(f'{plant.__name__} was not found in {SEEDS} seeds')
+    pytest.fail(f'{plant.__name__} was not found in {seeds} seeds')
