@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A warehouse in Gazebo: `ros2 launch robot_swarm_orch gazebo.launch.py robots:=50`."""
 
-from launch.actions import OpaqueFunction
-from launch.substitutions import LaunchConfiguration
 from robot_swarm_orch.nodes.launch_actions import described, number_of, truth_of
 from robot_swarm_orch.nodes.launch_warehouse import ARGUMENTS, gazebo_window, warehouse_of
 
@@ -21,14 +19,11 @@ def plan(given):
         'physics_step_s': number_of(given, 'physics_step'), 'drive': given['drive']})
 
 
-def window(context):
+def window(given):
     """Return the action that opens the window, if it is wanted."""
-    gui = LaunchConfiguration('gui').perform(context)
-    return [gazebo_window()] if truth_of({'gui': gui}, 'gui') else []
+    return [gazebo_window()] if truth_of(given, 'gui') else []
 
 
 def generate_launch_description():
     """Return the launch description."""
-    description = described({**OWN, **ARGUMENTS}, plan)
-    description.add_action(OpaqueFunction(function=window))
-    return description
+    return described({**OWN, **ARGUMENTS}, plan, more=window)

@@ -10,7 +10,7 @@ are the nodes' own: the settings in `kinds.KINDS`, filled in as ROS fills in par
 
 from dataclasses import fields
 import re
-from typing import Any, Dict, Iterable, Iterator, Pattern, Tuple
+from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Pattern, Tuple
 
 from rclpy.exceptions import InvalidTopicNameException
 from rclpy.validate_topic_name import validate_topic_name
@@ -26,8 +26,13 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.yaml_files import read_yaml
 
 
-def judge(specs: Iterable[ProcessSpec]) -> None:
-    """Raise ConfigError, which names the process, if one could not run as it is to be started."""
+def judge(specs: Iterable[ProcessSpec],
+          check_more: Optional[Callable[[str, Dict[str, Any]], None]] = None) -> None:
+    """
+    Raise ConfigError, which names the process, if one could not run as it is to be started.
+
+    check_more: is given the kind of each process and all of its parameters, defaults included.
+    """
     site_ids: Dict[str, str] = {}
     for spec in specs:
         try:
@@ -35,13 +40,18 @@ def judge(specs: Iterable[ProcessSpec]) -> None:
             path = values.get('site_file') or default_site_file()
             if path not in site_ids:
                 site_ids[path] = load_site(path).name
-            _judge(spec, values, values.get('site_id') or site_ids[path])
+            made = _judge(spec, values, values.get('site_id') or site_ids[path])
+            if check_more is not None:
+                check_more(spec.kind, {
+                    start + item.name: getattr(made[settings], item.name)
+                    for settings, start in KINDS[spec.kind].classes()
+                    for item in fields(settings)})
         except ConfigError as error:
             raise type(error)(f'{spec.name}: {error}') from error
 
 
-def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> None:
-    """Judge a process by its parameters, names and remappings."""
+def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type, Any]:
+    """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
     made: Dict[type, Any] = {}
     for config_class, start in KINDS[spec.kind].classes():
@@ -62,6 +72,7 @@ def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> None:
         except InvalidTopicNameException as error:
             raise ConfigError(f'{theirs!r} is no topic for {ours}: '
                               f'{" ".join(str(error).split())}') from error
+    return made
 
 
 def settings_in(path: str, config_class: Any) -> Any:

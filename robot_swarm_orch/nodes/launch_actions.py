@@ -8,6 +8,7 @@ the same processes.
 """
 
 import asyncio
+from functools import partial
 import os
 from pathlib import Path
 import tempfile
@@ -28,6 +29,8 @@ from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.judging import judge
+from robot_swarm_orch.nodes.launch_inputs import check_inputs
+from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
 from robot_swarm_orch.site import load_site, robot_ids
 
@@ -86,13 +89,15 @@ EXIT_GIVES_WAY = 75
 
 def described(arguments: Dict[str, Tuple[str, str]],
               plan_of: Callable[[Dict[str, str]], FleetPlan],
-              leaving_out: Tuple[str, ...] = ()) -> LaunchDescription:
+              leaving_out: Tuple[str, ...] = (),
+              more: Optional[Callable[[Dict[str, str]], List[Action]]] = None
+              ) -> LaunchDescription:
     """
     Return a launch description of a fleet, or of several.
 
     arguments: name -> (default, description), before `COMMON` without those left out. plan_of:
     makes the plan, or a tuple of plans, of the arguments' values; its ConfigError ends the launch
-    with a message.
+    with a message, and nothing is started. more: likewise makes further actions.
     """
     every = {**arguments, **{name: value for name, value in COMMON.items()
                              if name not in leaving_out}}
@@ -104,8 +109,10 @@ def described(arguments: Dict[str, Tuple[str, str]],
         given['yielding'] = frozenset(
             parameter for parameter, name in ARGUMENT_OF.items()
             if name in every and given[name] == every[name][0])
+        given['inherits'] = bool(context.launch_configurations.get('global_params'))
         plans = plan_of(given)
-        return actions((plans,) if isinstance(plans, FleetPlan) else plans, given)
+        last = more(given) if more else []
+        return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
 
     return LaunchDescription([
         *(DeclareLaunchArgument(name, default_value=default, description=text)
@@ -118,14 +125,15 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
     check(given['log_level'].lower() in LOG_LEVELS,
           f'log_level:={given["log_level"]} must be one of {", ".join(LOG_LEVELS)}')
     respawn = truth_of(given, 'respawn')
+    is_headless = 'headless' in given and truth_of(given, 'headless')
     result = dds_environment(given)
     for plan in plans:
         specs = processes(plan) if len(plans) == 1 else shard_processes(plan)
-        judge(specs)
+        judge(specs, partial(check_inputs, may_inherit=given.get('inherits', False)))
         coordinators = {spec.name for spec in specs if spec.executable == COORDINATOR}
         for spec in specs:
             result += Keeper(spec, given['log_level'].lower(), coordinators).start(respawn)
-        if plan.viz and not truth_of(given, 'headless'):
+        if plan.viz and not is_headless:
             result.append(window(plan, given))
     return result
 
@@ -140,6 +148,7 @@ class Keeper:
         self._log_level = log_level
         self._delay_s = RESPAWN_FIRST_S
         self._started_s = 0.0
+        self._command = None
 
     def start(self, respawn: bool = True) -> List[Action]:
         """Return the actions that start it, in its namespace; a simulation's end ends all."""
@@ -156,7 +165,16 @@ class Keeper:
                     parameters=parameters_of(spec), remappings=list(spec.remappings),
                     additional_env=environment,
                     arguments=['--ros-args', '--log-level', self._log_level])
-        return [GroupAction([PushRosNamespace(spec.namespace), node])]
+
+        def remember(context):
+            self._command = Command(node.process_details)
+        return [GroupAction([PushRosNamespace(spec.namespace), node,
+                             OpaqueFunction(function=remember)])]
+
+    def _restart(self, context) -> List[Action]:
+        """Return the action that starts it with the first command line and environment."""
+        self._started_s = time.monotonic()
+        return [self._command.action(self._spec.executable, self.again)]
 
     def again(self, event, context) -> List[Action]:
         """Return what is to be done when it has ended: nothing if it was asked to end."""
@@ -168,8 +186,7 @@ class Keeper:
             self._delay_s = RESPAWN_FIRST_S
         delay_s, self._delay_s = self._delay_s, min(2.0 * self._delay_s, RESPAWN_MAX_S)
         return [LogInfo(msg=f'{self._spec.name} died; it is started again in {delay_s:g} s'),
-                TimerAction(period=delay_s,
-                            actions=[OpaqueFunction(function=lambda context: self.start())])]
+                TimerAction(period=delay_s, actions=[OpaqueFunction(function=self._restart)])]
 
     def ended(self, event, context) -> List[Action]:
         """Return what is to be done when it has ended and is to stay down."""
@@ -327,6 +344,7 @@ def files_of(given: Dict[str, str], *names: str) -> tuple:
 
 def file_of(given: Dict[str, str], name: str) -> str:
     """Return the absolute path of the file that an argument names."""
+    check(bool(given[name]), f'{name} is missing: give {name}:=FILE')
     path = os.path.abspath(os.path.expanduser(given[name]))
     check(os.path.isfile(path), f'{name}:={given[name]}: there is no such file')
     return path

@@ -23,6 +23,8 @@ FOLDER = Path(__file__).resolve().parents[2] / 'launch'
 FILES = sorted(path.name for path in FOLDER.glob('*.launch.py'))
 SHARED = {'site', 'params_file', 'use_sim_time', 'log_level', 'rviz', 'headless', 'respawn',
           'fastdds_profile'}
+DOORS = ('mqtt: {host: 127.0.0.1}\ndoors: {gate: {ask: {topic: set, open: O, shut: C}, '
+         'say: {topic: state, open: o, shut: c}}}')
 
 
 def description(name):
@@ -102,6 +104,7 @@ def test_the_warehouse_starts_the_processes_of_the_demo(tmp_path):
 
 
 def test_gazebo_moves_the_robots_of_the_warehouse(monkeypatch, tmp_path):
+    monkeypatch.setattr('robot_swarm_orch.sim.gazebo.engine.find_gazebo', lambda: 'Harmonic')
     nodes = started('gazebo.launch.py', robots='20', gui='false', physics_step='0.01',
                     drive='wheels')
     assert executables(nodes) == executables(started('warehouse.launch.py', robots='20'))
@@ -141,19 +144,20 @@ def test_a_gateway_comes_alone_or_with_a_fleet(tmp_path):
 
 def test_bought_robots_get_one_process_that_knows_their_file(tmp_path):
     vehicles = tmp_path / 'vehicles.yaml'
-    vehicles.write_text('vehicles: []')
+    vehicles.write_text(
+        "vehicles: [{robot: agv1, manufacturer: KIT, serial_number: '1', version: '2.1'}]")
     nodes = started('vda5050.launch.py', data_dir=str(tmp_path), vehicles_file=str(vehicles))
     assert executables(nodes) == ['vda5050_node']
 
 
 def test_real_doors_have_a_node_of_their_own(tmp_path):
     table = tmp_path / 'doors.yaml'
-    table.write_text('')
+    table.write_text(DOORS)
     assert executables(started('device.launch.py', doors_file=str(table))) == ['device_node']
 
 
 def test_the_second_look_has_a_node_of_its_own():
-    assert executables(started('perception.launch.py', model='big.onnx')) == ['perception_node']
+    assert executables(started('perception.launch.py', model='floor')) == ['perception_node']
 
 
 def test_a_robot_gets_one_edge_node_in_its_namespace():
@@ -289,6 +293,10 @@ def test_a_wrong_configuration_and_a_wanted_end_are_final():
     ('warehouse.launch.py', {'site': '/no/such/site.yaml'}, 'no such file'),
     ('warehouse.launch.py', {'log_level': 'loud'}, 'debug, info'),
     ('warehouse.launch.py', {'fastdds_profile': '/no/such.xml'}, 'no such file'),
+    ('warehouse.launch.py', {'headless': 'maybe'}, 'true or false'),
+    ('device.launch.py', {}, 'doors_file is missing'),
+    ('vda5050.launch.py', {}, 'vehicles_file is missing'),
+    ('shards.launch.py', {}, 'shards_file is missing'),
     ('robot.launch.py', {}, 'robot_id'),
     ('robot.launch.py', {'robot_id': 'r001', 'params_file': '/no/such/file.yaml'},
      'no such file')])

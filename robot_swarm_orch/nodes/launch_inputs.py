@@ -1,0 +1,79 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Checks the files and programs that a node's parameters name, before a launch starts anything."""
+
+import os
+from pathlib import Path
+import re
+from typing import Any, Mapping
+
+from robot_swarm_orch.config import check
+from robot_swarm_orch.doors.table import read_table
+from robot_swarm_orch.nodes.robot.drivers import driver_maker
+from robot_swarm_orch.onnx_runtime import model_file
+from robot_swarm_orch.vda5050.roster import read_roster
+
+_ADDRESS = re.compile(r'(ray://)?[\w\[:][\w.:%\]-]*')
+
+
+def check_inputs(kind: str, values: Mapping[str, Any], may_inherit: bool = False) -> None:
+    """
+    Raise ConfigError if a node of a kind cannot use what its parameters name.
+
+    may_inherit: an including launch file sets parameters too, which `values` lacks.
+    """
+    for name, value in values.items():
+        if name.endswith('_file') and value:
+            _check_file(name, value)
+    for name in ('broker', 'ray'):
+        address = values.get(name)
+        check(not address or bool(_ADDRESS.fullmatch(address)),
+              f'{name} {address!r} is no host name or address')
+    if values.get('data_dir'):
+        _check_folder('data_dir', values['data_dir'])
+    if values.get('truth_path'):
+        _check_folder('truth_path', os.path.dirname(values['truth_path']))
+    if 'driver' in values and ':' not in values['driver']:  # only the node imports a plugin
+        driver_maker(values['driver'])
+    keys = values['fleet_keys']
+    check(not keys or os.path.exists(os.path.expanduser(keys)),
+          f'fleet_keys {keys}: there is no such folder; see docs/security.md')
+    if kind == 'device' and (values['doors_file'] or not may_inherit):
+        read_table(_required(values, 'doors_file', 'docs/devices.md'))
+    elif kind == 'vda5050':
+        read_roster(_required(values, 'vehicles_file', 'docs/vda5050.md'))
+    elif kind == 'perception':
+        _check_file('model', str(model_file(values['model'])))
+    elif kind == 'gateway':
+        _check_gateway(values)
+    elif kind == 'sim' and values['physics'] == 'gazebo':
+        from robot_swarm_orch.sim.gazebo.engine import find_gazebo
+        find_gazebo()
+
+
+def _check_file(name: str, path: str) -> None:
+    check(os.path.isfile(os.path.expanduser(path)), f'{name} {path}: there is no such file')
+
+
+def _check_folder(name: str, folder: str) -> None:
+    """Raise ConfigError unless a folder is writable, or can be created."""
+    path = Path(folder).absolute()
+    nearest = next(one for one in (path, *path.parents) if os.path.exists(one))
+    check(nearest.is_dir() and os.access(nearest, os.W_OK),
+          f'{name}: {nearest} is no folder that this user can write to; choose another path')
+
+
+def _required(values: Mapping[str, Any], name: str, page: str) -> str:
+    check(bool(values[name]), f'{name} is missing: give {name}:=FILE; {page} shows one')
+    return values[name]
+
+
+def _check_gateway(values: Mapping[str, Any]) -> None:
+    from robot_swarm_orch.gateway import packages
+    check(packages.are_installed(), packages.HOW_TO_GET)
+    if values['keys_file']:
+        from robot_swarm_orch.gateway.door.keys import load_keys
+        load_keys(values['keys_file'])
+    if values['webhooks_file']:
+        from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+        load_receivers(values['webhooks_file'])

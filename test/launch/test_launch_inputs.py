@@ -1,0 +1,48 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a node's parameters name is checked before a launch; these tests need no `launch`."""
+
+import pytest
+from robot_swarm_orch.bringup import ProcessSpec
+from robot_swarm_orch.errors import ConfigError
+
+pytest.importorskip('rclpy', reason='ROS is not installed')
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from robot_swarm_orch.nodes.judging import judge  # noqa: E402,I100
+from robot_swarm_orch.nodes.launch_inputs import check_inputs  # noqa: E402
+
+
+def check(kind, **parameters):
+    """Check one process as a launch file does."""
+    judge([ProcessSpec(kind, f'{kind}_node', '/', parameters)], check_inputs)
+
+
+@pytest.mark.parametrize('kind, parameters, reason', [
+    ('device', {}, 'doors_file is missing'),
+    ('device', {'doors_file': '/no/doors.yaml'}, 'no such file'),
+    ('vda5050', {}, 'vehicles_file is missing'),
+    ('vda5050', {'broker': 'mqtt://plant'}, 'no host name'),
+    ('perception', {'model': 'big.onnx'}, 'no such file'),
+    ('perception', {'ray': 'my cluster'}, 'no host name'),
+    ('edge', {'driver': 'nav'}, 'package.module:Class'),
+    ('edge', {'fleet_keys': '/no/keys'}, 'no such folder'),
+    ('coordinator', {'data_dir': f'{__file__}/log'}, 'can write to'),
+    ('gateway', {'tls_cert_file': '/no/cert.pem', 'tls_key_file': '/no/key.pem'}, 'no such file'),
+    ('gateway', {'keys_file': __file__}, 'no JSON Web Key Set')])
+def test_an_unusable_input_is_rejected_with_the_name_of_the_process(kind, parameters, reason):
+    with pytest.raises(ConfigError, match=f'^{kind}: .*{reason}'):
+        check(kind, **parameters)
+
+
+def test_a_missing_gazebo_is_rejected(monkeypatch):
+    monkeypatch.setenv('SWARM_GAZEBO_PYTHON', '/no/python')
+    check('sim')
+    with pytest.raises(ConfigError, match='SWARM_GAZEBO_PYTHON'):
+        check('sim', physics='gazebo')
+
+
+def test_an_including_launch_file_may_supply_the_table_of_doors():
+    values = {'doors_file': '', 'fleet_keys': ''}
+    check_inputs('device', values, may_inherit=True)
+    with pytest.raises(ConfigError, match='doors_file is missing'):
+        check_inputs('device', values)
