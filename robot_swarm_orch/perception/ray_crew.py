@@ -11,7 +11,7 @@ from typing import Any, Callable, Deque, List, Sequence
 from robot_swarm_orch.cluster import connect
 from robot_swarm_orch.edge.sight.options import DetectorOptions
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.onnx_runtime import model_file
+from robot_swarm_orch.onnx_runtime import model_file, open_session
 from robot_swarm_orch.perception.crew import Done
 from robot_swarm_orch.perception.eye import Eye, Look
 from robot_swarm_orch.perception.settings import PerceptionParams
@@ -24,11 +24,15 @@ _START_S = 120.0
 class Worker:
     """What runs on the cluster; the model comes along as bytes."""
 
-    def __init__(self, model: bytes, options: DetectorOptions):
-        """Load the model."""
+    def __init__(self, model: bytes, options: DetectorOptions, needs_gpu: bool = False):
+        """Load the model; ConfigError if it needs a GPU and would run on the CPU."""
         with tempfile.NamedTemporaryFile(suffix='.onnx') as file:
             file.write(model)
             file.flush()
+            if needs_gpu and _GPU not in open_session(file.name, (_GPU,)).get_providers():
+                raise ConfigError('ONNX Runtime cannot use CUDA on a GPU worker: install '
+                                  'onnxruntime-gpu there instead of onnxruntime, or set '
+                                  'ray_gpu_workers to 0')
             self._eye = Eye(file.name, options)
 
     def name(self) -> str:
@@ -55,7 +59,7 @@ class RayCrew:
         model, make = self._ray.put(content), self._ray.remote(Worker)
         on_gpu = replace(options, camera_providers=(_GPU, *options.camera_providers))
         self._actors = [
-            *(make.options(num_cpus=1, num_gpus=1).remote(model, on_gpu)
+            *(make.options(num_cpus=1, num_gpus=1).remote(model, on_gpu, True)
               for _ in range(params.ray_gpu_workers)),
             *(make.options(num_cpus=1).remote(model, options)
               for _ in range(params.ray_cpu_workers))]
