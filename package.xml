@@ -12,7 +12,7 @@
 
   <!-- Only for cameras, and from pip: python3-onnxruntime-pip (docs/perception.md) -->
   <!-- For the gateway, from pip too, since distributions have older ones: fastapi uvicorn httptools uvloop websockets PyJWT[crypto] -->
-  <!-- Optional, from pip too: numba for sites of more than 5,000 nodes, mcap for `swarm log export`, openpyxl to write .xlsx files, paho-mqtt 2 for robots that speak VDA 5050, mujoco for simulated cameras and physics, ray for a perception node or `swarm verify` on several machines -->
+  <!-- Optional, from pip too: numba for sites of more than 5,000 nodes, mcap for `swarm log export`, paho-mqtt 2 for robots that speak VDA 5050, mujoco for simulated cameras and physics, ray for a perception node or `swarm verify` on several machines -->
 
   <buildtool_depend>ament_cmake</buildtool_depend>
   <buildtool_depend>rosidl_default_generators</buildtool_depend>
@@ -37,10 +37,14 @@
   <exec_depend>tf2_ros_py</exec_depend>
   <exec_depend>visualization_msgs</exec_depend>
 
+  <exec_depend>python3-cryptography</exec_depend>
+  <exec_depend>python3-defusedxml</exec_depend>
+  <exec_depend>python3-httpx</exec_depend>
   <exec_depend>python3-matplotlib</exec_depend>
   <exec_depend>python3-msgpack</exec_depend>
   <exec_depend>python3-numpy</exec_depend>
   <exec_depend>python3-opencv</exec_depend>
+  <exec_depend>python3-openpyxl</exec_depend>
   <exec_depend>python3-prometheus-client</exec_depend>
   <exec_depend>python3-psutil</exec_depend>
   <exec_depend>python3-scipy</exec_depend>

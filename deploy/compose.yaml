@@ -8,6 +8,7 @@ name: robot-swarm-demo
 services:
   fleet:
     image: robot_swarm_orch:0.1.0
+    pull_policy: build           # no registry has an image of this name
     build:
       context: ..
       dockerfile: deploy/Dockerfile

@@ -13,6 +13,7 @@ scrape_configs:
       - files:                 # lists of endpoints; Prometheus reads them again when they change
           - targets/*.json     # such as the demo's run/prometheus_targets.json, copied here
           - demo/swarm-report/run/*_targets.json   # the same, where compose.yaml runs the demo
+        refresh_interval: 5s   # a folder that is created later is found only by this; default: 5m
     # Each metric is told under a short name, too. To store it once, if nobody asks for short names:
     # metric_relabel_configs:
     #   - {source_labels: [__name__], regex: '(robot_swarm|process|python)_.*', action: keep}

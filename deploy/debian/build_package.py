@@ -26,15 +26,16 @@ ROOT = Path(__file__).resolve().parents[2]
 UNITS = ROOT / 'deploy' / 'systemd'
 NAME = 'robot_swarm_orch'
 PREFIX = 'opt/fleet'
-PARAMETERS = ('robot.yaml', 'coordinator.yaml')
+PARAMETERS = ('robot.yaml', 'coordinator.yaml', 'gateway.yaml')
 MACHINES = {'x86_64': 'amd64', 'aarch64': 'arm64'}
 
 SETUP = """\
 # Makes ROS and the programs of the fleet known: source /{prefix}/setup.bash
+# /{prefix}/pip is for packages that apt lacks: pip install --target /{prefix}/pip NAME
 source /opt/ros/{ros}/setup.bash
 export AMENT_PREFIX_PATH=/{prefix}:$AMENT_PREFIX_PATH
 export LD_LIBRARY_PATH=/{prefix}/lib:$LD_LIBRARY_PATH
-export PYTHONPATH=/{prefix}/lib/{python}/site-packages:$PYTHONPATH
+export PYTHONPATH=/{prefix}/lib/{python}/site-packages:/{prefix}/pip:$PYTHONPATH
 export PATH=/{prefix}/lib/{name}:$PATH
 """
 PROGRAM = """\
@@ -51,7 +52,7 @@ Maintainer: {maintainer}
 Depends: {depends}
 Section: misc
 Priority: optional
-Description: fleet of mobile robots: edge node, coordinator and command line
+Description: fleet of mobile robots: edge node, coordinator, gateway and command line
  Edge nodes drive only what they hold, coordinators elect a leader over DDS.
 """
 AFTER_INSTALLATION = """\
@@ -65,7 +66,7 @@ BEFORE_REMOVAL = """\
 #!/bin/sh
 set -e
 if [ "$1" = remove ] && [ -z "$DPKG_ROOT" ] && [ -d /run/systemd/system ]; then
-  systemctl disable --now swarm-robot swarm-coordinator swarm-discovery
+  systemctl disable --now swarm-robot swarm-coordinator swarm-gateway swarm-discovery
 fi
 find "$DPKG_ROOT/{prefix}" -name __pycache__ -prune -exec rm -r {{}} +
 """

@@ -18,7 +18,7 @@ spec:
     limits.cpu: '12'
     requests.memory: 6Gi
     limits.memory: 12Gi
-    requests.storage: 60Gi
+    requests.storage: 62Gi
     pods: '10'
 ---
 # Of containers that ask for nothing, such as a `swarm` that somebody starts to look around.

@@ -9,7 +9,7 @@ spec:
   ports: [{name: metrics, port: 9400}]
 ---
 apiVersion: policy/v1
-kind: PodDisruptionBudget              # nobody drains a second machine while one coordinator lacks
+kind: PodDisruptionBudget              # no drain or rollout evicts a coordinator while another is down
 metadata:
   name: coordinator
 spec:
@@ -26,7 +26,10 @@ spec:
   replicas: 3
   ordinals: {start: 1}                 # coordinator-1 is c1
   podManagementPolicy: Parallel        # none is ready before a majority is there
-  minReadySeconds: 20                  # in an upgrade each has time to catch up before the next stops
+  # With Parallel, Kubernetes' own rolling update stops a pod while another one is down, which costs
+  # the quorum. rollout.py replaces the pods by evictions, which the disruption budget guards.
+  updateStrategy: {type: OnDelete}
+  minReadySeconds: 20                  # time to catch up, before rollout.py stops the next one
   selector:
     matchLabels: {app.kubernetes.io/name: coordinator}
   template:
@@ -52,6 +55,7 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch                # leaves the modes of the data files alone
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: coordinator
@@ -96,10 +100,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/fleet}
             - {name: fleet, mountPath: /etc/fleet, readOnly: true}
+            - {name: keys, mountPath: /etc/fleet-keys, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: fleet
-          configMap: {name: fleet}
+          configMap: {name: coordinator}
+        - name: keys                   # with message authentication: roster, c1.key, c2.key, c3.key
+          secret: {secretName: coordinator-keys, optional: true, defaultMode: 288}   # 0440
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
   volumeClaimTemplates:

@@ -1,5 +1,6 @@
-# Disks for coordinators, one on each machine: once for the cluster, `kubectl apply -f disks.yaml`.
-# Put the names of your machines (kubectl get nodes), and an SSD of its own at the path on each.
+# Disks of coordinators and gateways: once for the cluster, `kubectl apply -f disks.yaml`. Enter the
+# names of your machines (kubectl get nodes). On each, mount a dedicated SSD at /srv/fleet; on the two
+# for gateways, create the folder /srv/fleet-gateway.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -49,3 +50,39 @@ spec:
     required:
       nodeSelectorTerms:
         - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [machine-3]}]
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass                     # a class of its own: a gateway must not claim a coordinator's SSD
+metadata:
+  name: fleet-gateway-disk
+provisioner: kubernetes.io/no-provisioner
+volumeBindingMode: WaitForFirstConsumer
+reclaimPolicy: Retain
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: fleet-gateway-disk-1}
+spec:
+  storageClassName: fleet-gateway-disk
+  capacity: {storage: 1Gi}
+  accessModes: [ReadWriteOnce]
+  persistentVolumeReclaimPolicy: Retain
+  local: {path: /srv/fleet-gateway}
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [machine-1]}]
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: fleet-gateway-disk-2}
+spec:
+  storageClassName: fleet-gateway-disk
+  capacity: {storage: 1Gi}
+  accessModes: [ReadWriteOnce]
+  persistentVolumeReclaimPolicy: Retain
+  local: {path: /srv/fleet-gateway}
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [machine-2]}]

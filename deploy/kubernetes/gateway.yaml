@@ -5,6 +5,9 @@
     address: 0.0.0.0
     port: 8080
     keys_file: /etc/fleet-keys/keys.json
+    # fleet_keys: /etc/fleet-keys                    # with roster and gateway.key in the Secret
+    # webhooks_file: /etc/fleet-keys/webhooks.yaml   # in the Secret too
+    # webhooks_dir: /var/lib/fleet/webhooks
     metrics_port: 9401
     metrics_address: 0.0.0.0
     log_format: json

@@ -1,4 +1,5 @@
-# Two gateways, so that one may go. Any of them serves any request.
+# Two gateways, so that one may fail. Either serves any request. Each has a small disk for the delivery
+# state of its webhooks.
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,13 +18,16 @@ spec:
     matchLabels: {app.kubernetes.io/name: gateway}
 ---
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
   name: gateway
 spec:
+  serviceName: gateway
   replicas: 2
-  strategy:
-    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}        # the port of a machine takes one at a time
+  ordinals: {start: 1}
+  podManagementPolicy: Parallel        # a failed machine must not keep the other gateway from starting
+  updateStrategy: {type: OnDelete}     # rollout.py, as in coordinators.yaml
+  minReadySeconds: 5
   selector:
     matchLabels: {app.kubernetes.io/name: gateway}
   template:
@@ -46,6 +50,8 @@ spec:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: gateway
@@ -66,8 +72,10 @@ spec:
             httpGet: {path: /health/live, port: metrics}   # its other half: the thread of ROS
             periodSeconds: 5
             timeoutSeconds: 3
-          readinessProbe:                                  # a leader is heard, so orders are taken
-            httpGet: {path: /health/ready, port: http}
+          # Not /health/ready, which fails without a leader: the Service must keep serving
+          # /emergency-stop and the web UI then. Orders get 503 from the gateway itself.
+          readinessProbe:
+            httpGet: {path: /health/live, port: http}
             periodSeconds: 2
             timeoutSeconds: 3
           resources:
@@ -81,11 +89,19 @@ spec:
             - {name: fleet, mountPath: /etc/fleet, readOnly: true}
             - {name: keys, mountPath: /etc/fleet-keys, readOnly: true}
             - {name: tmp, mountPath: /tmp}
-            - {name: tmp, mountPath: /var/lib/fleet}
+            - {name: data, mountPath: /var/lib/fleet}
       volumes:
         - name: fleet
-          configMap: {name: fleet}
+          configMap: {name: gateway}
         - name: keys                   # kubectl create secret generic gateway-keys --from-file=keys.json
-          secret: {secretName: gateway-keys}
+          secret: {secretName: gateway-keys, defaultMode: 288}             # 0440
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        storageClassName: fleet-gateway-disk
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 1Gi}

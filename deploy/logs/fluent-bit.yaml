@@ -18,8 +18,9 @@ pipeline:
       systemd_filter:                  # any of them
         - _SYSTEMD_UNIT=swarm-robot.service
         - _SYSTEMD_UNIT=swarm-coordinator.service
+        - _SYSTEMD_UNIT=swarm-gateway.service
       systemd_filter_type: or
-      db: /var/lib/fluent-bit/fleet.db       # up to where it has read, over restarts
+      db: /var/lib/fluent-bit-fleet.db # the journal cursor; Fluent Bit creates no folder for it
       strip_underscores: on
 
   filters:

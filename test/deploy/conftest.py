@@ -10,6 +10,8 @@ import sys
 
 import pytest
 
+sys.path.append(str(Path(__file__).resolve().parent))
+
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
 TOOLS = ROOT / '.swarm' / 'deploy' / 'bin'
@@ -74,3 +76,20 @@ def wheel(tmp_path_factory):
         check=True)
     found, = folder.glob('*.whl')
     return found
+
+
+@pytest.fixture(scope='session')
+def debian_root():
+    """Return a minimal Debian with Python and systemd; made once, and kept in `.swarm/`."""
+    if os.geteuid() != 0 or shutil.which('debootstrap') is None:
+        pytest.skip('a base system needs root and debootstrap: .ci/deploy --slow')
+    root = ROOT / '.swarm' / 'debian-root'
+    if not root.exists():
+        partial = root.with_suffix('.partial')
+        shutil.rmtree(partial, ignore_errors=True)
+        subprocess.run(
+            ['debootstrap', '--variant=minbase', '--include=ca-certificates,dbus,python3,'
+             'python3-dev,python3-venv,python-is-python3,systemd,systemd-sysv', 'bookworm',
+             partial], check=True, env={'PATH': '/usr/sbin:/usr/bin:/sbin:/bin'})
+        partial.rename(root)
+    return root

@@ -6,8 +6,11 @@ import json
 from pathlib import Path
 import re
 import shutil
+import subprocess
+from urllib.request import urlopen
 from zipfile import ZipFile
 
+from control_plane import free_ports, until
 import pytest
 import yaml
 
@@ -80,6 +83,36 @@ def test_prometheus_of_the_demonstration_finds_rules_and_processes(services, jud
     assert re.search(r'SUCCESS: \d+ rules found', said)
     # It warns of the other list, that for machines of your own.
     assert re.findall(r'file "(.*)" for file_sd', said) == [str(tmp_path / 'targets/*.json')]
+
+
+def test_prometheus_finds_the_demonstration_that_starts_after_it(tmp_path):
+    """The folder of the list does not exist yet, so Prometheus cannot watch it."""
+    if shutil.which('prometheus') is None:
+        pytest.skip('prometheus is not installed: apt install prometheus')
+    for name in ('prometheus.yml', 'alerts.yml'):
+        shutil.copy(DEPLOY / name, tmp_path)
+    address = f'127.0.0.1:{free_ports(1)[0]}'
+
+    def answer(path):
+        try:
+            with urlopen(f'http://{address}{path}', timeout=10.0) as response:
+                return response.read().decode()
+        except OSError:
+            return ''
+    with subprocess.Popen(['prometheus', f'--config.file={tmp_path}/prometheus.yml',
+                           f'--storage.tsdb.path={tmp_path}/data',
+                           f'--web.listen-address={address}']) as server:
+        try:
+            until(lambda: re.search(r'(?m)^prometheus_sd_file_scan_duration_seconds_count [1-9]',
+                                    answer('/metrics')), 'the first scan')
+            run = tmp_path / 'demo' / 'swarm-report' / 'run'
+            run.mkdir(parents=True)
+            (run / 'prometheus_targets.json').write_text(json.dumps(
+                [{'targets': [address], 'labels': {'process': 'late'}}]))
+            until(lambda: re.search(r'(?m)^prometheus_sd_discovered_targets\{.*"scrape"} 1$',
+                                    answer('/metrics')), 'the target')
+        finally:
+            server.kill()
 
 
 def test_grafana_of_the_demonstration_finds_dashboard_and_figures(services):

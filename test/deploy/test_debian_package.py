@@ -4,6 +4,7 @@
 
 import os
 from pathlib import Path
+import re
 import shutil
 import subprocess
 import sys
@@ -40,9 +41,10 @@ def test_it_brings_user_units_and_settings(installed):
     root, _ = installed
     assert 'fleet:x:' in (root / 'etc/passwd').read_text()
     assert {path.name for path in (root / 'usr/lib/systemd/system').iterdir()} == {
-        'swarm-robot.service', 'swarm-coordinator.service', 'swarm-discovery.service'}
+        'swarm-robot.service', 'swarm-coordinator.service', 'swarm-discovery.service',
+        'swarm-gateway.service'}
     assert {path.name for path in (root / 'etc/fleet').iterdir()} == {
-        'fleet.env', 'robot.yaml', 'coordinator.yaml'}
+        'fleet.env', 'robot.yaml', 'coordinator.yaml', 'gateway.yaml'}
 
 
 def test_its_programs_run_where_ros_is(installed, tmp_path):
@@ -60,6 +62,17 @@ def test_its_programs_run_where_ros_is(installed, tmp_path):
         capture_output=True, text=True, check=True, cwd=tmp_path)
     module, program = result.stdout.splitlines()
     assert Path(module).is_relative_to(root) and Path(program).is_relative_to(root)
+
+
+def test_it_depends_on_every_library_that_the_package_needs(installed):
+    """The names are those of package.xml, which rosdep installs too."""
+    root, _ = installed
+    depends = re.search(r'(?m)^Depends: (.*)$', (root / 'var/lib/dpkg/status').read_text())[1]
+    used = (ROOT / 'requirements/lower.txt').read_text().partition('# Used to test')[0]
+    debian = {'pyyaml': 'yaml', 'opencv-python-headless': 'opencv'}
+    names = {*re.findall(r'(?m)^([\w-]+)==', used), 'cryptography', 'httpx'}
+    assert {f'python3-{debian.get(name, name).replace("_", "-")}' for name in names} <= set(
+        depends.split(', '))
 
 
 def test_it_goes_without_a_trace_but_for_settings(installed):

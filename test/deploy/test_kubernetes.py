@@ -3,6 +3,7 @@
 """The manifests of `deploy/kubernetes`: their schemas, and that their parts agree."""
 
 from pathlib import Path
+import re
 
 import pytest
 from robot_swarm_orch.telemetry.probes import LIVE, READY
@@ -40,7 +41,7 @@ def test_every_manifest_is_as_its_schema_says(manifests, judge, tmp_path, versio
     rendered = tmp_path / 'manifests.yaml'
     rendered.write_text(manifests)
     said = judge('kubernetes-validate', '--strict', '-k', version, rendered, FOLDER / 'disks.yaml')
-    assert said.count(' passed ') == 15
+    assert said.count(' passed ') == 19
 
 
 def test_a_wrong_manifest_is_noticed(manifests, judge, tmp_path):
@@ -61,20 +62,42 @@ def test_probes_ask_where_the_processes_answer(found):
     ports = {'coordinator': {'metrics': parameters('coordinator.yaml')['metrics_port']},
              'gateway': {'metrics': parameters('gateway.yaml')['metrics_port'],
                          'http': parameters('gateway.yaml')['port']}}
-    for kind, name in (('StatefulSet', 'coordinator'), ('Deployment', 'gateway')):
+    for kind, name in (('StatefulSet', 'coordinator'), ('StatefulSet', 'gateway')):
         container, = found[kind, name]['spec']['template']['spec']['containers']
         assert {port['name']: port['containerPort'] for port in container['ports']} == ports[name]
         asked = {probe: container[f'{probe}Probe']['httpGet']
                  for probe in ('startup', 'liveness', 'readiness')}
         assert {probe: get['path'] for probe, get in asked.items()} == {
-            'startup': LIVE, 'liveness': LIVE, 'readiness': READY}
+            'startup': LIVE, 'liveness': LIVE,
+            # A gateway must stay in its Service without a leader, for /emergency-stop.
+            'readiness': LIVE if name == 'gateway' else READY}
         assert {get['port'] for get in asked.values()} <= set(ports[name])
+
+
+@pytest.mark.parametrize('name', ['coordinator', 'gateway'])
+def test_a_pod_keeps_its_data_and_only_its_group_reads_its_keys(found, name):
+    spec = found['StatefulSet', name]['spec']
+    pod = spec['template']['spec']
+    container, = pod['containers']
+    mounted = {mount['mountPath']: mount['name'] for mount in container['volumeMounts']}
+    claim, = spec['volumeClaimTemplates']
+    assert mounted['/var/lib/fleet'] == claim['metadata']['name']
+    keys, = (volume for volume in pod['volumes'] if volume['name'] == mounted['/etc/fleet-keys'])
+    assert keys['secret']['defaultMode'] == 0o440
+    assert pod['securityContext']['fsGroup'] == pod['securityContext']['runAsGroup']
+
+
+def test_the_image_of_the_pods_is_the_one_that_the_manual_pushes(found):
+    manual = (FOLDER.parents[1] / 'docs/deployment.md').read_text()
+    pushed = re.findall(r'docker push (\S+)', manual)
+    assert {container['image'] for (kind, _), one in found.items() if kind == 'StatefulSet'
+            for container in one['spec']['template']['spec']['containers']} == set(pushed)
 
 
 def test_a_site_fits_into_its_bulkhead(found):
     """With one pod to spare, as while somebody looks around."""
     used = dict.fromkeys(('requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'), 0.0)
-    for kind, name in (('StatefulSet', 'coordinator'), ('Deployment', 'gateway')):
+    for kind, name in (('StatefulSet', 'coordinator'), ('StatefulSet', 'gateway')):
         spec = found[kind, name]['spec']
         container, = spec['template']['spec']['containers']
         for entry in used:

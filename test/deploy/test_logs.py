@@ -18,7 +18,7 @@ from robot_swarm_orch.telemetry.event_log import EventLog, FIELDS
 import yaml
 
 DEPLOY = Path(__file__).resolve().parents[2] / 'deploy'
-UNITS = {'swarm-robot.service', 'swarm-coordinator.service'}
+UNITS = {'swarm-robot.service', 'swarm-coordinator.service', 'swarm-gateway.service'}
 OPTIONS = {  # of Fluent Bit's plugins, as its manual has them
     'systemd': {'tag', 'systemd_filter', 'systemd_filter_type', 'db', 'strip_underscores'},
     'parser': {'match', 'key_name', 'parser', 'reserve_data', 'preserve_key'},
@@ -88,6 +88,12 @@ def test_fluent_bit_is_told_of_nothing_that_it_does_not_know_and_finds_the_time(
     assert reader['parser'] == parser['name'] and parser['time_key'] in line
     datetime.strptime(line['time'], parser['time_format'].replace('%L', '%f'))
     assert set(line) - {'time'} <= set(chosen['allowlist_key'])
+
+
+def test_fluent_bit_keeps_its_cursor_in_a_folder_that_every_machine_has():
+    """It does not create one."""
+    config = yaml.safe_load((DEPLOY / 'logs/fluent-bit.yaml').read_text())
+    assert Path(config['pipeline']['inputs'][0]['db']).parent == Path('/var/lib')
 
 
 def test_the_units_that_agents_listen_to_are_those_that_are_installed():

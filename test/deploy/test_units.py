@@ -35,6 +35,11 @@ def test_a_process_starts_again_unless_its_configuration_is_wrong(unit):
     assert f'{running.GIVES_WAY}=75 ' in unit.read_text()
 
 
+@pytest.mark.parametrize('unit', UNITS, ids=lambda unit: unit.stem)
+def test_a_unit_can_read_workspaces_and_models_below_home(unit):
+    assert settings(unit)['ProtectHome'] == 'read-only'
+
+
 def test_workflows_are_well_formed(judge):
     judge('actionlint', *sorted((ROOT / '.github' / 'workflows').glob('*.yml')))
 
