@@ -4,7 +4,7 @@
 A detector that anybody has trained: which things are in an image, and how far away they stand.
 
 Its input is one picture, rows first or channels first, bytes or fractions. What its outputs mean
-follows from their shape and the names of its classes, which the metadata of an exported YOLO hold.
+follows from its metadata, or from their shape and the number of classes (`layouts.py`).
 """
 
 from dataclasses import dataclass
@@ -64,7 +64,8 @@ class Detector:
         self._tensor = np.zeros(shape, kind)
         self._scale, self._shift = _scale_of(options.camera_scale, kind)
         self._feed = {self._input: self._tensor}
-        self._head = head_of(self._run(), len(self.classes), options.camera_head, path)
+        self._head = head_of(self._run(), len(self.classes), options.camera_head, path, about,
+                             (columns, rows))
         for _ in range(_WARM_UPS):
             self._run()
 

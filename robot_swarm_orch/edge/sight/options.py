@@ -24,7 +24,8 @@ class DetectorOptions:
         ('robot',), 'classes that block no lane, such as robots of the fleet; of a model that '
         'tells classes alone, all but those that do')
     camera_head: str = param(
-        '', 'what its outputs are: boxes, objectness, final or classes; empty: by their shape')
+        '', 'what its outputs are: boxes, objectness, final, detr, detr_final or classes; empty: '
+        'by its metadata, else by their shape')
     camera_scale: str = param(
         'unit', 'what pixels become for models that take fractions: unit (0 to 1), signed (-1 to '
         '1), imagenet (less the mean, by the deviation), or none (0 to 255)')
