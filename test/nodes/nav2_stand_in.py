@@ -5,7 +5,8 @@
 What Nav2's controller server is to its clients, for a robot that `nav2_shaped_robot.py` plays.
 
 It follows straight paths, turns on the spot where they begin and end, and takes no notice of
-`speed_limit`: whoever listens to it has to cut its velocities.
+`speed_limit`: whoever listens to it has to cut its velocities. It has two controllers and two goal
+checkers, so like Nav2 it aborts a goal that names none.
 
     python3 test/nodes/nav2_stand_in.py --ros-args -r __ns:=/r101
 """
@@ -25,6 +26,7 @@ from rclpy.task import Future
 PERIOD_S = 0.05
 SPEED_MPS = 1.2
 NEAR_M, AIMED_RAD = 0.02, 0.05
+CONTROLLERS, GOAL_CHECKERS = ('FollowPath', 'Docking'), ('precise', 'general')
 
 
 def wrap(angle):
@@ -90,6 +92,10 @@ class ControllerServer(Node):
             return
         if goal.is_cancel_requested:
             self._end(goal.canceled)
+            return
+        if (goal.request.controller_id not in CONTROLLERS
+                or goal.request.goal_checker_id not in GOAL_CHECKERS):
+            self._end(goal.abort)
             return
         path = [place_of(stamped.pose) for stamped in goal.request.path.poses]
         x, y, yaw = self._where()

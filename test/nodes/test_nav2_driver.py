@@ -30,7 +30,8 @@ ORDERS = int(os.environ.get('NAV2_ORDERS', '4'))
 class Nav2Fleet(MixedFleet):
     """A simulated robot r001, and r101 with a controller server."""
 
-    edge_parameters = {'pose_source': 'pose', 'driver': 'nav2'}
+    edge_parameters = {'pose_source': 'pose', 'driver': 'nav2',
+                       'nav2_controller_id': 'FollowPath', 'nav2_goal_checker_id': 'precise'}
 
     def start_controller(self):
         with open(self.folder / 'nav2.log', 'w') as log:

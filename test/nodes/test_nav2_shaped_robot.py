@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot that offers only what a Nav2 robot offers works beside a simulated one, on real DDS."""
 
+from contextlib import closing, ExitStack
 import importlib.util
 from math import hypot
 import os
@@ -13,7 +14,8 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from geometry_msgs.msg import PoseWithCovarianceStamped  # noqa: E402,I100
+from geometry_msgs.msg import PoseWithCovarianceStamped, TwistStamped  # noqa: E402,I100
+from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
@@ -150,3 +152,16 @@ def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(fleet,
     robots = {statuses[-1].robot for statuses in watcher.statuses.values()}
     assert robots == {'r001', 'r101'}
     assert min(gaps) > 0.0, min(gaps)
+
+
+def test_an_edge_node_warns_when_its_cmd_vel_feeds_a_velocity_smoother(tmp_path):
+    """The smoother would repeat the last command of a dead edge node."""
+    with ExitStack() as stack:
+        fleet = stack.enter_context(closing(MixedFleet(tmp_path)))
+        fleet.plan_edge()
+        watcher = stack.enter_context(closing(Watcher(fleet)))
+        smoother = Node('velocity_smoother', namespace='/r101', context=watcher.node.context)
+        stack.callback(smoother.destroy_node)
+        smoother.create_subscription(TwistStamped, 'cmd_vel', lambda _: None, 1)
+        watcher.until(lambda: 'velocity_smoother subscribes to /r101/cmd_vel'
+                      in fleet.said('edge_r101'), 'the edge node warns')

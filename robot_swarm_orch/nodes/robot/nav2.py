@@ -23,6 +23,8 @@ from robot_swarm_orch.edge.base import Base, Progress
 from robot_swarm_orch.edge.path_guide import Path, PathGuide
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion
+from robot_swarm_orch.nodes.robot.nav2_rules import (
+    abort_message, goal_ids, PLUGIN_IDS, published_limit_mps)
 from robot_swarm_orch.types import Motion, Odometry, STANDSTILL
 
 _WARN_EVERY_S = 5.0
@@ -43,6 +45,10 @@ class Nav2Driver:
         self._node, self._config, self._guide = node, config, PathGuide()
         self._frame = node.get_parameter('map_frame').value
         stamped = node.get_parameter('cmd_vel_stamped').value
+        self._ids = goal_ids(
+            {name: node.get_parameter(f'nav2_{name}').value for name in PLUGIN_IDS
+             if node.has_parameter(f'nav2_{name}')},
+            self._action.Goal.get_fields_and_field_types())
         self._client = ActionClient(node, self._action, of_robot + 'follow_path')
         self._limits = node.create_publisher(self._limit, of_robot + 'speed_limit', 1)
         node.create_subscription(TwistStamped if stamped else Twist, of_robot + 'cmd_vel_nav',
@@ -59,7 +65,8 @@ class Nav2Driver:
         if words.stop:
             self._stop()
         if words.limit_mps is not None:
-            self._limits.publish(self._limit(speed_limit=words.limit_mps))
+            self._limits.publish(self._limit(
+                speed_limit=published_limit_mps(words.limit_mps, self._config.speed_mps)))
         if words.path is not None:
             self._follow(words.path)
         wanted = self._wanted
@@ -91,7 +98,8 @@ class Nav2Driver:
                        "the robot's namespace?")
             self._guide.ended(monotonic())
             return
-        sent = self._client.send_goal_async(self._action.Goal(path=self._message(path)))
+        sent = self._client.send_goal_async(
+            self._action.Goal(path=self._message(path), **self._ids))
         sent.add_done_callback(lambda future: self._answered(number, future.result()))
 
     def _message(self, path: Path) -> PathMsg:
@@ -129,8 +137,7 @@ class Nav2Driver:
         self._goal = None
         self._guide.ended(monotonic())
         if answer.status != GoalStatus.STATUS_SUCCEEDED:
-            self._warn(f'Nav2 gave the path up, with error code {answer.result.error_code} of '
-                       'FollowPath; it is asked again')
+            self._warn(abort_message(getattr(answer.result, 'error_code', 0)))
 
     def _stop(self) -> None:
         """Let the controller stop."""

@@ -11,10 +11,12 @@ from rclpy.node import Node
 from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
+from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.nodes.robot.pose_sources import transform_lookup
 from robot_swarm_orch.nodes.robot.rivals import Rivals
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.wiring import wiring_of, wiring_troubles
+from robot_swarm_orch.nodes.topics import CMD_VEL
 
 
 class RosBases(BodyHost):
@@ -27,6 +29,7 @@ class RosBases(BodyHost):
     _lane_model: Any = None
     _lighter_models: Any = None
     _model_trouble = ''
+    _cmd_vel = ''  # its full name, if this node runs on one robot and publishes there
     _models: Any = None  # a ModelKeeper, where models may be rolled out
 
     def build(self) -> None:
@@ -50,6 +53,8 @@ class RosBases(BodyHost):
         message: Any = TwistStamped if self._options.cmd_vel_stamped else Twist
         hosted.rivals = Rivals(node, message if agent.uses_cmd_vel else None,
                                self._options.other_drivers, len(self._robots))
+        if len(self._robots) == 1 and agent.uses_cmd_vel:
+            self._cmd_vel = node.resolve_topic_name(CMD_VEL.template)
         if self._config.camera:
             hosted.camera = self._camera(agent.robot, node)
         return hosted
@@ -100,4 +105,14 @@ class RosBases(BodyHost):
         """Return what the robots find wrong, and what their topics lack."""
         return [(1, self._model_trouble)] * bool(self._model_trouble) + (
             self._models.troubles() if self._models else []) + wiring_troubles(
-            self._hosted, self.clock.now_s()) + super().troubles()
+            self._hosted, self.clock.now_s()) + self._smoother_troubles() + super().troubles()
+
+    def _smoother_troubles(self) -> list:
+        """Return, and log, a warning if `cmd_vel` feeds a velocity smoother."""
+        if not self._cmd_vel:
+            return []
+        warning = smoother_warning(self._cmd_vel, (
+            info.node_name for info in self.get_subscriptions_info_by_topic(self._cmd_vel)))
+        if warning:
+            self.get_logger().warning(warning, throttle_duration_sec=60.0)
+        return [(1, warning)] * bool(warning)

@@ -48,6 +48,14 @@ class EdgeParams:
     driver: str = param(
         'cmd_vel', 'what moves the robot: cmd_vel, nav2, or a driver of your own as '
         'package.module:Class; docs/my_robot.md')
+    nav2_controller_id: str = param(
+        '', "with driver nav2: one of Nav2's controller_plugins; empty: its only one")
+    nav2_goal_checker_id: str = param(
+        '', "with driver nav2: one of Nav2's goal_checker_plugins; empty: its only one")
+    nav2_progress_checker_id: str = param(
+        '', "with driver nav2: one of Nav2's progress_checker_plugins; empty: its only one")
+    nav2_path_handler_id: str = param(
+        '', "with driver nav2: one of Nav2's path_handler_plugins; empty: its only one")
     cmd_vel_stamped: bool = param(True, 'cmd_vel is a TwistStamped; false: a Twist')
     other_drivers: tuple = param(
         (), "names of nodes that may publish on cmd_vel or odom as well, such as a joystick's; "
@@ -76,6 +84,9 @@ class EdgeParams:
         check(len(set(self.robots)) == len(self.robots), 'robots names a robot twice')
         check(self.pose_source in ('tf', 'pose', 'odom'),
               f'pose_source {self.pose_source!r} is not tf, pose or odom')
+        for name in ('map_frame', 'odom_frame') if self.pose_source == 'tf' else ():
+            check(not getattr(self, name).startswith('/'),
+                  f'{name} {getattr(self, name)!r} is invalid in TF: remove the leading slash')
         check(self.pose_source != 'odom' or self.odom_is_map_pose,
               'pose_source odom needs odom_is_map_pose: true; plain odometry drifts and is never '
               'a map pose, so on a robot use tf or pose')
