@@ -81,7 +81,8 @@ ROOMS = {
 PLAIN = {'types', 'acts', 'bids', 'orders', 'breaker', 'config', 'errors', 'codec', 'site',
          'metrics', 'spelling', 'text_files', 'yaml_files', 'plotting', 'compiled', 'clocks',
          'installing', 'about', 'wishes', 'work', 'refusals', 'kinds', 'figures', 'loads',
-         'repeats', 'workshop', 'rollout', 'cluster', 'values', 'simtime', 'whole_files'}
+         'repeats', 'workshop', 'rollout', 'cluster', 'values', 'simtime', 'whole_files',
+         'secret_files', 'alarm_text'}
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}
 PURE = ('edge', 'raft', 'coordinator', 'sim', 'viz', 'maps', 'sheets', 'vda5050')

@@ -5,6 +5,7 @@
 from math import dist
 from typing import Any, Dict, List, Sequence, Set, Tuple
 
+from robot_swarm_orch.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
@@ -31,7 +32,7 @@ def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
         len(state.live) - len(state.waiting), state.done, reports.all_stopped(),
         tuple(sorted(keeper.shut_edges)), in_zones(keeper, site), state.pauses.told(),
         tuple(sorted(state.pauses.drained)), queue_bound, last_places(state, reports, site),
-        alarm=state.alarms.in_words(leader.ros_time()),
+        alarm=describe_alarm(state.alarms.in_words(leader.ros_time()), bool(site.escape)),
         in_escape_routes=in_escape_routes(state, site),
         ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 
@@ -55,7 +56,7 @@ def alarm_in_words(state: FleetState, site: Site, ros_s: float) -> str:
     outside = [name for name in without_refuge(state, site) if name not in inside]
     return f'ALARM: {state.alarms.in_words(ros_s)}; ' + (
         f'{len(inside)} robot{"s" * (len(inside) > 1)} still in escape routes: {_named(inside)}'
-        if inside else 'escape routes are clear') + (
+        if inside else 'escape routes are clear' if site.escape else NO_ESCAPE_ROUTES) + (
         f'; not in a refuge: {_named(outside)}' if outside else '')
 
 

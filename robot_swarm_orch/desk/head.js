@@ -27,6 +27,7 @@ function leading({ link, simulation, view, viewAt }, now) {
     return ['warn', 'no leader: robots stand until there is one'];
   }
   if (view.alarm) {
+    if (view.alarm.endsWith('the site defines no escape routes')) return ['bad', `ALARM: ${view.alarm}`];
     const inside = view.in_escape_routes.length;
     return ['bad', `ALARM: ${view.alarm}; ${inside ? `${inside} still in escape routes` : 'escape routes are clear'}`];
   }

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from math import isnan
 from typing import List, Tuple
 
+from robot_swarm_orch.alarm_text import lacks_escape_routes, NO_ESCAPE_ROUTES
 from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.types import Mode, Report
@@ -103,7 +104,8 @@ def headline(picture: Picture) -> str:
         if view.emergency_stop:
             parts.append('EMERGENCY STOP')
         if view.alarm:
-            parts.append(f'ALARM, {len(view.in_escape_routes)} robots in escape routes')
+            parts.append(f'ALARM, {NO_ESCAPE_ROUTES}' if lacks_escape_routes(view.alarm) else
+                         f'ALARM, {len(view.in_escape_routes)} robots in escape routes')
         parts.append(f'orders: {view.orders_waiting} wait, {view.orders_open} under way, '
                      f'{view.orders_done} done')
     if picture.processes:

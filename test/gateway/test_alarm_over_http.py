@@ -21,6 +21,7 @@ def test_an_operator_raises_an_alarm_and_an_admin_ends_it(rig):
     rig.fleet.cluster.run(1.2)
     told = rig.call('GET', '/fleet', 'viewer').json()
     assert told['alarm'].startswith('hall B (smoke), raised by ')
+    assert told['alarm'].endswith('; the site defines no escape routes')
     assert told['in_escape_routes'] == []
     assert rig.call('POST', '/alarm/end').status_code == 403
     assert rig.call('POST', '/alarm/end', 'admin', json={'why': 'a drill'}).status_code == 200

@@ -6,6 +6,7 @@ import asyncio
 import json
 from typing import Any, Dict, List, Optional, Set
 
+from robot_swarm_orch.alarm_text import lacks_escape_routes
 from robot_swarm_orch.client.port import FleetPort, Listener
 from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.errors import ConfigError
@@ -13,6 +14,7 @@ from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
 from robot_swarm_orch.nodes.client.fleet_site import site_with
+from robot_swarm_orch.nodes.client.probing import robot_reports
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.spelling import meant
 from robot_swarm_orch.types import EmergencyStop, Mode, Report
@@ -42,18 +44,15 @@ def show_alarm(client: FleetClient, options) -> int:
     view = client.view(options.timeout)
     inside = view.in_escape_routes
     _print(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
-        'there is no alarm' if not view.alarm else f'ALARM: {view.alarm}; ' + (
-            f'still in escape routes: {", ".join(inside)}' if inside
-            else 'escape routes are clear')])
+        'there is no alarm' if not view.alarm else f'ALARM: {view.alarm}' + (
+            f'; still in escape routes: {", ".join(inside)}' if inside
+            else '' if lacks_escape_routes(view.alarm) else '; escape routes are clear')])
     return 0
 
 
 def show_robots(client: FleetClient, options) -> int:
     """Print a line for each robot that is enrolled, then for those that only report."""
-    client.port.want_reports(True)
-    view = client.view(options.timeout)
-    client.wait(STRANGERS_S)
-    reports = {robot: report for robot, (report, _) in client.run(client.port.reports()).items()}
+    view, reports = robot_reports(client, options.timeout, STRANGERS_S)
     site = site_with(client, options.site_file, view.site_hash)
     last = {last.robot: last for last in view.silent}
     rows = [_robot_row(robot, mode, reports.get(robot), last.get(robot), site)
@@ -94,7 +93,8 @@ def _robot_line(row: dict) -> str:
     line = f'{row["robot"]:10}{row["mode"]:12}'
     if 'x_m' not in row:
         last = row.get('last_place')
-        return f'{line}  (not heard{"; last at " + last["text"] if last else ""})'
+        return f'{line}  ' + (f'(not heard; last at {last["text"]})' if last else
+                              '(online for the leader, but no report arrived here: try --timeout)')
     battery = '-' if row['battery'] is None else f'{100 * row["battery"]:.0f} %'
     if not row['enrolled']:
         return f'{line}{row["x_m"]:8.2f}{row["y_m"]:8.2f}  not enrolled: enrol it where it stands'

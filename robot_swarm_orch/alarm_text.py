@@ -1,0 +1,22 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""How an alarm is described, so that nobody is told of clear escape routes that do not exist."""
+
+NO_ESCAPE_ROUTES = 'the site defines no escape routes'
+"""Ends the alarm text of `FleetView` on such a site; the web UI looks for it too."""
+
+# Leaves room for that remark in a text field of 256 characters.
+_TEXT_MAX = 200
+
+
+def describe_alarm(text: str, has_escape_routes: bool) -> str:
+    """Return an alarm's text for clients, which do not know the site; '' without an alarm."""
+    if not text or has_escape_routes:
+        return text
+    shown = text if len(text) <= _TEXT_MAX else f'{text[:_TEXT_MAX]}...'
+    return f'{shown}; {NO_ESCAPE_ROUTES}'
+
+
+def lacks_escape_routes(description: str) -> bool:
+    """Return whether `describe_alarm` wrote this for a site without escape routes."""
+    return description.endswith(NO_ESCAPE_ROUTES)
