@@ -2,9 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Consensus-backed orchestration of mobile robot fleets on ROS 2."""
 
-from pkgutil import extend_path
+from robot_swarm_orch.interrupts import end_quietly
 
-from robot_swarm_orch.moved import forward
+end_quietly()  # before any slow import
+
+from pkgutil import extend_path  # noqa: E402,I100,I202
+
+from robot_swarm_orch.moved import forward  # noqa: E402
 
 # The generated messages (`robot_swarm_orch.msg`, `.srv`) lie in the install folder, apart from
 # these sources when the package was built with --symlink-install or is run from the checkout.

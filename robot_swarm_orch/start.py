@@ -19,6 +19,8 @@ from pathlib import Path
 import sys
 from typing import Dict, Mapping, Optional
 
+from robot_swarm_orch.interrupts import hold_back
+
 PACKAGE = 'robot_swarm_orch'
 PACKAGES = Path(__file__).absolute().parents[1]
 DEMO_DOMAIN = 77
@@ -29,6 +31,7 @@ def main() -> int:
     """Run `swarm`; return its exit status."""
     wanted = surroundings(os.environ, PACKAGES)
     if wanted is not None:
+        hold_back()
         os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], wanted)
     from robot_swarm_orch.cli import main as command_line
     return command_line()

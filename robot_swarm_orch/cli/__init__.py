@@ -15,6 +15,7 @@ from typing import Any, Callable, Optional, Sequence
 from robot_swarm_orch.about import release
 from robot_swarm_orch.cli.commands import adder, COMMANDS
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.interrupts import EXIT_INTERRUPTED, raise_from_now_on
 from robot_swarm_orch.start import how_to_get_ros
 
 USAGE_ERROR = 2
@@ -28,6 +29,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
     if isinstance(sys.stdout, TextIOWrapper):  # names of places may be of any language
         sys.stdout.reconfigure(errors='backslashreplace')
     try:
+        raise_from_now_on()
         status = options.verb(options)
         sys.stdout.flush()
         return status
@@ -47,7 +49,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
               f'{how_to_get_ros()}', file=sys.stderr)
         return USAGE_ERROR
     except KeyboardInterrupt:
-        return 130
+        return EXIT_INTERRUPTED
 
 
 def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
