@@ -10,14 +10,19 @@ relations when it is made; `check_fleet` checks the relations between robots and
 
 from dataclasses import dataclass, field, fields
 from math import isfinite
+from typing import Any, Collection, Dict
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.spelling import did_you_mean
 
 DEFAULT_SITE = 'warehouse'
 """Id of the site that commands are about which name none: the demo's."""
 
 STILL_MPS = 0.02
 """Slower than this a robot stands, whoever looks at it [m/s]."""
+
+ALLOCATORS: Dict[str, Any] = dict.fromkeys(('hungarian', 'greedy', 'auction'))
+"""The values of `allocator`; `coordinator/assignment/strategies.py` fills in the functions."""
 
 
 def param(default, doc: str, low=None, high=None, live: bool = False):
@@ -47,6 +52,13 @@ def check(holds: bool, text: str) -> None:
     """Raise ConfigError with `text` unless a relation holds."""
     if not holds:
         raise ConfigError(text)
+
+
+def check_choice(name: str, value: str, choices: Collection[str]) -> None:
+    """Raise ConfigError, which lists the valid values, unless a parameter has one of them."""
+    if value not in choices:
+        raise ConfigError(f'{name} {value!r} is not one of {", ".join(choices)}'
+                          + did_you_mean(value, choices))
 
 
 @dataclass(frozen=True)
@@ -234,6 +246,7 @@ class CoordinatorConfig:
         """Check ranges and relations."""
         check_ranges(self)
         object.__setattr__(self, 'voters', tuple(self.voters))
+        check_choice('allocator', self.allocator, ALLOCATORS)
         check(self.join or self.node_id in self.voters,
               f'node_id {self.node_id!r} is not among voters {list(self.voters)}: name it there, '
               'or set join if a running group is to add it')

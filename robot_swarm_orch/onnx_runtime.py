@@ -11,6 +11,7 @@ from pathlib import Path
 import re
 from typing import Any
 
+from robot_swarm_orch.config import check_choice
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.installing import pip_install
 from robot_swarm_orch.rollout import MODEL_BYTES_MAX
@@ -52,6 +53,8 @@ def open_session(path, providers=(), must_be_whole: bool = False):
     except ImportError as error:
         raise ConfigError(f'a camera needs ONNX Runtime, which does not load ({error}): '
                           f'{pip_install("onnxruntime")}, or set camera: false') from error
+    for name in providers:
+        check_choice('camera_providers', name, onnxruntime.get_all_providers())
     path = model_file(path)
     try:
         if path.stat().st_size > MODEL_BYTES_MAX:

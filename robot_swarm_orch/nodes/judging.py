@@ -21,6 +21,7 @@ from robot_swarm_orch.config import (
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.kinds import KINDS, plain_name
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.nodes.parameter_forms import check_policies
 from robot_swarm_orch.nodes.params import check_files, check_ids, check_names, fits
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.yaml_files import read_yaml
@@ -53,6 +54,7 @@ def judge(specs: Iterable[ProcessSpec],
 def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type, Any]:
     """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
+    check_policies(values)
     made: Dict[type, Any] = {}
     for config_class, start in KINDS[spec.kind].classes():
         given = {item.name: fits(item, start + item.name, values[start + item.name])

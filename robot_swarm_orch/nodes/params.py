@@ -24,6 +24,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.kinds import KINDS, parameter_names, plain_name
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
+from robot_swarm_orch.nodes.parameter_forms import check_form, check_policies
 from robot_swarm_orch.nodes.process.qos import POLICIES
 from robot_swarm_orch.spelling import did_you_mean
 from robot_swarm_orch.telemetry.event_log import FORMATS
@@ -87,7 +88,9 @@ def _declare(node, item, name, side):
             return ()
         raise ConfigError(
             f'parameter {name} has no value: it must be {_TYPES[kind][1]}') from error
-    return tuple(text for text in value if text) if kind is tuple else value
+    value = tuple(text for text in value if text) if kind is tuple else value
+    check_form(name, value)
+    return value
 
 
 def fits(item, name: str, value):
@@ -99,6 +102,7 @@ def fits(item, name: str, value):
     else:
         is_right = type(value) is kind
     check(is_right, f'parameter {name} must be {_TYPES[kind][1]}, not {value!r}')
+    check_form(name, value)
     return value
 
 
@@ -216,6 +220,7 @@ def check_given(node, site_id: str) -> None:
     """
     check_names([name for name in node._parameter_overrides if not node.has_parameter(name)],
                 site_id, node.get_parameters_by_prefix(''))
+    check_policies({name: given.value for name, given in node._parameter_overrides.items()})
 
 
 def check_names(given, site_id: str, also=()) -> None:

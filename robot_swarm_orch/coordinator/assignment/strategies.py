@@ -17,6 +17,7 @@ from heapq import heapify, heappop, heapreplace
 
 import numpy as np
 from robot_swarm_orch.compiled import IS_COMPILED
+from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.least_cost import least_cost_lanes
 from robot_swarm_orch.coordinator.assignment.market import IMPOSSIBLE, Market
 from scipy.optimize import linear_sum_assignment
@@ -122,7 +123,7 @@ def _nearest(times_s, robots):
                   if time_s < np.inf)
 
 
-ALLOCATORS = {'hungarian': hungarian, 'greedy': greedy, 'auction': auction}
+ALLOCATORS.update(hungarian=hungarian, greedy=greedy, auction=auction)
 
 
 def _by_matrix(market, pairs_of):
