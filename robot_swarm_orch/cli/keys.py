@@ -73,7 +73,8 @@ def _issue(options: argparse.Namespace) -> int:
 
 def _rotate(options: argparse.Namespace) -> int:
     from robot_swarm_orch.trust.authority import Authority
-    made = Authority(options.keys).rotate(options.names, time.time() + 3600.0 * options.keep)
+    now_s = time.time()
+    made = Authority(options.keys).rotate(options.names, now_s + 3600.0 * options.keep, now_s)
     return _tell(made, options.keys, 'Give every machine the new roster first, then these keys to '
                  f'their machines within {options.keep:g} h')
 

@@ -16,8 +16,7 @@ from hashlib import blake2b
 from math import ceil, inf
 import os
 from pathlib import Path
-import time
-from typing import Any, Iterable, List, Optional, Tuple
+from typing import Any, Iterable, List, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.signatures import ed25519_of_cryptography, keys_of, private_key, public_line
@@ -84,21 +83,20 @@ class Authority:
         made = [self._make(name, role) for name in names]
         return self._hand_out(made, self.roster.members + tuple(member for member, _ in made))
 
-    def rotate(self, names: Iterable[str], until_s: float,
-               now_s: Optional[float] = None) -> List[Path]:
+    def rotate(self, names: Iterable[str], until_s: float, now_s: float = -inf) -> List[Path]:
         """
         Make new keys for members, whose present ones end at a time; return the files.
 
-        The common key changes when they end, since they can decrypt the one in use.
+        The common key changes when they end, since they can decrypt the one in use; but not
+        within SPREADS_S of `now_s`.
         """
-        now_s = time.time() if now_s is None else now_s
         names = list(dict.fromkeys(names))
         made = [self._make(name, self._known(name)[0].role) for name in names]
         # Who has two keys already keeps the newer one of them.
         kept = [replace(self.roster.of(name)[0], until_s=until_s) for name in names]
         others = [member for member in self.roster.members if member.name not in names]
         members = (*others, *(member for member, _ in made), *kept)
-        if not any(member.role in IN_COMMON for member in kept):
+        if until_s == inf or not any(member.role in IN_COMMON for member in kept):
             return self._hand_out(made, members)
         change_s = max(_next_change_s(until_s), now_s + SPREADS_S)
         unchanged = [(old.number, old.from_s) for old in self.roster.common
@@ -182,7 +180,7 @@ class Authority:
 
 def _next_change_s(until_s: float) -> float:
     """Return when the common key changes for a key that ends; those of one minute share it."""
-    return until_s if until_s == inf else ceil(until_s / SPREADS_S) * SPREADS_S
+    return ceil(until_s / SPREADS_S) * SPREADS_S
 
 
 def listing(roster: Roster, now_s: float) -> List[str]:
