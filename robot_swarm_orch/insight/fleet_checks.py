@@ -9,7 +9,8 @@ from robot_swarm_orch.clocks import ALIKE, SIMULATED_S
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
-from robot_swarm_orch.insight.group import DISK_FAILED, group_rows, NO_CONTACT, OTHER_GROUP
+from robot_swarm_orch.insight.group import (
+    DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
 from robot_swarm_orch.insight.own_causes import no_lease
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.types import BARS
@@ -77,7 +78,7 @@ def _quorum(picture: Picture) -> List[Finding]:
     if picture.lease is None:
         why, remedy = no_lease(picture)
         return [Finding(Level.ERROR, f'no consensus: {why}; the robots stand', remedy)]
-    missing = picture.voters - picture.alive
+    missing = picture.voters - picture.alive - in_contact(dict(picture.members))
     if missing:
         left = len(picture.voters) - len(missing)
         spare = left - (len(picture.voters) // 2 + 1)

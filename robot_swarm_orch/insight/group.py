@@ -9,7 +9,7 @@ and indices are what each one says itself.
 """
 
 import json
-from typing import Dict, List, Optional
+from typing import Dict, List, Optional, Set
 
 _HEAD = ('coordinator', 'part', 'role', 'term', 'commit', 'applied', 'lag', 'last contact')
 _WIDTHS = (13, 13, 15, 7, 10, 10, 7, 0)
@@ -54,6 +54,19 @@ def is_complete(words: Dict[str, dict]) -> bool:
     """Return whether the leader and all members have been heard."""
     leader = leader_of(words)
     return leader is not None and set(leader['voters'] + leader['learners']) <= set(words)
+
+
+def in_contact(words: Dict[str, dict]) -> Set[str]:
+    """Return the followers that answer the leader, whether or not they were heard here."""
+    peers = (leader_of(words) or {'peers': {}})['peers']
+    return {name for name, peer in peers.items()
+            if peer['contact_s'] is not None and peer['contact_s'] <= CONTACT_S}
+
+
+def is_discovered(words: Dict[str, dict]) -> bool:
+    """Return whether every coordinator was heard that those heard so far are in contact with."""
+    return {*in_contact(words), *(word.get('leader') or name for name, word in words.items())
+            } <= set(words)
 
 
 def group_rows(words: Dict[str, dict]) -> List[dict]:

@@ -74,6 +74,16 @@ def without_seal(data: bytes) -> bytes:
     return data[:end] if end >= 0 else data
 
 
+def keys_named(data: bytes) -> Tuple[bytes, FrozenSet[bytes]]:
+    """Return the key ids of a message's sender, b'' if unsigned, and listeners; unverified."""
+    at = len(data) - _FOOT.size
+    if at < 0 or data[-3:] != SEAL:
+        return b'', frozenset()
+    sender, _, _, size, proof, _ = _FOOT.unpack_from(data, at)
+    starts = range(max(0, at - size), at, _ENTRY) if proof == Proof.TAGS else ()
+    return sender, frozenset(data[start:start + _ID_SIZE] for start in starts)
+
+
 def _digest_of(ring: Ring, topic: str) -> 'blake2b':
     """Return the beginning of all digests on a topic."""
     return blake2b(f'{ring.fleet}\0{topic}\0'.encode(), digest_size=32, person=b'swarm word')

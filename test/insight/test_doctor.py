@@ -9,6 +9,7 @@ import socket
 from insight_values import machine, picture, report, safety
 import pytest
 from robot_swarm_orch.insight import doctor
+from robot_swarm_orch.insight.group import is_discovered
 from robot_swarm_orch.insight.machine import (
     Interface, interfaces, leftover_segments, Machine, multicast_echo,
     participants_by_domain, read_machine, sync_times_s, udp_ports)
@@ -312,3 +313,14 @@ def test_an_open_fleet_is_told_so_and_half_a_signed_one_is_a_fault():
     assert 'this fleet is open' in '\n'.join(doctor.lines(open_))
     assert not doctor.examine(told(c1=True, edge=True))['signatures']
     assert found('signatures', told(c1=True, edge=False)).text.startswith('edge sign nothing')
+
+
+def test_a_coordinator_that_answers_the_leader_is_not_missing_before_it_is_discovered():
+    leader = {'node_id': 'c1', 'role': 'leader', 'leader': 'c1', 'term': 4, 'commit_index': 9,
+              'applied_index': 9, 'last_index': 9, 'voters': ['c1', 'c2', 'c3'], 'learners': [],
+              'peers': {'c2': {'match_index': 9, 'contact_s': 0.03},
+                        'c3': {'match_index': 2, 'contact_s': 60.0}}}
+    assert not is_discovered({'c1': leader})
+    finding = found('consensus', healthy(picture=picture(
+        report('r1'), alive=frozenset({'c1'}), members={'c1': leader})))
+    assert finding.remedy == 'start c3'

@@ -10,6 +10,8 @@ is the fleet's own, on this machine.
 from dataclasses import replace
 import json
 import shutil
+import signal
+from threading import Timer
 
 import pytest
 
@@ -18,6 +20,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
 from lifecycle_msgs.msg import Transition  # noqa: E402
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
+from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
@@ -201,3 +204,38 @@ def test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher):
         shutil.move(fleet.folder / 'stolen.key', key)
     watcher.until(lambda: refused(watcher).get('refused.RobotReport.stranger', 0) > 20
                   and watcher.reports['r002'].safety == Reason.LEASE, 'r002 stands')
+
+
+@pytest.fixture
+def swarm(fleet, watcher, monkeypatch, capsys):
+    """Return what runs a command without a key, and returns all that it printed."""
+    monkeypatch.setenv('ROS_DOMAIN_ID', str(fleet.domain))
+    monkeypatch.delenv('SWARM_KEYS', raising=False)
+
+    def run(*words):
+        main([*words, '--site', 'ring'])
+        return ''.join(capsys.readouterr())
+    return run
+
+
+def test_an_order_without_a_key_is_told_so(swarm, watcher):
+    watcher.until(lambda: 'no key is set: export SWARM_KEYS' in swarm(
+        'order', 'desk', '--timeout', '2'), 'the command names the missing key')
+
+
+def test_why_names_a_revoked_key(swarm, fleet, watcher):
+    test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher)
+    watcher.until(lambda: "not on the leader's roster: it was revoked" in swarm('why', 'r002'),
+                  'why names the key')
+
+
+def test_the_table_of_robots_waits_for_those_that_the_leader_receives(swarm, fleet):
+    edge, = (process for name, process in fleet.processes.items() if name.startswith('edge'))
+    edge.send_signal(signal.SIGSTOP)  # for a new client, a process that is discovered late
+    wake = Timer(3.0, edge.send_signal, [signal.SIGCONT])
+    wake.start()
+    try:
+        rows = json.loads(swarm('robots', '--json', '--timeout', '60'))
+    finally:
+        wake.join()
+    assert rows[0]['robot'] == 'r001' and 'x_m' in rows[0]

@@ -9,7 +9,7 @@ from typing import Optional
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.group import (
-    group_lines, group_rows, is_complete, leader_of, read_word)
+    group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
 from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
@@ -56,6 +56,7 @@ def hear_group(client: FleetClient, timeout_s: float) -> dict:
             + client.what_to_check())
     client.wait(_EACH_S)  # those who do not belong to the group speak, too
     client.wait(_ALL_WORDS_S - _EACH_S, lambda: is_complete(words))
+    client.wait(timeout_s, lambda: is_discovered(words))
     return words
 
 

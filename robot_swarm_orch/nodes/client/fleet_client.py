@@ -22,6 +22,7 @@ from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.client.simulation import age_scale, is_paused, PAUSED
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.probing import key_problem
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -179,7 +180,8 @@ class FleetClient:
 
     def what_to_check(self) -> str:
         """Return the advice for a fleet that does not answer."""
-        return PAUSED if self.is_paused else where_else(self.node, self.site_id)
+        return PAUSED if self.is_paused else (
+            key_problem(self) or where_else(self.node, self.site_id))
 
     def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
         """Hear what comes until something holds; False when the time is over before."""

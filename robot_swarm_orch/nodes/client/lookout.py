@@ -8,6 +8,7 @@ what is latched is asked for reliably. Of each robot's reports the newest one is
 read when a picture is made: a hundred robots cost a few percent of a core.
 """
 
+from contextlib import suppress
 import time
 from types import SimpleNamespace
 from typing import Callable, Iterable, Optional
@@ -21,6 +22,7 @@ from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -29,6 +31,7 @@ from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.ends import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
 from robot_swarm_orch.site.versions import site_of
+from robot_swarm_orch.trust.rejections import why_robot_is_rejected
 from robot_swarm_orch.types import Order, OrderKind
 
 _LOOK_EVERY_S = 0.02
@@ -73,7 +76,7 @@ class Lookout:
         self._alive, self._voters = set(), set()
         self._view = self._lease = None
         self._reign = Reign()
-        self._lease_s = 0.0
+        self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
         self._orders_out, self._guard = None, guard
 
@@ -177,8 +180,10 @@ class Lookout:
         now_s, ros_s = self._clock.now_s(), 1e-9 * self._now_ns()
         for data in self._in.reports.all_raw():
             self._hear_report(data, now_s, ros_s)
-        for msg in self._in.leases.all():
-            self._hear_lease(msg, now_s, ros_s)
+        for data in self._in.leases.all_raw():
+            with suppress(RuntimeError):  # no such message
+                self._hear_lease(message_of(data, topics.LEASE.message), now_s, ros_s)
+                self._lease_bytes = data
         for msg in self._in.views.all():
             view = self.wire.hear(self.wire.read_view, msg)
             if view is not None:
@@ -301,7 +306,16 @@ class Lookout:
             {robot: lacks for robot, (lacks, heard_s) in self._lacks.items()
              if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation,
             {name: word for name, (word, heard_s) in self._members.items()
-             if now_s - heard_s < _PROCESS_GONE_S})
+             if now_s - heard_s < _PROCESS_GONE_S}, self._rejected())
+
+    def _rejected(self) -> dict:
+        """Return why robots and the leader reject each other, by robot."""
+        if not self._lease_bytes:
+            return {}
+        complaints = [told[1] for told in self._processes.values()]
+        found = {robot: why_robot_is_rejected(self._lease_bytes, data, complaints)
+                 for robot, (data, _) in self._reports.items()}
+        return {robot: why for robot, why in found.items() if why}
 
     def _matching_site(self, reports):
         """Return the fleet's site: the known one, or as its leader tells it; None if neither."""

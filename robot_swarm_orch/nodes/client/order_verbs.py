@@ -81,7 +81,7 @@ def place_orders(client: FleetClient, options, orders: Sequence[Order]
     except NoConsensus as error:
         raise NoAnswer(f'nobody answered for {options.timeout:g} s, and some of the orders may be '
                        'placed. Give the same command again when a leader is there: nothing is '
-                       'placed twice') from error
+                       f'placed twice. {client.what_to_check()}') from error
     return [(status, status.state != OrderState.REFUSED and status.trace_id == order.trace_id)
             for order, status in zip(made, told)]
 

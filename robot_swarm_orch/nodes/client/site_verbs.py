@@ -13,6 +13,7 @@ from robot_swarm_orch.nodes.client.coordinator_verbs import act
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
 from robot_swarm_orch.nodes.client.fleet_site import SiteEar
 from robot_swarm_orch.nodes.client.order_verbs import orders_naming
+from robot_swarm_orch.nodes.client.probing import robot_reports
 from robot_swarm_orch.site.changes import Changes, changes_between, in_words
 from robot_swarm_orch.site.loading import packed, unpacked
 from robot_swarm_orch.site.versions import next_drawing, SiteWord
@@ -42,7 +43,7 @@ def plan_site(client: FleetClient, options: Any, draw: Callable[[Changes], None]
     lines = in_words(changes)
     print('\n'.join(lines) or 'nothing changes for robots and orders')
     draw(changes)
-    robots = _robots_on(client, changes)
+    robots = _robots_on(client, changes, options.timeout)
     if robots:
         print(f'robots that have to leave first, which they do by themselves: {", ".join(robots)}')
     named = orders_naming(client, changes.places)
@@ -54,13 +55,10 @@ def plan_site(client: FleetClient, options: Any, draw: Callable[[Changes], None]
     return 0
 
 
-def _robots_on(client: FleetClient, changes: Changes) -> List[str]:
+def _robots_on(client: FleetClient, changes: Changes, timeout_s: float) -> List[str]:
     """Return the robots that hold what goes."""
-    port = client.port
-    port.want_reports(True)
-    client.wait(_REPORTS_S)
-    reports = client.run(port.reports())
-    return sorted(name for name, (report, _) in reports.items()
+    _, reports = robot_reports(client, timeout_s, _REPORTS_S)
+    return sorted(name for name, report in reports.items()
                   if not changes.gone.isdisjoint(report.held))
 
 
