@@ -8,11 +8,12 @@ from typing import AbstractSet, Dict, List, Mapping, NamedTuple, Sequence, Tuple
 from unicodedata import normalize
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.cells import letter, plain, Row, Table
+from robot_swarm_orch.sheets.cells import COLUMNS_MAX, letter, plain, Row, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS
 from robot_swarm_orch.spelling import did_you_mean
 
 _BRACKETS = re.compile(r'[(\[][^)\]]*[)\]]')
+_SHOWN_MAX = 80
 
 
 class Column(NamedTuple):
@@ -47,7 +48,7 @@ class Vocabulary:
 
     def _field_of(self, name: str) -> str:
         """Return the field that a name of a column means beyond doubt, or ''."""
-        if not name or len(name) > 40:
+        if not name or len(name) > 60:
             return ''
         words = plain(_BRACKETS.sub(' ', normalize('NFKC', name))).split()
         whole = self._fields.get(''.join(words), '')
@@ -74,7 +75,7 @@ class Vocabulary:
 
     def _missing(self, best: Row, columns: Dict[str, Column], needed: Sequence[str]) -> str:
         """Return in words what was found and what is expected."""
-        found = [f'{letter(number)} {cell!r}' for number, cell in enumerate(best.cells)
+        found = [f'{letter(number)} {cell[:_SHOWN_MAX]!r}' for number, cell in enumerate(best.cells)
                  if cell][:12]
         if not found:
             return 'the table is empty'
@@ -82,11 +83,17 @@ class Vocabulary:
             return (f'no row names the columns. Expected are such as {self._examples}; '
                     f'row {best.number} has {", ".join(found)}')
         lacking = [field for field in needed if field not in columns]
-        strange = [cell for cell in best.cells if cell and not self.field_of(cell)]
+        strange = [cell[:_SHOWN_MAX] for cell in best.cells[:COLUMNS_MAX]
+                   if cell and not self.field_of(cell)]
         hints = ''.join(f'{cell!r}{hint}' for cell in strange
                         for hint in [did_you_mean(cell.casefold(), lacking)] if hint)
         return (f'no column is called {" or ".join(map(repr, lacking))}, or the same in another '
                 f'language; row {best.number} has {", ".join(found)}. {hints}').strip()
+
+
+def notes_in(name: str) -> List[str]:
+    """Return what the name of a column has in brackets, such as a unit or a time zone."""
+    return [note[1:-1].strip() for note in _BRACKETS.findall(normalize('NFKC', name))]
 
 
 def _columns(cells: Sequence[str], words: Vocabulary
@@ -98,13 +105,14 @@ def _columns(cells: Sequence[str], words: Vocabulary
     """
     places: Dict[str, List[int]] = {}
     names: Dict[str, str] = {}
-    unused, field = [], ''
+    unused: List[str] = []
+    field = ''
     for number, name in enumerate(cells):
         if name:
             field = words.field_of(name)
             names.setdefault(field, name)
-            if not field and name not in unused:
-                unused.append(name)
+            if not field and len(unused) < COLUMNS_MAX and name[:_SHOWN_MAX] not in unused:
+                unused.append(name[:_SHOWN_MAX])
         places.setdefault(field, []).append(number)
     return ({field: Column(names[field], tuple(numbers)) for field, numbers in places.items()
              if field}, tuple(unused))

@@ -7,15 +7,19 @@ Nothing is left out silently: whoever reads a `Listing` makes something of each 
 wrong with it, and columns that are not used are named.
 """
 
+from collections import Counter
 from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.sheets import values
-from robot_swarm_orch.sheets.cells import letter, Row
-from robot_swarm_orch.sheets.columns import Vocabulary
+from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, Row, unescaped
+from robot_swarm_orch.sheets.columns import notes_in, Vocabulary
 from robot_swarm_orch.sheets.reading import read_table
 from robot_swarm_orch.spelling import did_you_mean
 
+PROBLEMS_MAX = 1000
 _NOTHING = ('-', '\N{EN DASH}', '\N{EM DASH}')
+_MAY_BE_DATES = ('group', 'repeat')  # other names that are dates were converted by a spreadsheet
+_DECIMALS = ('mass', 'x', 'y', 'quantity')
 
 
 class Problem(NamedTuple):
@@ -54,6 +58,13 @@ class Listing:
         # A table that was made for paper has its header on each page.
         self._rows = [row for row in self._table.rows
                       if row.number > self.head_row and row.cells != head]
+        self._head = head
+        self._usual_width = max(Counter(len(row.cells) for row in self._rows).items(),
+                                key=lambda pair: (pair[1], -pair[0]), default=(0, 0))[0]
+        self._placeholders: Dict[str, List[int]] = {}  # text -> rows in which it was left out
+        loads = self.cells('load') if 'load' in self.columns else []
+        self._are_loads_rounded = all(
+            cell.endswith('000') for cell in loads if len(cell) == 18 and cell.isdecimal())
 
     def need(self, *fields: str) -> None:
         """Raise ConfigError unless these fields have columns, too."""
@@ -71,11 +82,35 @@ class Listing:
     def rows(self) -> Iterator[Tuple[int, Dict[str, str]]]:
         """Go through the rows in which something is used: number, {field: cell that says it}."""
         for row in self._rows:
-            cells = self._used(row)
+            if len(self.problems) >= PROBLEMS_MAX:
+                self.wrong(row.number, '', 'this row and those below were not checked: correct '
+                           'the others first')
+                return
+            cells = self._used(row) if self._fits_header(row) else None
             if cells:
                 yield row.number, cells
             elif cells is not None:
                 self._idle.append(row.number)
+
+    def _fits_header(self, row: Row) -> bool:
+        """Return whether the cells of a row are below their names; else report the row."""
+        width, separator = len(self._head), self._table.separator
+        if not separator or len(row.cells) <= width:
+            return True
+        # Some programs end each row but the header with a separator.
+        if (len(row.cells) <= self._usual_width and not any(row.cells[width:])
+                and not (separator == ',' and self._may_have_decimal_comma(row))):
+            return True
+        self.wrong(row.number, '', f'it has {len(row.cells)} cells and the header has {width}, so '
+                   f'its values may be in the wrong columns: put a value that contains '
+                   f'{separator!r} in quotation marks, or remove the extra {separator!r}')
+        return False
+
+    def _may_have_decimal_comma(self, row: Row) -> bool:
+        """Return whether a whole number is followed by digits, as if 12,5 had been split."""
+        places = [self.columns[field].places[0] for field in _DECIMALS if field in self.columns]
+        return any(row.cells[place].lstrip('-').isdecimal() and row.cells[place + 1].isdecimal()
+                   for place in places)
 
     def _used(self, row: Row) -> Optional[Dict[str, str]]:
         """Return the cells that say something, by field; None if one of them can't be used."""
@@ -88,16 +123,35 @@ class Listing:
                          if place < count and row.cells[place]}
                 if len(found) > 1:
                     self.wrong(row.number, field, 'columns ' + ' and '.join(
-                        f'{letter(place)} ({text!r})' for text, place in found.items())
+                        f'{letter(place)} ({text[:80]!r})' for text, place in found.items())
                         + ' stand below one name: give each a name of its own')
-                cell = next(iter(found), '')
-            if cell and cell not in _NOTHING:
-                used[field] = cell
-                line = cell.replace('\n', ' ') if field in self._lists else cell
-                why = values.trouble(line, field not in self._numbers)
-                if why:
-                    self.wrong(row.number, field, why)
+                cell, place = next(iter(found.items()), ('', places[0]))
+                name = self._head[place]
+                if name and notes_in(name) != notes_in(column.name):
+                    self.wrong(row.number, field, f'its value is in the column {name!r}: keep one '
+                               'of the two columns')
+            if not cell or cell in _NOTHING:
+                continue
+            if len(cell) < 12 and is_placeholder(cell, field):
+                self._placeholders.setdefault(str(cell), []).append(row.number)
+                continue
+            used[field] = unescaped(cell, field)
+            why = self._trouble(cell, field)
+            if why:
+                self.wrong(row.number, field, why)
         return used if len(self.problems) == before else None
+
+    def _trouble(self, cell: str, field: str) -> str:
+        """Return why a cell does not hold what was meant, '' if it may."""
+        is_name = field not in self._numbers
+        if is_name and isinstance(cell, Moment) and field not in _MAY_BE_DATES:
+            return (f'holds the date or time {cell}: a spreadsheet may have converted a name. '
+                    'Format the column as text, and fill it in again')
+        if field == 'load' and self._are_loads_rounded and values.is_rounded_sscc(cell):
+            return (f'{cell} ends in 000 and has a wrong check digit: a spreadsheet took it for a '
+                    'number and lost digits. Format the column as text, and fill it in again')
+        is_list = field in self._lists and '\n' in cell
+        return values.trouble(cell.replace('\n', ' ') if is_list else cell, is_name)
 
     def wrong(self, row: int, field: str, words: str) -> None:
         """Note what is wrong with a cell, or ('') with a whole row."""
@@ -112,6 +166,18 @@ class Listing:
             remarks.append('not used: ' + ', '.join(
                 repr(name) + did_you_mean(name.casefold(), lacking).rstrip('?')
                 for name in self._header.unused))
+        width = len(self._head)
+        beyond = [row.number for row in self._rows if any(row.cells[width:])]
+        if beyond and not self._table.separator:
+            remarks.append(f'not used: cells after column {letter(width - 1)}, which have no name '
+                           f'above them; first row {beyond[0]}')
+        last = max(column.places[0] for column in self.columns.values())
+        short = [row.number for row in self._rows if 1 < len(row.cells) <= last]
+        if short and self._table.separator:
+            remarks.append(f'{len(short)} rows have fewer cells than the header, and are read as '
+                           f'if the last ones were empty; first row {short[0]}')
+        remarks += [f"{text!r} is read as an empty cell, first in row {rows[0]}; write '{text} if "
+                    'it is a name' for text, rows in self._placeholders.items()]
         if self._idle:
             remarks.append(f'{len(self._idle)} rows hold nothing of {what}, first row '
                            f'{self._idle[0]}')

@@ -11,9 +11,11 @@ from zlib import crc32
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.orders import Order, OrderKind
 from robot_swarm_orch.sheets import values
-from robot_swarm_orch.sheets.cells import plain
+from robot_swarm_orch.sheets.cells import Number, plain
+from robot_swarm_orch.sheets.columns import notes_in
 from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import ORDERS
+from robot_swarm_orch.sheets.time_zones import is_unique, zone_in
 from robot_swarm_orch.sheets.writing import Cell
 from robot_swarm_orch.work import pairs_text, read_pairs, Work
 
@@ -30,8 +32,9 @@ _TELLING = {'kind', 'from', 'to', 'places'}  # a row without any of them is no o
 _PARAMETERS = ('parameters', 'pick parameters', 'drop parameters')
 _NUMBERS = frozenset({'priority', 'mass', *_MOMENTS})
 _LISTS = frozenset({'to', 'tools', 'alternates', 'places', 'after'})  # an inspection's `to`
-_NOT_KG = re.compile(r'\b(?:g|t|to|tons?|tonnes?|tonnen|oz|lbs?|pounds?)\b').search
-_PARTS = re.compile(r'\s*[;\n]\s*')
+_NOT_KG = re.compile(r'\b(?:m?g|gram(?:me?)?s?|t|to|tons?|tonnes?|tonnen|oz|lbs?|pounds?)\b'
+                     ).search
+_PARTS = re.compile(r'[;\n]')
 
 
 class Listed(NamedTuple):
@@ -104,10 +107,16 @@ class _Reader:
             for field in ('mass', *_MOMENTS) if field in self._columns}
         if day_first is not None:
             self._styles.update(dict.fromkeys(_MOMENTS, values.Style(day_first)))
+        for field in _MOMENTS.keys() & self._columns.keys():
+            name = self._columns[field].name
+            try:
+                self._styles[field] = self._styles[field]._replace(zone=zone_in(name))
+            except ValueError as error:
+                raise ConfigError(f'{file}: the column {name!r}: {error}') from error
         readers: Dict[str, Callable[[str], Any]] = {
             'kind': values.kind, 'priority': values.priority, 'repeatable': values.yes,
             **dict.fromkeys(_PARAMETERS, read_pairs),
-            'mass': lambda cell: values.number(cell, self._styles['mass']),
+            'mass': self._mass_kg,
             **{field: partial(self._moment_s, field) for field in _MOMENTS}}
         self._readers = {field: readers[field] for field in readers if field in self._columns}
         self._seen: Dict[str, int] = {}  # order id -> its row
@@ -192,6 +201,12 @@ class _Reader:
             self._wrong(row, 'order', f'{order_id} stands in row {first}, too')
         return order_id
 
+    def _mass_kg(self, cell: str) -> float:
+        unit = _NOT_KG(plain(cell.unit)) if isinstance(cell, Number) else None
+        if unit:
+            raise ValueError(f'is formatted as {unit[0]}, and masses are read in kg: convert it')
+        return values.number(cell, self._styles['mass'])
+
     def _moment_s(self, field: str, cell: str) -> float:
         moment = values.moment(cell, self._styles[field], self._now, _MOMENTS[field])
         try:
@@ -210,6 +225,12 @@ class _Reader:
                 'no column has ids, so they are made of the name and the rows: '
                 f'{orders[0].order_id}. A file of this name is placed once; another list needs '
                 'another name, or --ids')
+        for field in _MOMENTS:
+            column = self._columns.get(field)
+            zone = self._styles[field].zone if column else None
+            if column and (zone or notes_in(column.name)):
+                remarks.append(f'{column.name!r} is read in ' + (
+                    f'{zone}, and shown in local time' if zone else 'local time'))
         if orders and 'priority' in self._columns and max(
                 order.priority for order in orders) < 10:
             remarks.append('priorities go from 0 to 255, and higher goes first')
@@ -218,7 +239,7 @@ class _Reader:
 
 def _parts(cell: str) -> Tuple[str, ...]:
     """Return the names in a cell, between semicolons or on lines of their own."""
-    return () if not cell else tuple(filter(None, _PARTS.split(cell)))
+    return () if not cell else tuple(filter(None, map(str.strip, _PARTS.split(cell))))
 
 
 def rows_of(orders: Iterable[Order]) -> List[List[Cell]]:
@@ -233,5 +254,9 @@ def rows_of(orders: Iterable[Order]) -> List[List[Cell]]:
             for order in orders]
 
 
-def _local(time_s: float) -> Optional[datetime]:
-    return datetime.fromtimestamp(time_s) if time_s else None
+def _local(time_s: float) -> Cell:
+    """Return a local time; as text with its offset where that alone would be ambiguous."""
+    if not time_s:
+        return None
+    local = datetime.fromtimestamp(time_s)
+    return local if is_unique(local) else local.astimezone().isoformat(' ')

@@ -11,7 +11,7 @@ from typing import Dict, Iterable, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
-from robot_swarm_orch.sheets.cells import plain
+from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import PLACES
 from robot_swarm_orch.sheets.writing import Cell
@@ -127,7 +127,12 @@ class _Reader:
         """Return where a row says that its place is [m], None if it does not say that."""
         point: List[float] = []
         for axis in _AXES:
-            if axis in cells:
+            cell = cells.get(axis)
+            unit = values.other_unit(cell.unit) if isinstance(cell, Number) else ''
+            if unit:
+                self._listing.wrong(row, axis, f'is formatted as {unit}, and places are read in '
+                                    'metres: convert it')
+            elif axis in cells:
                 try:
                     point.append(values.number(cells[axis], self._style))
                 except ValueError as error:

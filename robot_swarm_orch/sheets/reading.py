@@ -6,13 +6,12 @@ from itertools import islice
 from typing import List
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.cells import Table
+from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS, Known, read_csv
-from robot_swarm_orch.sheets.xlsx_files import read_sheets
 from robot_swarm_orch.spelling import did_you_mean
 
 FILE_MAX_BYTES = 32_000_000
-ROWS_MAX = 20_000
 
 _OTHERS = {b'\xd0\xcf\x11\xe0': 'an old Excel file (.xls), or protected by a password',
            b'mimetypeapplication/vnd.oasis.': 'an OpenDocument file (.ods)'}
@@ -36,13 +35,23 @@ def read_table(path: str, known: Known, sheet: str = '', encoding: str = '') -> 
     if other:
         raise ConfigError(f'{path} is {other}: open it in a spreadsheet and save it as .xlsx')
     if data.startswith(b'PK'):
-        table = _chosen(path, list(read_sheets(path)), known, sheet)
+        table = _chosen(path, _sheets(data, path), known, sheet)
     else:
         table = read_csv(data, path, known, encoding)
     if len(table.rows) > ROWS_MAX:
-        raise ConfigError(f'{path} has {len(table.rows)} rows, and {ROWS_MAX} are read at most: '
-                          'split it')
+        raise ConfigError(f'{path} has more than {ROWS_MAX} rows, and {ROWS_MAX} are read at '
+                          'most: split it')
     return table
+
+
+def _sheets(data: bytes, path: str) -> List[Table]:
+    """Return the sheets of an XLSX file; openpyxl is slow to import, and CSV needs none."""
+    try:
+        from robot_swarm_orch.sheets.xlsx_files import sheets_in
+    except ImportError as error:
+        raise ConfigError(f'reading {path} needs openpyxl and defusedxml: '
+                          f'{pip_install("openpyxl defusedxml")}, or save it as .csv') from error
+    return list(sheets_in(data, path))
 
 
 def _chosen(path: str, tables: List[Table], known: Known, sheet: str) -> Table:

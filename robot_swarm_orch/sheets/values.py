@@ -7,13 +7,15 @@ ValueError says what is wrong with a cell, and how to write it. What may mean tw
 03/04/2026 or 1.234, is settled by the other cells of its column (`style_of`), or not read.
 """
 
-from datetime import datetime, time
+from datetime import datetime, time, timezone, tzinfo
 from functools import lru_cache
+from math import isfinite
 import re
 from typing import Iterable, NamedTuple, Optional
 
 from robot_swarm_orch.orders import OrderKind
-from robot_swarm_orch.sheets.cells import Moment, Number, plain
+from robot_swarm_orch.sheets.cells import CELL_MAX, Moment, Number, plain
+from robot_swarm_orch.sheets.time_zones import is_unique
 
 KINDS = {
     OrderKind.MOVE: 'move transport transfer umlagerung umlagern bewegen transporter deplacer '
@@ -54,13 +56,14 @@ _IN_WORDS = re.compile(
     r'[. -]+(?:de )?(\d{4}|\d\d)\b').match
 _DATE = re.compile(r'(\d{1,4})([./-])(\d{1,2})\2(\d{4}|\d\d)').match
 _TIME = re.compile(r'(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,6}))?)?\s*([ap])?\.?(?:m\.?)?'
-                   r'\s*(?:uhr|h)?(z|[+-]\d\d:?\d\d)?', re.IGNORECASE).fullmatch
+                   r'\s*(?:uhr|h)?(z|utc|gmt|[+-]\d\d:?\d\d)?', re.IGNORECASE).fullmatch
 _NOT_METRES = re.compile(
     r'\b(?:mm|cm|dm|km|ft|feet|foot|inch|inches|zoll|yd|yards|px|pixels?)\b').search
 _BROKEN = re.compile(r'#+|#N/[AD]|#NV|#[¡¿]?[^\W\d]+(?:/0)?[!?]|Err:\d+').fullmatch
 _CONTROL = re.compile(r'[\x00-\x1f\x7f]').search
 _CUT = re.compile(r'\d(?:[.,]\d+)?E\+\d{2,}', re.IGNORECASE).fullmatch
-_CUT_NUMBER = re.compile(r'\d{15}0+').fullmatch
+_EXACT_BELOW = 1e15  # spreadsheets keep 15 digits of a number
+_VALUE_MAX = 100  # characters of a number or a date
 
 
 class Style(NamedTuple):
@@ -68,6 +71,7 @@ class Style(NamedTuple):
 
     day_first: Optional[bool] = None
     decimal: Optional[str] = None
+    zone: Optional[tzinfo] = None  # of dates and times; None: local time
 
 
 def yes(cell: str) -> bool:
@@ -82,7 +86,7 @@ def style_of(cells: Iterable[str]) -> Style:
     """Return how a column writes dates and numbers, by the cells that can mean one thing only."""
     firsts, decimals = set(), set()
     for cell in cells:
-        if not cell or isinstance(cell, (Number, Moment)):
+        if not cell or len(cell) > _VALUE_MAX or isinstance(cell, (Number, Moment)):
             continue
         date = _DATE(cell)
         if date and len(date[1]) < 3 and date[2] != '.' and max(int(date[1]), int(date[3])) > 12:
@@ -97,16 +101,28 @@ def style_of(cells: Iterable[str]) -> Style:
 
 def trouble(cell: str, is_name: bool) -> str:
     """Return why a cell does not say what was meant in it, '' if it may."""
+    size_max = CELL_MAX if is_name else _VALUE_MAX
+    if len(cell) > size_max:
+        return f'has {len(cell)} characters, and {size_max} are read at most: shorten it'
+    if cell == '#NONE!':
+        return ('has a formula that was never calculated: mend its formula, or recalculate all '
+                '(Ctrl+Alt+F9 in Excel, Ctrl+Shift+F9 in LibreOffice) and save the file')
     if is_name and not cell.isprintable() and _CONTROL(cell):
         return f'{cell!r} holds a sign that no name has, such as a line break: type it again'
     if cell[0] in '#E' and _BROKEN(cell):
         return (f'shows {cell}: mend its formula or make the column wider, then save the file in '
                 'a spreadsheet')
-    if is_name and cell[0].isdigit() and (
-            _CUT(cell) or isinstance(cell, Number) and _CUT_NUMBER(cell)):
+    if is_name and (_CUT(cell) or isinstance(cell, Number) and abs(cell.value) >= _EXACT_BELOW):
         return (f'shows {cell}: a spreadsheet took it for a number and lost digits. Format the '
                 'column as text, and fill it in again')
     return ''
+
+
+def is_rounded_sscc(cell: str) -> bool:
+    """Return whether a text is 18 digits that end in 000, with a wrong GS1 check digit."""
+    return (len(cell) == 18 and cell.isdecimal() and cell.endswith('000')
+            and sum(int(digit) * (1 if place % 2 else 3) for place, digit in enumerate(cell)) % 10
+            != 0)
 
 
 def number(cell: str, style: Style) -> float:
@@ -126,7 +142,10 @@ def number(cell: str, style: Style) -> float:
     if digits.count(decimal) > 1:
         decimal = '.' if decimal == ',' else ','
     whole, _, part = digits.partition(decimal)
-    return float(f'{re.sub("[.,]", "", whole)}.{part or 0}{found[2] or ""}')
+    value = float(f'{re.sub("[.,]", "", whole)}.{part or 0}{found[2] or ""}')
+    if not isfinite(value):
+        raise ValueError(f'{cell!r} is too large')
+    return value
 
 
 def moment(cell: str, style: Style, now: datetime,
@@ -136,6 +155,20 @@ def moment(cell: str, style: Style, now: datetime,
 
     otherwise: time of a date alone, None if it needs one. A time alone is that of today.
     """
+    try:
+        written = _written(cell, style, now.astimezone(style.zone) if style.zone else now,
+                           otherwise)
+        written = written.replace(tzinfo=written.tzinfo or style.zone)
+        if not is_unique(written):
+            raise ValueError(f'{cell!r} occurs twice, or not at all, as daylight saving time '
+                             'changes then: write it with its offset, such as +01:00')
+        return datetime.fromtimestamp(written.timestamp()) if written.tzinfo else written
+    except (OverflowError, OSError) as error:
+        raise ValueError(f'{cell!r} must lie in 1970 to 2038') from error
+
+
+def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) -> datetime:
+    """Return the date and time in a cell, with a time zone only if the cell has one."""
     if isinstance(cell, Moment):
         date = cell.value if cell.has_date else now
         return _complete(cell, date, cell.value.time() if cell.has_time else otherwise)
@@ -178,12 +211,13 @@ def _complete(cell: str, date: datetime, clock: Optional[time]) -> datetime:
     return datetime.combine(date, clock)
 
 
-def _zoned(local: datetime, zone: str) -> datetime:
-    """Return the local time of a moment that was told with its zone."""
+def _zoned(clock: datetime, zone: str) -> datetime:
+    """Return a date and time with the zone that is written behind it, if any."""
     if not zone:
-        return local
-    zone = '+00:00' if zone in 'zZ' else f'{zone[:3]}:{zone[-2:]}'
-    return datetime.fromisoformat(local.isoformat() + zone).astimezone().replace(tzinfo=None)
+        return clock
+    if zone.lower() in ('z', 'utc', 'gmt'):
+        return clock.replace(tzinfo=timezone.utc)
+    return datetime.fromisoformat(f'{clock.isoformat()}{zone[:3]}:{zone[-2:]}')
 
 
 def _date(cell: str, found: 're.Match[str]', style: Style) -> datetime:

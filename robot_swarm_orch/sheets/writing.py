@@ -11,7 +11,7 @@ from typing import Callable, Dict, Iterable, List, Sequence, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.installing import pip_install
-from robot_swarm_orch.sheets.cells import guarded
+from robot_swarm_orch.sheets.cells import escaped, guarded, NAME_FIELDS
 
 Cell = Union[str, int, float, datetime, None]
 """What can be written: text, a number, a local time, nothing."""
@@ -31,9 +31,15 @@ def check_name(path: str) -> None:
 def write_table(path: str, names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> None:
     """Write a table with a header into a new file, as CSV or XLSX by its name."""
     check_name(path)
-    data = _FORMS[Path(path).suffix.lower()](names, rows)
+    data = _FORMS[Path(path).suffix.lower()](names, (_escaped(names, row) for row in rows))
     with open(path, 'xb') as file:
         file.write(data)
+
+
+def _escaped(names: Sequence[str], row: Sequence[Cell]) -> List[Cell]:
+    """Return a row in which no name would be read back as a placeholder such as NULL."""
+    return [escaped(cell, name) if isinstance(cell, str) and name in NAME_FIELDS else cell
+            for name, cell in zip(names, row)] + list(row[len(names):])
 
 
 def _csv(names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> bytes:

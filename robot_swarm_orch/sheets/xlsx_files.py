@@ -1,256 +1,239 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reads the sheets of an XLSX file (ISO/IEC 29500), as Excel and LibreOffice write them.
+Reads the sheets of an XLSX file (ISO/IEC 29500) with openpyxl.
 
-A sheet is a plain XML file, and its cells are all that is wanted. openpyxl, which writes our
-files, needs five times as long for them, and does not tell merged and hidden cells where it reads
-fast.
+openpyxl decodes the workbook, its strings and its cells. It gets them element by element from
+`xlsx_archive.py` instead of through `load_workbook`, which has no limits, makes an object of each
+empty cell, and in its streaming mode reports neither merged cells, hidden rows, nor whether a
+value is the result of a formula.
 """
 
-from datetime import datetime, timedelta
-from functools import partial
-import re
-from typing import Callable, Dict, Iterator, List, Optional, Tuple
-from xml.etree import ElementTree
+from datetime import date, datetime, time
+from io import BytesIO
+from typing import Any, Dict, Iterator, List, Tuple
+import warnings
+from xml.etree.ElementTree import Element, ParseError
 from zipfile import BadZipFile, ZipFile
 import zlib
 
+from openpyxl.cell.text import Text
+from openpyxl.reader.excel import ExcelReader
+from openpyxl.utils.cell import coordinate_to_tuple, range_boundaries
+from openpyxl.utils.escape import unescape
+from openpyxl.worksheet._reader import FORMULA_TAG, VALUE_TAG, WorkSheetParser
+from openpyxl.xml.constants import SHARED_STRINGS
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.cells import Moment, Number, Row, Table
+from robot_swarm_orch.sheets.cells import COLUMNS_MAX, letter, Moment, Row, ROWS_MAX, Table
+from robot_swarm_orch.sheets.number_formats import plain_number, Show, show_of
+from robot_swarm_orch.sheets.xlsx_archive import Archive, TooLarge, UNPACKED_MAX_BYTES
 from robot_swarm_orch.spelling import composed
 
-UNPACKED_MAX_BYTES = 64_000_000
-"""What the parts of a file that are read may come to: a few kB can unpack to gigabytes."""
-COLUMNS_MAX = 256
+__all__ = ['COLUMNS_MAX', 'NO_RESULT', 'read_sheets', 'sheets_in', 'UNPACKED_MAX_BYTES']
+
 NO_RESULT = '#NONE!'
 """What a cell says whose formula nobody has calculated, as in files that programs write."""
+CELLS_MAX = 1_000_000
+CHARACTERS_MAX = 32_000_000
+"""Limits for all sheets together; a shared or merged text counts in each cell that shows it."""
 
-_DATES = {*range(14, 23), *range(27, 37), *range(45, 48), *range(50, 59)}  # numFmtId, built in
-_TOKEN = re.compile(r'"([^"]*)"|\\(.)|\[[^]]*\]|[_*].|([-+() ])|(.)', re.DOTALL)
-_ESCAPED = re.compile('_x([0-9A-Fa-f]{4})_')
+_STYLES_MAX = 200_000
 _TRUE = ('1', 'true')
-_Show = Callable[[str], str]
+_Rows = List[Tuple[int, List[str]]]
 
 
 def read_sheets(path: str) -> Iterator[Table]:
     """Return the sheets that people see, in their order; ConfigError for what is no such file."""
+    with open(path, 'rb') as file:
+        return sheets_in(file.read(UNPACKED_MAX_BYTES), path)
+
+
+def sheets_in(data: bytes, file: str) -> Iterator[Table]:
+    """Return the visible sheets in the bytes of a file, each cut off after ROWS_MAX + 1 rows."""
     try:
-        with ZipFile(path) as archive:
-            yield from _Workbook(archive).tables()
-    except (BadZipFile, ElementTree.ParseError, KeyError, IndexError, ValueError, OverflowError,
-            EOFError, NotImplementedError, RuntimeError, zlib.error) as error:
-        raise ConfigError(f'{path} is no XLSX file, or a damaged one ({error}): open it in a '
-                          'spreadsheet and save it as .xlsx') from error
+        with Archive(data) as archive, warnings.catch_warnings():
+            warnings.simplefilter('ignore')  # about what openpyxl could not write back
+            return iter(list(_Workbook(archive).tables()))
+    except TooLarge as error:
+        raise ConfigError(f'{file} {error}: delete empty rows and other sheets, or split it'
+                          ) from error
+    except (BadZipFile, ParseError, LookupError, ValueError, TypeError, AttributeError, OSError,
+            OverflowError, EOFError, RuntimeError, zlib.error) as error:
+        raise ConfigError(f'{file} is no XLSX file, or a damaged one ({str(error)[:200]}): open '
+                          'it in a spreadsheet and save it as .xlsx') from error
 
 
 class _Workbook:
     """The parts of a file that lead to its cells."""
 
-    def __init__(self, archive: ZipFile):
+    def __init__(self, archive: Archive):
         """Read what all sheets share."""
-        self._archive, self._left = archive, UNPACKED_MAX_BYTES
-        home = next(target for target in self._targets('').values()
-                    if target.endswith('workbook.xml'))
-        self._book = self._part(home)
-        self._parts = self._targets(home)
-        settings = self._book.find('{*}workbookPr')
-        is_1904 = settings is not None and settings.get('date1904') in _TRUE
-        self._epoch = datetime(1904, 1, 1) if is_1904 else datetime(1899, 12, 30)
-        self._texts = [_text(item) for item in self._shared('sharedStrings.xml')]
+        self._archive = archive
+        self._cells_left, self._characters_left = float(CELLS_MAX), CHARACTERS_MAX
+        empty = BytesIO()
+        ZipFile(empty, 'w').close()
+        reader = ExcelReader(empty, read_only=True, keep_links=False)
+        reader.archive = archive
+        reader.read_manifest()
+        reader.read_workbook()
+        self._book, self._epoch = reader.parser, reader.wb.epoch
+        # Programs that cannot calculate store 0 as each result, and ask for a calculation.
+        self._is_uncalculated = any(
+            element.tag.endswith('}calcPr') and (
+                element.get('fullCalcOnLoad') in _TRUE or element.get('calcOnSave') in (
+                    '0', 'false'))
+            for _, element in archive.elements(self._book.workbook_part_name, 1))
+        strings = reader.package.find(SHARED_STRINGS)
+        self._parser = WorkSheetParser(
+            None, self._strings(strings.PartName[1:]) if strings else [], data_only=True)
         self._shows = self._formats()
 
     def tables(self) -> Iterator[Table]:
         """Return each sheet that is not hidden."""
-        for sheet in self._book.iterfind('{*}sheets/{*}sheet'):
-            link = next(value for key, value in sheet.items() if key.endswith('}id'))
-            if sheet.get('state', 'visible') == 'visible' and '/worksheets/' in self._parts[link]:
-                yield self._table(sheet.get('name', ''), self._part(self._parts[link]))
+        for sheet, link in self._book.find_sheets():
+            if sheet.state in ('visible', None) and link.Type.endswith('/worksheet'):
+                yield self._table(sheet.name, link.target)
 
-    def _part(self, name: str) -> ElementTree.Element:
-        """Return a part as a tree, unless it is too big."""
-        self._left -= self._archive.getinfo(name).file_size
-        if self._left < 0:
-            raise ConfigError(
-                f'{self._archive.filename} unpacks to more than {UNPACKED_MAX_BYTES // 10 ** 6} '
-                'MB: delete empty rows and other sheets, or split it')
-        data = self._archive.read(name)
-        if b'<!DOCTYPE' in data[:1000]:
-            raise ValueError('a part has a document type')
-        return ElementTree.fromstring(data)
+    def _strings(self, part: str) -> List[str]:
+        """Return the shared strings."""
+        texts: List[str] = []
+        for _, item in self._archive.elements(part, 1) if part in self._archive.NameToInfo else ():
+            if len(texts) == CELLS_MAX:
+                raise TooLarge(f'has more than {CELLS_MAX:,} texts')
+            is_plain = len(item) == 1 and item[0].tag.endswith('}t')
+            texts.append((item[0].text or '') if is_plain else Text.from_tree(item).content)
+        return texts
 
-    def _targets(self, name: str) -> Dict[str, str]:
-        """Return the parts that a part refers to, by their ids."""
-        folder, _, file = name.rpartition('/')
-        links = self._part(f'{folder}/_rels/{file}.rels'.lstrip('/'))
-        return {link.get('Id', ''): _joined(folder, link.get('Target', '')) for link in links}
+    def _formats(self) -> List[Show]:
+        """Return for each style how it shows a number; fonts and fills are not looked at."""
+        part = next((link.target for link in _links(self._book)
+                     if link.Type.endswith('/styles')), None)
+        codes: Dict[int, str] = {}
+        ids: List[int] = []
+        for parent, item in self._archive.elements(part, 2) if part else ():
+            if parent == 'numFmts':
+                codes[int(item.get('numFmtId', 0))] = item.get('formatCode', '')
+            elif parent == 'cellXfs':
+                ids.append(int(item.get('numFmtId', 0)))
+            if len(ids) + 100 * len(codes) > _STYLES_MAX:
+                raise TooLarge('has too many cell formats')
+        shows = {number: show_of(number, codes.get(number), self._epoch) for number in set(ids)}
+        return [shows[number] for number in ids]
 
-    def _shared(self, name: str) -> List[ElementTree.Element]:
-        """Return what stands in a part that a workbook may lack."""
-        found = [part for part in self._parts.values() if part.endswith(f'/{name}')]
-        return list(self._part(found[0])) if found else []
-
-    def _formats(self) -> List[_Show]:
-        """Return for each style how it shows a number."""
-        parts = {part.tag.rpartition('}')[2]: part for part in self._shared('styles.xml')}
-        codes = {code.get('numFmtId'): code.get('formatCode', '')
-                 for code in parts.get('numFmts', ())}
-        return [self._format(style.get('numFmtId', '0'), codes)
-                for style in parts.get('cellXfs', ())]
-
-    def _format(self, number: str, codes: Dict[Optional[str], str]) -> _Show:
-        tokens = _TOKEN.findall(codes.get(number, '').split(';')[0])
-        signs = ''.join(token[3] for token in tokens).lower()
-        if signs != 'general' and re.search('[dmyhs]', signs) or (
-                number not in codes and int(number) in _DATES):
-            return partial(_date, self._epoch, not signs or re.search('[hs]', signs) is not None)
-        if signs and not signs.strip('0#') and (
-                signs.count('0') > 1 or any(''.join(token[:3]) for token in tokens)):
-            return partial(_masked, tokens)
-        return _number
-
-    def _table(self, name: str, sheet: ElementTree.Element) -> Table:
+    def _table(self, name: str, part: str) -> Table:
         """Return the rows of a sheet in which something stands."""
-        space = sheet.tag[:sheet.tag.index('}') + 1]
-        read, rows, hidden = _Cells(space, self._texts, self._shows), [], []
+        rows: _Rows = []
+        merges, hidden, cut = [], [], []
         number = 0
-        for row in sheet.find(f'{space}sheetData') or ():
-            number = int(row.get('r') or number + 1)
-            cells = read.cells_of(row)
-            if any(cells):
-                rows.append((number, cells))
-                if row.get('hidden') in _TRUE:
-                    hidden.append(number)
-        _spread(rows, [merge.get('ref', '') for merge in sheet.iterfind('{*}mergeCells/*')])
+        for parent, element in self._archive.elements(part, 2):
+            if parent == 'mergeCells':
+                self._count(1, 0)
+                merges.append(element.get('ref', ''))
+            elif parent == 'sheetData':
+                number = int(element.get('r') or number + 1)
+                cells = self._cells(element) if any(map(len, element)) else []
+                if len(cells) > COLUMNS_MAX:
+                    cut.append(number)
+                if any(cells[:COLUMNS_MAX]):
+                    rows.append((number, cells[:COLUMNS_MAX]))
+                    if element.get('hidden') in _TRUE:
+                        hidden.append(number)
+                if len(rows) > ROWS_MAX:
+                    break
+        self._spread(rows, merges)
         remarks = []
         if hidden:
             remarks.append(f'{len(hidden)} rows are hidden in the file, as by a filter, and are '
                            f'read all the same: the first is row {hidden[0]}')
+        if cut:
+            remarks.append(f'columns after {letter(COLUMNS_MAX - 1)} are not read, and row '
+                           f'{cut[0]} has something there')
         return Table(tuple(Row(number, tuple(cells)) for number, cells in rows), name,
                      tuple(remarks))
 
-
-class _Cells:
-    """Reads the cells of rows."""
-
-    def __init__(self, space: str, texts: List[str], shows: List[_Show]):
-        """Know the file's texts and formats; space: namespace of the tags."""
-        self._value, self._inline, self._formula = (f'{space}{tag}' for tag in ('v', 'is', 'f'))
-        self._texts, self._shows = texts, shows
-        self._columns: Dict[str, int] = {}  # letters -> number, from 0
-
-    def cells_of(self, row: ElementTree.Element) -> List[str]:
-        """Return the texts of a row's cells, from column A on."""
+    def _cells(self, row: Element) -> List[str]:
+        """Return the texts of a row from column A on; one more than COLUMNS_MAX at most."""
         cells: List[str] = []
+        column = -1
         for cell in row:
             reference = cell.get('r')
-            column = self._column(reference) if reference else len(cells)
-            if column >= COLUMNS_MAX:
-                break
-            if column > len(cells):
-                cells += [''] * (column - len(cells))
-            cells.append(self._read(cell))
+            column = coordinate_to_tuple(reference)[1] - 1 if reference else column + 1
+            if len(cell) or column < COLUMNS_MAX:
+                cells += [''] * (min(column, COLUMNS_MAX) + 1 - len(cells))
+            if len(cell) and column < COLUMNS_MAX:
+                cells[column] = self._shown(cell)
+                self._count(1, len(cells[column]))
+        self._count(len(cells) / 32, 0)
         return cells
 
-    def _column(self, reference: str) -> int:
-        letters = reference.rstrip('0123456789')
-        column = self._columns.get(letters)
-        if column is None:
-            column = -1
-            for sign in letters:
-                column = 26 * (column + 1) + ord(sign) - 65
-            self._columns[letters] = column
-        return column
+    def _shown(self, cell: Element) -> str:
+        """Return the text that a cell shows. A bad value spoils its cell, not the workbook."""
+        if cell.find(FORMULA_TAG) is not None and cell.get('t') != 'inlineStr':
+            result = cell.findtext(VALUE_TAG)
+            if (result in (None, '', '0') if self._is_uncalculated
+                    else not result and cell.get('t') != 'str'):
+                return NO_RESULT
+        try:
+            parsed = self._parser.parse_cell(cell)
+            return self._text_of(parsed['value'], parsed['style_id'] or 0)
+        except (ValueError, OverflowError):
+            return '#VALUE!'
 
-    def _read(self, cell: ElementTree.Element) -> str:
-        """Return the text that a cell shows."""
-        kind, value = cell.get('t', 'n'), cell.findtext(self._value)
-        if kind == 's' and value:
-            return self._texts[int(value)]
-        if kind == 'inlineStr':
-            inline = cell.find(self._inline)
-            return '' if inline is None else _text(inline)
-        if not value:
-            return '' if kind == 'str' or cell.find(self._formula) is None else NO_RESULT
-        if kind == 'n':
-            style = int(cell.get('s', 0))
-            return self._shows[style](value) if style < len(self._shows) else _number(value)
-        if kind == 'd':
-            return Moment(datetime.fromisoformat(value.rstrip('Z')), has_time='T' in value)
-        return ('FALSE', 'TRUE')[value in _TRUE] if kind == 'b' else _unescaped(value)
+    def _text_of(self, value: Any, style: int) -> str:
+        """Return the text for a value of openpyxl's."""
+        if isinstance(value, str):
+            return composed(unescape(value) if '_x' in value else value)
+        if value is None or isinstance(value, bool):
+            return '' if value is None else str(value).upper()
+        if isinstance(value, (int, float)):
+            show = self._shows[style] if 0 <= style < len(self._shows) else plain_number
+            return show(float(value))
+        if isinstance(value, datetime):
+            return Moment(value)
+        if isinstance(value, date):
+            return Moment(datetime.combine(value, time()), has_time=False)
+        if isinstance(value, time):
+            return Moment(datetime.combine(self._epoch, value), has_date=False)
+        return str(value)  # a duration
 
+    def _count(self, cells: float, characters: int) -> None:
+        """Count what is kept in memory; raises TooLarge."""
+        self._cells_left -= cells
+        self._characters_left -= characters
+        if self._cells_left < 0 or self._characters_left < 0:
+            raise TooLarge(f'has more than {CELLS_MAX:,} cells or {CHARACTERS_MAX:,} characters')
 
-def _text(item: ElementTree.Element) -> str:
-    """Return the text of an item, whatever its fonts; how it is pronounced is left out."""
-    if len(item) == 1 and not len(item[0]):
-        return _unescaped(item[0].text or '')
-    return _unescaped(''.join(
-        piece.text or '' for part in item if not part.tag.endswith(('}rPh', '}phoneticPr'))
-        for piece in ([part] if part.tag.endswith('}t') else part.iterfind('{*}t'))))
-
-
-def _unescaped(text: str) -> str:
-    return composed(_ESCAPED.sub(lambda found: chr(int(found[1], 16)), text) if '_x' in text
-                    else text)
-
-
-def _joined(folder: str, target: str) -> str:
-    """Return the path of a part that another one in a folder refers to."""
-    if target.startswith('/'):
-        return target[1:]
-    return f'{folder}/{target}'.lstrip('/')
-
-
-def _number(written: str) -> str:
-    """Return a number without a format; spreadsheets show fifteen digits at most."""
-    if written.isdigit():
-        return Number(written, float(written))
-    value = float(written)
-    return Number(f'{value:.15g}', value)
-
-
-def _date(epoch: datetime, has_time: bool, written: str) -> str:
-    """Return a moment; it is counted in days, and what is less than one is a time of day."""
-    days = float(written)
-    value = epoch + timedelta(milliseconds=round(days * 86_400_000))
-    return Moment(value, days >= 1.0, has_time and days < 1.0 or days % 1.0 > 0.0 or has_time)
+    def _spread(self, rows: _Rows, merges: List[str]) -> None:
+        """Write what merged cells show into each of them."""
+        at = dict(rows)
+        width = max((len(cells) for _, cells in rows), default=0)
+        left = width * len(rows)
+        for merge in merges:
+            west, top, east, bottom = _corners(merge)
+            shown = at[top][west] if top in at and west < len(at[top]) else ''
+            if not shown:
+                continue
+            columns = range(west, min(east + 1, width))
+            numbers = range(top, bottom + 1) if bottom - top < len(at) else at
+            self._count(len(numbers) / 32, 0)
+            for number in [number for number in numbers
+                           if number in at and top <= number <= bottom]:
+                left -= len(columns)
+                if left < 0:
+                    raise ValueError('merged cells lie on each other')
+                self._count(len(columns) / 32, len(columns) * len(shown))
+                cells = at[number]
+                cells += [''] * (columns.stop - len(cells))
+                cells[west:columns.stop] = [shown] * len(columns)
 
 
-def _masked(tokens: List[Tuple[str, ...]], written: str) -> str:
-    """Return a number in a format such as 000 or "PAL-"0000."""
-    value = float(written)
-    digits, shown, places = f'{abs(value):.0f}', '', sum(bool(token[3]) for token in tokens)
-    for quoted, escaped, literal, sign in reversed(tokens):
-        if sign:
-            places -= 1
-            taken = digits if not places else digits[-1:]
-            digits = digits[:-1]
-            shown = (taken or sign.replace('#', '')) + shown
-        else:
-            shown = quoted + escaped + literal + shown
-    return Number(f'-{shown}' if value < 0 else shown, value)
+def _links(book: Any) -> List[Any]:
+    """Return the relationships of a workbook; openpyxl 3.1.3 changed how it holds them."""
+    links = book.rels
+    return list(links.values() if isinstance(links, dict) else links.Relationship)
 
 
-def _spread(rows: List[Tuple[int, List[str]]], merges: List[str]) -> None:
-    """Write what merged cells show into each of them."""
-    at = dict(rows)
-    width = max((len(cells) for _, cells in rows), default=0)
-    left = width * len(rows)
-    column_of = _Cells('', [], [])._column
-    for merge in merges:
-        first, _, last = merge.partition(':')
-        (top, bottom), (west, east) = (
-            sorted(int(re.sub('[A-Z]', '', corner)) for corner in (first, last or first)),
-            sorted(column_of(corner) for corner in (first, last or first)))
-        shown = at[top][west] if top in at and west < len(at[top]) else ''
-        if not shown:
-            continue
-        columns = range(west, min(east + 1, width))
-        for number in at.keys() & range(top, bottom + 1) if bottom - top < len(at) else [
-                number for number in at if top <= number <= bottom]:
-            left -= len(columns)
-            if left < 0:
-                raise ValueError('merged cells lie on each other')
-            cells = at[number]
-            cells += [''] * (columns.stop - len(cells))
-            cells[west:columns.stop] = [shown] * len(columns)
+def _corners(reference: str) -> Tuple[int, int, int, int]:
+    """Return first column (from 0), first row, last column and last row of a range."""
+    x0, y0, x1, y1 = range_boundaries(reference)
+    return min(x0, x1) - 1, min(y0, y1), max(x0, x1) - 1, max(y0, y1)
