@@ -9,6 +9,9 @@ from typing import Any, Union
 
 from robot_swarm_orch.errors import ConfigError
 
+TEXT_BYTES_MAX = 64_000_000
+"""Size limit of a text file; a site of 100,000 nodes has about 10 MB."""
+
 _SHOWN_AT_MOST = 40
 _NO_TEXT = re.compile(rb'[\x00-\x08\x0e-\x1f]').search
 
@@ -22,9 +25,13 @@ def read_text(path: Union[str, Path], what: str) -> str:
     """
     path = Path(path)
     try:
-        data = path.read_bytes()
+        with path.open('rb') as file:
+            data = file.read(TEXT_BYTES_MAX + 1)
     except OSError as error:
         raise ConfigError(f'cannot read the {what} {path}: {error.strerror}') from error
+    if len(data) > TEXT_BYTES_MAX:
+        raise ConfigError(f'the {what} {path} is larger than {TEXT_BYTES_MAX // 10 ** 6} MB: '
+                          'check that it is the right file')
     try:
         return decoded(data)
     except UnicodeDecodeError as error:
@@ -47,8 +54,11 @@ def as_number(written: Any) -> float:
     """Return the number that a file means; TypeError or ValueError where it is none."""
     if isinstance(written, bool):
         raise TypeError('yes and no are no numbers')
-    # Text documents and web pages have a minus of their own.
-    return float(written.replace('\u2212', '-') if isinstance(written, str) else written)
+    try:
+        # Text documents and web pages have a minus of their own.
+        return float(written.replace('\u2212', '-') if isinstance(written, str) else written)
+    except OverflowError as error:
+        raise ValueError('the number is too large') from error
 
 
 def _advice(data: bytes, at: int) -> str:

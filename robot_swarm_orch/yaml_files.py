@@ -16,6 +16,9 @@ stand in it, by a *form* that mirrors the file:
 *A key that stands twice* in one mapping is refused: YAML forbids it, parsers do not notice, and
 the earlier value would be lost without a word.
 
+*Limits.* Nesting, the number of values and what aliases expand to are bounded. Whoever walks or
+prints the result sees each alias expanded, so ten nested ones could stand for a billion values.
+
 Values are made straight from the parser's events, without a tree of nodes between: that, and
 libyaml's parser where it is there, reads a site twenty times as fast as PyYAML's safe loader.
 """
@@ -33,6 +36,12 @@ from yaml.events import (
     AliasEvent, MappingEndEvent, ScalarEvent, SequenceEndEvent, SequenceStartEvent,
     StreamEndEvent)
 
+DEPTH_MAX = 64
+VALUES_MAX = 5_000_000
+ALIASED_MAX = 1_000_000
+"""What all aliases together may expand to: each value counts 1, and each character of it 1."""
+
+_TYPED_MAX = 1000  # longer unquoted text is no number or date; converting it takes quadratic time
 _Parser = getattr(yaml, 'CSafeLoader', yaml.SafeLoader)
 _TAG = 'tag:yaml.org,2002:'
 _LISTS = (None, '!', f'{_TAG}seq',
@@ -47,7 +56,8 @@ _SIXTIES = re.compile(r'[-+]?\d[\d_]*:[\d:.]*').fullmatch
 # Blanks that only look like blanks, as copied from a web page or a text document, where YAML wants
 # plain ones: before and behind what is written.
 _ODD_BLANKS = re.compile(
-    '(?m)^[ \u00a0\u202f]+|(?<=[-:,[{])[\u00a0\u202f]+|[\u00a0\u202f]+(?=[]},:#\r]|$)')
+    '(?m)^[ \u00a0\u202f]+|(?<=[-:,[{])[\u00a0\u202f]+'
+    '|(?<![\u00a0\u202f])[\u00a0\u202f]+(?=[]},:#\r]|$)')
 _QUOTED = re.compile('[“„”](.*)[”“]|[‘‚’](.*)[’‘]|«(.*)»|»(.*)«', re.DOTALL).fullmatch
 
 
@@ -92,6 +102,10 @@ class _Reader:
         """Read from a function that returns the next event."""
         self._next = next_event
         self._anchors = {}  # name -> event of a scalar, or value of a list or mapping
+        self._extents = {}  # name -> (size, levels) of its value, once that is complete
+        self._values = self._aliased = 0
+        self._size = 0  # of all values so far, with aliases expanded
+        self._depth = self._deepest = 0
 
     def document(self, form):
         """Return the only document of the text, None if there is none."""
@@ -108,15 +122,16 @@ class _Reader:
     def _value(self, event, form):
         """Return the value that begins with an event."""
         kind = type(event)
+        self._values += 1
+        if self._values > VALUES_MAX:
+            raise _wrong(f'the file has more than {VALUES_MAX:,} values: split it', event)
         if kind is AliasEvent:
-            if event.anchor not in self._anchors:
-                raise _wrong(f'*{event.anchor} stands for nothing: no &{event.anchor} before',
-                             event)
-            event = self._anchors[event.anchor]
-            return _scalar(event, form) if type(event) is ScalarEvent else event
+            return self._alias(event, form)
         if kind is ScalarEvent:
+            self._size += 1 + len(event.value)
             if event.anchor is not None:
                 self._anchors[event.anchor] = event
+                self._extents[event.anchor] = 1 + len(event.value), 0
             return _scalar(event, form)
         is_list = kind is SequenceStartEvent
         if event.tag not in (_LISTS if is_list else _MAPPINGS):
@@ -124,8 +139,42 @@ class _Reader:
         value = [] if is_list else {}
         if event.anchor is not None:
             self._anchors[event.anchor] = value
+            self._extents.pop(event.anchor, None)
+        size, deepest = self._size, self._deepest
+        self._size += 1
+        self._depth = self._deepest = self._depth + 1
+        self._reach(self._depth, event)
         (self._fill_list if is_list else self._fill_mapping)(value, form)
+        self._depth -= 1
+        if event.anchor is not None and self._anchors[event.anchor] is value:
+            self._extents[event.anchor] = self._size - size, self._deepest - self._depth
+        self._reach(deepest, event)
         return value
+
+    def _alias(self, event, form):
+        """Return the value of an alias, which counts towards the limits as if written out."""
+        name = event.anchor
+        if name not in self._anchors:
+            raise _wrong(f'*{name} stands for nothing: no &{name} before', event)
+        if name not in self._extents:
+            raise _wrong(f'*{name} is inside the value that it refers to: remove it', event)
+        size, levels = self._extents[name]
+        self._size += size
+        self._aliased += size
+        if self._aliased > ALIASED_MAX:
+            raise _wrong(f'aliases such as *{name} expand to more than {ALIASED_MAX:,} '
+                         'characters: use fewer, and do not nest them', event)
+        self._reach(self._depth + levels, event)
+        value = self._anchors[name]
+        return _scalar(value, form) if type(value) is ScalarEvent else value
+
+    def _reach(self, depth, event):
+        """Record a level of nesting; raise if it is too deep."""
+        if depth > self._deepest:
+            self._deepest = depth
+        if depth > DEPTH_MAX:
+            raise _wrong(f'lists and mappings are nested more than {DEPTH_MAX} levels deep: '
+                         'check the brackets and the indentation', event)
 
     def _fill_list(self, items, form):
         first = form if type(form) is tuple else ()
@@ -146,8 +195,8 @@ class _Reader:
             if not isinstance(key, Hashable):
                 raise _wrong('a list or mapping can be no key', event)
             if key in lines:
-                raise _wrong(f'the key {event.value!r} stands twice, first in line '
-                             f'{lines[key] + 1}', event)
+                raise _wrong(f'the key {getattr(event, "value", key)!r} stands twice, first in '
+                             f'line {lines[key] + 1}', event)
             lines[key] = event.start_mark.line
             mapping[key] = self._value(self._next(), forms.get(key, rest))
         if merged:
@@ -189,7 +238,9 @@ def _scalar(event, form):
     try:
         return _value_of(text) if is_plain else _made(text, event.tag)
     except ValueError as error:  # a date that is none
-        raise _wrong(f'{text!r}: {error}', event) from error
+        raise _wrong(f'{text[:80]!r}: {error}', event) from error
+    except (LookupError, AttributeError, OverflowError) as error:  # such as `!!bool maybe`
+        raise _wrong(f'{text[:80]!r} is not a valid {event.tag or "value"}', event) from error
 
 
 @lru_cache(maxsize=4096)
@@ -204,6 +255,8 @@ def _value_of(text: str):
 
 def _tag_of(text: str) -> Optional[str]:
     """Return the tag of what YAML 1.1 takes unquoted text for, None for text."""
+    if len(text) > _TYPED_MAX:
+        return None
     for tag, pattern in yaml.SafeLoader.yaml_implicit_resolvers.get(text[:1], ()):
         if pattern.match(text):
             return tag if tag in _SCALARS else None
@@ -211,6 +264,8 @@ def _tag_of(text: str) -> Optional[str]:
 
 
 def _made(text: str, tag: str):
+    if len(text) > _TYPED_MAX and tag in (f'{_TAG}int', f'{_TAG}float'):
+        raise ValueError('the number is too long')
     return _SCALARS[tag](_MAKER, yaml.ScalarNode(tag, text))
 
 
@@ -218,7 +273,7 @@ def _text_before(text: str, tag: str) -> str:
     """Return the name that a log may have for what YAML 1.1 takes for a value."""
     try:
         return str(_made(text, tag))
-    except ValueError:  # a date that is none
+    except (ValueError, OverflowError):  # a date that is none
         return text
 
 

@@ -95,7 +95,8 @@ def _add_reading(act):
         'goals storage and stations in turns')
     add('--robots', type=a_count, default=0, metavar='N', help='only the first N of the scenario')
     add('--layout', default='', metavar='ID',
-        help='of a LIF file with several layouts; the id of a level takes all of its layouts')
+        help='of a LIF file with several layouts; the id of a level takes all of its layouts, a '
+        'mapId the nodes on that map')
     add('--vehicle-type', default='', metavar='ID', help='of a LIF file: take what this type may '
         'use (default: what every type may use)')
     add('--straight', action='store_true', help='of a LIF or GeoJSON file: leave the curves of '

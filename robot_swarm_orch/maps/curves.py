@@ -13,6 +13,7 @@ from robot_swarm_orch.site.curves import is_curved, WITHIN_M
 from robot_swarm_orch.site.format import FAR_M, some
 
 _SPAN_PARTS = 64  # points between two knots
+_CONTROL_POINTS_MAX, _DEGREE_MAX = 2000, 25
 _ENDS_SHARE = 0.1  # of its length a line may end beside its nodes; the unit is not known yet
 
 
@@ -28,6 +29,8 @@ def nurbs_line(trajectory: Mapping[str, Any]) -> np.ndarray:
         raise SiteError('it needs a knotVector, and controlPoints with x and y') from error
     need(0 < degree < len(control) and len(knots) == len(control) + degree + 1,
          f'{len(control)} controlPoints, {len(knots)} knots and degree {degree} do not fit')
+    need(len(control) <= _CONTROL_POINTS_MAX and degree <= _DEGREE_MAX,
+         f'it has more than {_CONTROL_POINTS_MAX} controlPoints, or a degree above {_DEGREE_MAX}')
     spans = np.unique(knots[degree:-degree])
     need(len(spans) > 1 and bool(np.isfinite(knots).all() and (np.diff(knots) >= 0.0).all()),
          'its knots must rise')

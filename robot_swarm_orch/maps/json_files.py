@@ -2,32 +2,46 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the readers of JSON formats share."""
 
+from collections import Counter
 import json
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.spelling import as_name
 from robot_swarm_orch.text_files import as_number, read_text
+from robot_swarm_orch.yaml_files import DEPTH_MAX, VALUES_MAX
 
 
 def read_json(path) -> dict:
     """Return the JSON object in a file; raises SiteError with line and column."""
     text = read_text(path, 'map')
     need(text.strip() != '', f'{path}: this file is empty')
+    need(sum(map(text.count, ',[{')) <= VALUES_MAX,
+         f'{path}: this file has more than {VALUES_MAX:,} values: export a smaller part')
     try:
         told = json.loads(text, object_pairs_hook=_object)
     except (ValueError, RecursionError) as error:
         raise SiteError(f'{path}: this is no JSON: {error}') from error
     need(isinstance(told, dict), f'{path}: it must hold a JSON object, {{...}}')
+    _check_depth(path, told)
     return told
+
+
+def _check_depth(path, told: dict) -> None:
+    """Raise SiteError for nesting so deep that walking or printing it would fail."""
+    level = [told]
+    for _ in range(DEPTH_MAX):
+        level = [item for one in level for item in (one.values() if isinstance(one, dict) else one)
+                 if isinstance(item, (dict, list))]
+    need(not level, f'{path}: this JSON is nested more than {DEPTH_MAX} levels deep')
 
 
 def _object(pairs):
     """Return a JSON object; ValueError for a name that stands twice, as one would be lost."""
     result = dict(pairs)
     if len(result) < len(pairs):
-        names = [name for name, _ in pairs]
-        twice = next(name for name in names if names.count(name) > 1)
+        counts = Counter(name for name, _ in pairs)
+        twice = next(name for name, count in counts.items() if count > 1)
         raise ValueError(f'{twice!r} stands twice in one object')
     return result
 

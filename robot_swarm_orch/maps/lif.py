@@ -11,6 +11,7 @@ nodes. LIF has no kinds of stations, so the actions that vehicles may carry out 
 before them (`Drawing.named`). The trajectory of an edge becomes the curve of its street.
 """
 
+from collections import Counter
 from math import pi
 from pathlib import Path
 from typing import Dict, List, Tuple
@@ -20,8 +21,10 @@ from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.unheld import Unheld
+from robot_swarm_orch.site.format import some
 from robot_swarm_orch.spelling import did_you_mean
 
+_TYPES_MAX = 200
 _LIMITS = {'maxSpeed': 'speed limits [m/s]', 'maxRotationSpeed': 'limits of turning speed [rad/s]',
            'maxHeight': 'limits of height [m]', 'minHeight': 'heights to lift loads to [m]'}
 
@@ -31,7 +34,8 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
     Return one layout of a LIF file; raises SiteError.
 
     layout_id: of the layout if there are several, or the id of a level, whose layouts are put
-    together then. vehicle_type: whose streets to take; '': those that every type may use.
+    together then, or a mapId, whose nodes are taken. vehicle_type: whose streets to take; '':
+    those that every type may use.
     """
     path, drawing = Path(path), Drawing()
     told = read_json(path)
@@ -40,9 +44,11 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
          'exported so')
     need(isinstance(layouts, list) and layouts and all(isinstance(one, dict) for one in layouts),
          f'{path}: this is no LIF file: it has no list `layouts`')
-    chosen = _chosen(path, layouts, layout_id)
+    layouts, chosen = _chosen_map(path, layouts, layout_id)
     nodes = _nodes(path, chosen)
-    away = _nodes(path, [one for one in layouts if one not in chosen])
+    taken = set(map(id, chosen))
+    away = _nodes(path, [one for one in layouts if id(one) not in taken])
+    drawing.remarks += _several_maps(path, chosen)
     edges = _edges(path, chosen, nodes, away, drawing.remarks)
     types = _types(path, [*(told for _, told in nodes.values()), *edges.values()], vehicle_type,
                    drawing.remarks)
@@ -57,11 +63,49 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
     return drawing
 
 
+def _map_id(node: dict) -> str:
+    return normal(node.get('mapId') or '')
+
+
+def _several_maps(path: Path, layouts: List[dict]) -> List[str]:
+    """Return a remark if the nodes are on several maps, whose coordinates may be unrelated."""
+    counts = Counter(_map_id(node) for _, node in _items(path, layouts, 'nodes'))
+    del counts['']
+    if len(counts) < 2:
+        return []
+    maps = some(f'{name} ({count})' for name, count in counts.items())
+    return [f'the nodes have {len(counts)} different mapId values and are put on one floor: '
+            f'{maps}. Unless these maps share one frame, import each with --layout MAP_ID']
+
+
+def _chosen_map(path: Path, layouts: List[dict], wanted: str) -> Tuple[List[dict], List[dict]]:
+    """Return all layouts and the chosen ones; for a mapId, its part is made a layout first."""
+    is_other = wanted in {str(one.get(key, '')) for one in layouts
+                          for key in ('layoutId', 'layoutLevelId')}
+    nodes = list(_items(path, layouts, 'nodes')) if wanted and not is_other else []
+    on_map = {name_in(where, node, 'nodeId'): node for where, node in nodes
+              if _map_id(node) == wanted}
+    if not on_map:
+        return layouts, _chosen(path, layouts, wanted)
+    edges = [edge for where, edge in _items(path, layouts, 'edges')
+             if any(name_in(where, edge, end) in on_map for end in ('startNodeId', 'endNodeId'))]
+    stations = []
+    for _, station in _items(path, layouts, 'stations'):
+        at = station.get('interactionNodeIds')
+        at = [node for node in at if normal(node) in on_map] if isinstance(at, list) else []
+        if at:
+            stations.append({**station, 'interactionNodeIds': at})
+    part = {'nodes': [node for _, node in nodes if _map_id(node) == wanted], 'edges': edges,
+            'stations': stations}
+    return [part, {'nodes': [node for _, node in nodes if _map_id(node) != wanted]}], [part]
+
+
 def _chosen(path, layouts, layout_id):
     """Return the layouts with an id or on a level; without either, all if they are on one."""
     ids = [str(one.get('layoutId', '')) for one in layouts]
     levels = [str(one.get('layoutLevelId', '')) for one in layouts]
-    names = [name if ids.count(name) == 1 else f'{name}/{level}'
+    counts = Counter(ids)
+    names = [name if counts[name] == 1 else f'{name}/{level}'
              for name, level in zip(ids, levels)]
     if not layout_id:
         need(len(layouts) == 1 or levels[0] and len(set(levels)) == 1,
@@ -105,6 +149,8 @@ def _edges(path, layouts, nodes, away, remarks):
 def _types(path, every, vehicle_type, remarks):
     """Return the vehicle types that must be able to use what is taken."""
     types = sorted({_type(one) for told in every for one in told})
+    need(len(types) <= _TYPES_MAX, f'{path}: there are {len(types)} vehicle types, and the limit '
+         f'is {_TYPES_MAX}')
     if vehicle_type:
         need(vehicle_type in types, f'{path}: there is no vehicle type {vehicle_type!r}: there '
              f'are {", ".join(types)}{did_you_mean(vehicle_type, types)}')
@@ -201,7 +247,8 @@ def _kind(actions):
 
 def _told(item, key):
     """Return what vehicle types are told of a node or an edge, as a list of mappings."""
-    return [one for one in item.get(key) or () if isinstance(one, dict)]
+    told = item.get(key)
+    return [one for one in told if isinstance(one, dict)] if isinstance(told, list) else []
 
 
 def _type(told):
@@ -210,8 +257,7 @@ def _type(told):
 
 def _actions(told):
     """Return the types of the actions in what a vehicle type is told."""
-    return {str(action.get('actionType')) for action in told.get('actions') or ()
-            if isinstance(action, dict)}
+    return {str(action.get('actionType')) for action in _told(told, 'actions')}
 
 
 def _items(path, layouts, key):

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from math import cos, pi, sin
 from pathlib import Path, PureWindowsPath
 from typing import Any, Optional, Tuple, Union
+import warnings
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -18,6 +19,9 @@ from robot_swarm_orch.maps.drawing import need, Walls
 from robot_swarm_orch.spelling import composed, did_you_mean
 from robot_swarm_orch.text_files import as_number
 from robot_swarm_orch.yaml_files import read_yaml
+
+PIXELS_MAX = 150_000_000
+"""Size limit of a map's image: a few kB of PNG can unpack to gigabytes."""
 
 # How dark unknown floor is, of 255, and by how much edited or compressed pictures miss it.
 _UNKNOWN, _OFF = 50, 4
@@ -159,9 +163,26 @@ def _beside(path: Path, name: str) -> Path:
                         file.name for file in beside.values() if file != path]))
 
 
+def _check_size(path: Path) -> None:
+    """Raise SiteError for an image whose header announces too many pixels; decode nothing."""
+    from PIL import Image  # Matplotlib requires it
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter('ignore', Image.DecompressionBombWarning)
+            with Image.open(path) as image:
+                pixels = image.width * image.height
+    except Image.DecompressionBombError:
+        pixels = PIXELS_MAX + 1
+    except (OSError, ValueError):  # a format that only OpenCV may know, with a limit of its own
+        return
+    need(pixels <= PIXELS_MAX, f'{path}: this image has more than {PIXELS_MAX // 10 ** 6} million '
+         'pixels: crop it, or save it with a coarser resolution')
+
+
 def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     """Return what the pixels of an image file mean, (rows, columns); transparent ones: unknown."""
     import cv2
+    _check_size(path)
     try:
         image = cv2.imread(str(path), cv2.IMREAD_UNCHANGED)
     except cv2.error as error:
@@ -173,7 +194,7 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     if image.ndim == 2:
         return meanings[image]
     colours = 3 if image.shape[2] > 2 else 1
-    seen = meanings[image[..., :colours].mean(axis=2).astype(np.uint8)]
+    seen = meanings[image[..., :colours].sum(axis=2, dtype=np.uint16) // colours]
     if image.shape[2] > colours:
         seen[image[..., colours] < 255] = _GREY
     return seen

@@ -24,6 +24,7 @@ _FREE = '.GS'     # ground and swamp may be driven, as in the benchmark's own ru
 _BLOCKED = '@OTW'
 _MARKS = {'p': 'storage', 'd': 'station', 's': 'storage', 'e': 'parking'}
 _SCEN_COLUMNS = 9
+_CELLS_MAX = 2048 * 2048
 
 
 @dataclass(frozen=True, eq=False)
@@ -46,11 +47,13 @@ def read_map(path) -> GridMap:
     start = next((index + 1 for index, line in enumerate(lines) if line.strip() == 'map'), 0)
     for line in lines[:max(0, start - 1)]:
         words = line.split()
-        if len(words) == 2 and words[0] in ('height', 'width') and words[1].isdigit():
-            sizes[words[0]] = int(words[1])
+        if len(words) == 2 and words[0] in ('height', 'width') and words[1].isdecimal():
+            sizes[words[0]] = int(words[1][:18])
     need(len(sizes) == 2 and start, f'{path}: this is no MovingAI map: it must begin with `type`, '
          '`height H`, `width W` and `map`, each on a line of its own')
     rows = [line.rstrip() for line in lines[start:start + sizes['height']]]
+    need(sizes['height'] * sizes['width'] <= _CELLS_MAX, f'{path}: {sizes["width"]} x '
+         f'{sizes["height"]} cells are more than the limit of {_CELLS_MAX:,}')
     free, marks = np.zeros((sizes['height'], sizes['width']), dtype=bool), []
     need(len(rows) == sizes['height'], f'{path}: {len(rows)} rows follow line {start}, not the '
          f'{sizes["height"]} of its head')

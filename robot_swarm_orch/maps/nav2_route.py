@@ -19,6 +19,7 @@ from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.unheld import Unheld
+from robot_swarm_orch.site.format import some
 
 _EARTH_M = 6378137.0  # radius that EPSG:3857 counts with
 _SMALL = 0.1  # no hall is so small in metres, and hardly one so large in degrees
@@ -46,6 +47,7 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
         else:
             drawing.remarks.append(f'features[{number}] is left out: a {shape.get("type")} is '
                                    'neither a node nor a street')
+    drawing.remarks += _several_frames(features)
     curves = Curves(drawing)
     for where, shape, facts in edges:
         ends = [name_in(where, facts, key) for key in ('startid', 'endid')]
@@ -60,6 +62,15 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
          f'{path}: the only street leads from node {ends[0]} to itself' if edges else '')
     drawing.remarks += unheld.remarks() + curves.remarks()
     return drawing
+
+
+def _several_frames(features: list) -> list:
+    """Return a remark if the nodes are in several frames: one transform cannot fit them all."""
+    points = [one for one in features if str((one.get('geometry') or {}).get('type')) in (
+        'Point', 'MultiPoint')]
+    frames = sorted({str(one['properties'].get('frame') or 'map') for one in points})
+    return [f'the nodes are in {len(frames)} frames ({some(frames)}), and the one transform is '
+            'applied to all of them: check their positions'] if len(frames) > 1 else []
 
 
 def _parts(where, feature):
@@ -95,6 +106,8 @@ def _note(unheld, facts, where, held=()):
     if facts.get('cost') is not None:
         unheld.add(f'costs {where}', facts['cost'])
     operations = facts.get('operations') or ()
+    if not isinstance(operations, (dict, list, tuple)):
+        operations = [operations]
     for one in operations.values() if isinstance(operations, dict) else operations:
         unheld.add(f'operations {where}',
                    str(one.get('type')) if isinstance(one, dict) else str(one))

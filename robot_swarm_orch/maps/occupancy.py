@@ -15,7 +15,7 @@ from typing import Optional, Tuple
 import numpy as np
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.lanes import parts, roadmap
-from robot_swarm_orch.maps.map_file import Floor, read_floor
+from robot_swarm_orch.maps.map_file import Floor, PIXELS_MAX, read_floor
 from scipy.spatial import cKDTree
 
 __all__ = ['draw_floor', 'Floor', 'read_floor']
@@ -39,6 +39,8 @@ class _Layout:
         c, s = map(abs, self._turn)
         self._columns = int((c * wide + s * high) / self.step_m + 1e-9)
         self._rows = int((s * wide + c * high) / self.step_m + 1e-9)
+        need(self._columns * self._rows <= 3 * PIXELS_MAX, f'a floor of {wide:.0f} x {high:.0f} m '
+             'is too large: crop the image, or check the resolution')
         # Between cells a robot may be half a diagonal off their middles, and so in a pixel.
         need_m = hypot(radius_m + hypot(0.5, 0.5) * floor.resolution_m,
                        hypot(0.5, 0.5) * self.step_m)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a site file says, part by part, and the words for what is malformed in it."""
 
+from collections import Counter
 from math import inf, nan
 import re
 from typing import Dict, Iterable, Tuple
@@ -17,6 +18,9 @@ NAME_MAX = 128
 
 FAR_M = 1e6
 """Coordinates lie within this distance of the origin, in site files as in messages [m]."""
+
+NODES_MAX = 500_000
+"""Nodes that a site may have; each takes about 7 kB of memory to load."""
 
 _NAMED_AT_MOST = 8
 _is_told = re.compile(r'[^\x00-\x1f\x7f]{1,%d}' % NAME_MAX).fullmatch
@@ -37,7 +41,7 @@ def names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     """Return the names of what is drawn; SiteError for one that stands twice."""
     names = tuple(map(as_name, drawn))
     if len(set(names)) < len(names):
-        twice = next(name for index, name in enumerate(names) if name in names[:index])
+        twice = next(name for name, count in Counter(names).items() if count > 1)
         raise SiteError(f'the {what} {twice!r} stands twice')
     return names
 
@@ -52,10 +56,18 @@ def told_names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     return names
 
 
+def check_node_count(count: int) -> None:
+    """Raise SiteError for a site with too many nodes."""
+    if count > NODES_MAX:
+        raise SiteError(f'the site has {count:,} nodes or more, and the limit is {NODES_MAX:,}: '
+                        'make it smaller, or split it into several sites')
+
+
 def nodes_of(nodes):
     """Return the node names and their points (N, 2) [m]."""
     if len(nodes) < 2:
         raise SiteError('a site needs at least two nodes')
+    check_node_count(len(nodes))
     xy = np.asarray([point_of(name, point) for name, point in nodes.items()])
     far = [str(name) for name, point in zip(nodes, xy) if not (abs(point) < FAR_M).all()]
     if far:
@@ -156,7 +168,7 @@ def rows_of(drawn, width: int, words: str) -> np.ndarray:
     """
     try:
         rows = np.asarray(drawn, dtype=float)
-    except (TypeError, ValueError) as error:
+    except (TypeError, ValueError, OverflowError) as error:
         raise SiteError(f'{words}, with decimal points: {error}') from error
     if rows.size and (rows.ndim > 2 or rows.shape[-1] != width
                       and (rows.ndim == 2 or rows.size % width)):

@@ -37,7 +37,7 @@ from robot_swarm_orch.site.streets import (
     against_streets, bridges, junctions_of, neighbours_of, with_doorways)
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.spelling import did_you_mean, is_ros_name, name_before
-from robot_swarm_orch.text_files import read_text
+from robot_swarm_orch.text_files import read_text, TEXT_BYTES_MAX
 from robot_swarm_orch.yaml_files import read_yaml, told_yaml
 
 _KEYS = {'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
@@ -78,8 +78,12 @@ def packed(text: str) -> bytes:
 
 
 def unpacked(data: bytes) -> str:
-    """Return the text that `packed` took."""
-    return zlib.decompress(data).decode()
+    """Return the text that `packed` took; SiteError if it is longer than a site file may be."""
+    stream = zlib.decompressobj()
+    text = stream.decompress(data, 2 * TEXT_BYTES_MAX)  # UTF-8 may be longer than the file was
+    if not stream.eof:
+        raise SiteError('the compressed site file is incomplete, or too large')
+    return text.decode()
 
 
 def drawing_in(text: str) -> dict:

@@ -22,11 +22,12 @@ Where only small robots may be, R is theirs: `Rooms` has R + e of the largest ro
 and segment, and the clearance between two of them is the sum of both.
 """
 
-from itertools import chain
+from itertools import chain, combinations_with_replacement
 from math import inf
 from typing import NamedTuple, Union
 
 import numpy as np
+from robot_swarm_orch.errors import SiteError
 from scipy.spatial import cKDTree
 
 # Lengths below this are rounding, not geometry [m].
@@ -36,6 +37,10 @@ ROUNDING_M = 1e-6
 BESIDE_MAX = 6
 # So many pairs of segment and locked node are worked on at once: some 100 MB.
 _AT_ONCE = 200_000
+# Pairs of neighbours that one step of loading may compare. Their number grows with the square of
+# what is drawn on top of each other; a roadmap that can be driven has some tens for each node.
+PAIRS_MAX = 20_000_000
+_CLOSE_NODES_MAX = 1_000_000  # beyond 20 for each node
 
 
 class Rooms(NamedTuple):
@@ -83,12 +88,22 @@ def segment_segment_m(a, b, c, d):
     return np.where(cross, 0.0, ends)
 
 
+def _check_pairs(count, count_max=PAIRS_MAX):
+    """Raise SiteError before so many pairs are listed that memory runs out."""
+    if count > count_max:
+        raise SiteError(f'too many nodes or lanes lie close together: {count:,} pairs would have '
+                        f'to be compared, and the limit is {count_max:,}. Check that coordinates '
+                        'are in metres, and put nodes on long lanes')
+
+
 def close_nodes(xy, clearance_m):
     """Return the pairs (a, b) of nodes closer than the clearance, sorted."""
     if len(xy) < 2:
         return []
     room_m = rooms_of(clearance_m, len(xy), 0).nodes
-    pairs = sorted(cKDTree(xy).query_pairs(2.0 * room_m.max() - ROUNDING_M))
+    tree, near_m = cKDTree(xy), 2.0 * room_m.max() - ROUNDING_M
+    _check_pairs(tree.count_neighbors(tree, near_m) // 2, _CLOSE_NODES_MAX + 20 * len(xy))
+    pairs = sorted(tree.query_pairs(near_m))
     return [(a, b) for a, b in pairs
             if np.hypot(*(xy[b] - xy[a])) <= room_m[a] + room_m[b] - ROUNDING_M]
 
@@ -129,7 +144,9 @@ def touched(xy, starts, ends, near_m, more_m=0.0):
     near_m = np.broadcast_to(near_m, len(starts))
     more_m = np.broadcast_to(more_m, len(xy))
     reach = np.hypot(*(ends - starts).T) / 2.0 + (near_m + more_m.max())
-    near = cKDTree(xy).query_ball_point((starts + ends) / 2.0, reach, return_sorted=True)
+    tree, middles = cKDTree(xy), (starts + ends) / 2.0
+    _check_pairs(int(tree.query_ball_point(middles, reach, return_length=True).sum()))
+    near = tree.query_ball_point(middles, reach, return_sorted=True)
     index = np.repeat(np.arange(len(starts)), [len(nodes) for nodes in near])
     node = np.fromiter(chain.from_iterable(near), int, len(index))
     close = (point_segment_m(xy[node], starts[index], ends[index])
@@ -139,15 +156,38 @@ def touched(xy, starts, ends, near_m, more_m=0.0):
 
 def _meeting(segments, starts, ends, room_m):
     """Return the sorted pairs of segments without a common end that come too close."""
-    longest = float(np.hypot(*(ends - starts).T).max())
-    pairs = cKDTree((starts + ends) / 2.0).query_pairs(longest + 2.0 * room_m.max(),
-                                                       output_type='ndarray')
+    pairs = _candidates(starts, ends, 2.0 * room_m.max())
     one, two = segments[pairs[:, 0]], segments[pairs[:, 1]]
     pairs = pairs[((one != two) & (one != two[:, ::-1])).all(axis=1)]
     one, two = pairs.T
     close = (segment_segment_m(starts[one], ends[one], starts[two], ends[two])
              < room_m[one] + room_m[two] - ROUNDING_M)
     return sorted(map(tuple, np.sort(pairs[close], axis=1).tolist()))
+
+
+def _candidates(starts, ends, near_m):
+    """
+    Return pairs of segments (K, 2), each once, among which are all that are nearer than `near_m`.
+
+    The middles of such a pair are at most half of both lengths further apart. Segments are grouped
+    by length, so that one long lane does not widen the search around all the short ones.
+    """
+    lengths, middles = np.hypot(*(ends - starts).T), (starts + ends) / 2.0
+    _, scale = np.frexp(lengths + near_m + 1.0)
+    groups = [(members, cKDTree(middles[members]), lengths[members].max() / 2.0)
+              for members in (np.flatnonzero(scale == one) for one in np.unique(scale))]
+    searches = [(one, two, one[2] + two[2] + near_m)
+                for one, two in combinations_with_replacement(groups, 2)]
+    _check_pairs(sum(one[1].count_neighbors(two[1], reach_m) // (1 + (one is two))
+                     for one, two, reach_m in searches))
+    found = []
+    for one, two, reach_m in searches:
+        if one is two:
+            found.append(one[0][one[1].query_pairs(reach_m, output_type='ndarray')])
+        else:
+            near = one[1].sparse_distance_matrix(two[1], reach_m, output_type='ndarray')
+            found.append(np.stack([one[0][near['i']], two[0][near['j']]], axis=1))
+    return np.concatenate(found)
 
 
 def release_distances(xy, segments, locks, clearance_m, always=None):
@@ -198,6 +238,7 @@ class _Users:
     def of(self, nodes):
         """Return (index into nodes, segment) for each segment that locks each of the nodes."""
         start, counts = self._first[nodes], np.diff(self._first)[nodes]
+        _check_pairs(int(counts.sum()))
         index = np.repeat(np.arange(len(nodes)), counts)
         step = np.arange(len(index)) - np.repeat(np.cumsum(counts) - counts, counts)
         return index, self._segments[start[index] + step]

@@ -24,6 +24,7 @@ from dataclasses import dataclass, fields
 
 from robot_swarm_orch.config import check_ranges, param
 from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.site.format import check_node_count
 
 
 @dataclass(frozen=True)
@@ -91,13 +92,15 @@ class _Drawing:
 def warehouse_drawing(measures) -> dict:
     """Return nodes, edges, places and racks of a warehouse; SiteError on wrong measures."""
     known = {item.name for item in fields(WarehouseConfig)}
-    unknown = sorted(set(measures) - known)
+    unknown = sorted(map(str, set(measures) - known))
     if unknown:
         raise SiteError(f'unknown measures of the warehouse: {unknown}; known: {sorted(known)}')
     try:
         config = WarehouseConfig(**measures)
     except (TypeError, ConfigError) as error:
         raise SiteError(f'measures of the warehouse: {error}') from error
+    check_node_count(config.columns * config.blocks * config.block_cells
+                     + 2 * (config.blocks + 1) * (config.columns - 1) * (config.column_cells - 1))
     return _draw(config)
 
 
