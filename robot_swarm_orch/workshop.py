@@ -8,9 +8,18 @@ from typing import Any, Callable, Dict, Optional
 class Workshop:
     """Things under way and things made, by keys."""
 
-    def __init__(self, run: Optional[Callable[[Callable[[], Any]], Any]] = None):
-        """`run(function)` returns a concurrent.futures.Future; None: make it at once."""
+    def __init__(self, run: Optional[Callable[[Callable[[], Any]], Any]] = None,
+                 screening: Optional['Workshop'] = None,
+                 why_not_change: Callable[[Any, str], str] = lambda now, text: ''):
+        """
+        `run(function)` returns a concurrent.futures.Future; None: make it at once.
+
+        screening: for submitted site files, so that a slow one delays no accepted site; None: this
+        workshop. why_not_change(drawing in force, text): tries such a file under resource limits,
+        and returns why it is rejected, '' if it is not.
+        """
         self._run = run
+        self.screening, self.why_not_change = screening or self, why_not_change
         self._made: Dict[Any, Any] = {}
 
     def begin(self, key: Any, make: Callable[[], Any]) -> None:

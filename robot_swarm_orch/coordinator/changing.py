@@ -8,7 +8,7 @@ step is taken once what it needs is ready.
 """
 
 from math import inf
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.versions import in_the_way
@@ -30,12 +30,17 @@ _SAID_MAX = 20  # things in the way of a change, in one word
 _HURRY_S, _HURRIES_S, _CALM_S = 1.0, 10.0, 60.0
 
 
-def proposal(act: SiteChange, now: Drawing) -> Tuple[Optional[events.SiteProposed], str]:
-    """Return (the event of an act, ''), or (None, why not)."""
+def proposal(act: SiteChange, now: Drawing,
+             why_not_change: Callable[[Drawing, str], str] = lambda now, text: ''
+             ) -> Tuple[Optional[events.SiteProposed], str]:
+    """Return (the event of an act, ''), or (None, why not). why_not_change: see `Workshop`."""
     text = packed(act.text)
     if len(text) > SIZE_MAX:
         return None, (f'the site file has {len(text) >> 10} KiB, compressed: more than the '
                       f'{SIZE_MAX >> 10} that a fleet takes while it drives')
+    why_not = why_not_change(now, act.text)
+    if why_not:
+        return None, why_not
     try:
         coming = next_drawing(now, text)
         changes = changes_between(now, coming)

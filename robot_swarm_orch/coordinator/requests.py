@@ -24,6 +24,8 @@ from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.unloading import unload, why_not_unload
 from robot_swarm_orch.types import Alarm, AlarmEnd, Clearance, SiteChange, Together, Unloading
 
+_SITES_WAITING_MAX = 3
+
 
 class Requests:
     """
@@ -63,9 +65,7 @@ class Requests:
             self._unloadings.append((act, request_id))
             return
         if isinstance(act, SiteChange):
-            now = self._changing.now
-            self._parts.workshop.begin(id(act), lambda: proposal(act, now))
-            self._proposals.append((act, request_id))
+            self._take_site(act, request_id)
             return
         if isinstance(act, (*OF_GROUPS, Together)):
             self._questions.doubt(act, request_id)  # another leader may know more of them
@@ -83,6 +83,16 @@ class Requests:
             self._questions.doubt(event, request_id)  # another leader may know the order
         else:
             self._take(event, request_id, why_not)
+
+    def _take_site(self, act: SiteChange, request_id: object) -> None:
+        """Begin to work out a change of the site, unless too many others are waiting."""
+        if len({one.text for one, _ in self._proposals} | {act.text}) > _SITES_WAITING_MAX:
+            self._take(None, request_id, 'other site files are still being checked: repeat this '
+                       'later')
+            return
+        now, workshop = self._changing.now, self._parts.workshop
+        workshop.screening.begin(id(act), lambda: proposal(act, now, workshop.why_not_change))
+        self._proposals.append((act, request_id))
 
     def go_on(self, event: Any, request_id: object) -> None:
         """Take up what was in doubt until a majority had answered (`Questions.answers`)."""
@@ -116,7 +126,7 @@ class Requests:
 
     def _take_proposals(self) -> None:
         """Let changes of the site be proposed that have been worked out."""
-        workshop, waiting = self._parts.workshop, []
+        workshop, waiting = self._parts.workshop.screening, []
         for act, request_id in self._proposals:
             if workshop.is_ready(id(act)):
                 event, why_not = workshop.take(id(act), tuple)

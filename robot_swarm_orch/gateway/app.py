@@ -48,7 +48,7 @@ from robot_swarm_orch.gateway.routes.streams import add_stream_routes
 from robot_swarm_orch.gateway.routes.webhooks import add_webhook_routes
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.studio import Studio
-from robot_swarm_orch.gateway.told_orders import tell_order_line
+from robot_swarm_orch.gateway.told_orders import tell_event
 from robot_swarm_orch.gateway.webhooks.couriers import Couriers
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import SiteWord
@@ -84,15 +84,15 @@ class Gateway:
         """
         self._site_word = site_word
         config = replace(config, audience=config.audience or site.name)
-        self.hub = Hub(config.events_kept, lambda status: tell_order_line(
+        self.hub = Hub(config.events_kept, lambda status: tell_event(
             status, port.time_s()).model_dump())
         port.listen(self.hub)
-        self.film = Film(port, self.hub, config)
+        self.film = Film(port, self.hub, config, count)
         self.gate = Gate(config, trust(config), port, count=count, secret=shared_secret(config),
                          **clocks)
         self.couriers = Couriers(port, config.webhooks_file, config.webhooks_dir,
                                  self.gate.wall_clock, count)
-        self.studio = Studio()
+        self.studio = Studio(config.worker_memory_mb, config.worker_s)
         self.app = self._application(config, site)
         if config.desk:
             add_draft_routes(self.app, self.studio)
@@ -118,7 +118,7 @@ class Gateway:
         add_at_once_routes(app, self.gate, names)
         add_stop_routes(app, self.gate, names)
         add_alarm_routes(app, self.gate)
-        add_site_routes(app, self.gate, site, self._site_word)
+        add_site_routes(app, self.gate, site, self._site_word, self.studio)
         add_sight_routes(app, self.gate, names)
         add_report_routes(app, self.gate.port)
         add_stream_routes(app, self.gate, self.hub, site, self.film)
@@ -133,6 +133,11 @@ class Gateway:
             add_pages(app, PAGE_PATH if config.desk else '')
         add_refusals(app)
         return app
+
+    @property
+    def trouble(self) -> str:
+        """Return the problem of a background task, '' if there is none. Any thread may ask."""
+        return self.couriers.trouble or self.film.task.trouble or self.gate.trouble
 
     def turn_away(self) -> None:
         """Let streams end, and answer requests that wait: this gateway closes."""

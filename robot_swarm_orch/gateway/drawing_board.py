@@ -25,6 +25,7 @@ from robot_swarm_orch.gateway.studio import Studio
 from robot_swarm_orch.text_files import read_text
 
 BODY_BYTES_MAX = 16 * 2 ** 20
+WORKER_MEMORY_MB = 3000  # no emergency stop depends on this process
 
 
 class _NoFleet:
@@ -41,7 +42,7 @@ class DrawingBoard:
     def __init__(self, path: Path, port: int):
         """Edit a file, which need not be there yet. Raises ConfigError if it can't be read."""
         self.config = GatewayConfig(port=port, local_role='admin', body_max_bytes=BODY_BYTES_MAX)
-        self._path, self._studio = path, Studio()
+        self._path, self._studio = path, Studio(WORKER_MEMORY_MB)
         self._file()
         self._app = self._application()
         self.asgi = Shield(self._app, self.config)
@@ -66,7 +67,7 @@ class DrawingBoard:
         @app.post(f'{PATH}/save', include_in_schema=False, openapi_extra=needs('admin'))
         async def save(given: GivenFile) -> Response:
             """Write the drawing into its file, and return the text."""
-            answer = await self._studio.ask(do='write', **given.model_dump())
+            answer = await self._studio.ask(do='write', **dict(given))
             await asyncio.get_running_loop().run_in_executor(None, self._write, answer['text'])
             return JSONResponse({**answer, 'name': str(self._path)})
         add_refusals(app)

@@ -150,7 +150,8 @@ class GivenOrders(Given):
 
 def _which(body: Any) -> str:
     """Return which model a body of POST /orders is meant to be."""
-    return 'GivenOrders' if isinstance(body, dict) and 'orders' in body else 'GivenOrder'
+    is_many = isinstance(body, GivenOrders) or isinstance(body, dict) and 'orders' in body
+    return 'GivenOrders' if is_many else 'GivenOrder'
 
 
 OneOrMany = Annotated[Union[Annotated[GivenOrder, Tag('GivenOrder')],

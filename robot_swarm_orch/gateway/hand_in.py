@@ -8,6 +8,7 @@ names the trace with which it was accepted: so whoever answers, this gateway kno
 this submission that placed the order (201), an earlier equal one (200), or another order (409).
 """
 
+import asyncio
 from contextlib import asynccontextmanager
 from typing import AsyncIterator, Dict, List, Tuple
 
@@ -23,6 +24,7 @@ from robot_swarm_orch.orders import BATCH_MAX, content_digest, Order, OrderState
 from robot_swarm_orch.refusals import code_of, Refusal
 
 CLOCKS_DIFFER_S = 60.0
+_ORDERS_PER_TURN = 10  # of the event loop, so that a batch does not delay an emergency stop
 
 
 async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> ToldAnswers:
@@ -34,6 +36,7 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
     answers: Dict[str, ToldAnswer] = {}  # by trace
     trace = request.state.request_id
     for number, one in enumerate(given.orders):
+        await _yield_at(number)
         where = f'body/orders/{number}'
         if one.order_id is None:
             raise Problem('no-idempotency-key', f'{where} has no order_id: without it a '
@@ -49,11 +52,18 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
     said = [order for order in orders if order.trace_id not in answers]
     async with places_for(gate, len(said)):
         statuses = await gate.port.submit_all(said, given.all_or_none)
-    for order, status in zip(said, statuses):
+    for number, (order, status) in enumerate(zip(said, statuses)):
+        await _yield_at(number)
         answers[order.trace_id] = _answer(order, status)
     told = [answers[order.trace_id] for order in orders]
     refused = sum(one.order is None for one in told)
     return ToldAnswers(accepted=len(told) - refused, refused=refused, orders=told)
+
+
+async def _yield_at(number: int) -> None:
+    """Let other requests run after every few orders of a batch."""
+    if number % _ORDERS_PER_TURN == _ORDERS_PER_TURN - 1:
+        await asyncio.sleep(0)
 
 
 def _answer(order: Order, status: OrderStatus) -> ToldAnswer:

@@ -47,6 +47,11 @@ class GatewayConfig:
         (), 'names and addresses by which clients may call; empty: any with keys_file, those of '
         'this machine without')
     body_max_bytes: int = param(1_048_576, 'longest body of a request', 256, 16_777_216)
+    worker_memory_mb: int = param(
+        280, 'memory of the worker processes that check site files and drafts, together; a file '
+        'that needs more is rejected [MB]', 150, 65_536)
+    worker_s: float = param(
+        30.0, 'time that a worker may take to check one site file or draft [s]', 0.1, 3600.0)
     body_s: float = param(5.0, 'time for a body to arrive [s]', 0.05, 600.0)
     header_s: float = param(5.0, 'time for the head of a request to arrive [s]', 0.05, 600.0)
     requests_per_s: float = param(

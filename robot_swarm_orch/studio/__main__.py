@@ -6,25 +6,37 @@ Answers questions on drawings of sites: a line of JSON each, on standard input a
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
     {"do": "check", "site"}                      {"flaws", "facts", "hints"}
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
+    {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
 
-What cannot be done is answered with {"refused": why}. The process ends with its standard input.
+What cannot be done is answered with {"refused": why}. The process ends with its standard input, and
+when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
+niceness.
 """
 
+from base64 import b64decode
 import json
 import os
 import resource
+import signal
 import sys
+import traceback
 from typing import Any, Callable, Dict, Iterator
 
+import psutil
+from robot_swarm_orch.codec import unpack
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.site import load_site, written_out
+from robot_swarm_orch.site.changes import changes_between, in_words
 from robot_swarm_orch.site.drafts import judge
 from robot_swarm_orch.site.editing import drawing_in, edited_text
+from robot_swarm_orch.site.loading import packed
+from robot_swarm_orch.site.versions import next_drawing
 
 MEMORY_BYTES_MAX = 3 * 2 ** 30
-_NICE = 10  # robots and coordinators on this machine go first
+ANSWER_BYTES_MAX = 16 * 2 ** 20
+_REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
 _HEAD = 'Drawn with `swarm map edit`; docs/site.md explains the keys.'
 
 Answer = Dict[str, Any]
@@ -49,10 +61,19 @@ def write(asked: Answer) -> Iterator[Answer]:
                                asked.get('renamed'))}
 
 
+def plan(asked: Answer) -> Iterator[Answer]:
+    """Return what a site file changes of the version in force."""
+    now = unpack(b64decode(asked['now']))
+    changes = changes_between(now, next_drawing(now, packed(asked['text'])))
+    yield {'changes': in_words(changes), 'places': list(changes.places)}
+
+
 def attempt(asked: Answer) -> Iterator[Answer]:
     """Let robots drive on a drawing."""
-    from robot_swarm_orch.sim.tryout import DURATION_S, SETTLE_S, try_out  # half of the package
     site = load_site(asked['site'])
+    # The compiler of the route search maps far more than it uses. Gateways watch what is used.
+    _allow(MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
+    from robot_swarm_orch.sim.tryout import DURATION_S, SETTLE_S, try_out  # half of the package
     for told in try_out(site, asked['robots']):
         yield {**told._asdict(), 'of_s': DURATION_S, 'is_over': told.without_traffic is not None,
                'counted_s': max(0.0, told.time_s - SETTLE_S),
@@ -61,23 +82,50 @@ def attempt(asked: Answer) -> Iterator[Answer]:
 
 
 ACTS: Dict[str, Callable[[Answer], Iterator[Answer]]] = {
-    'read': read, 'check': check, 'write': write, 'try': attempt}
+    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt}
+
+
+def _allow(address_bytes: int) -> None:
+    """Limit the address space; beyond it, allocations raise MemoryError."""
+    _, hard = resource.getrlimit(resource.RLIMIT_AS)
+    resource.setrlimit(resource.RLIMIT_AS, (
+        address_bytes if hard == resource.RLIM_INFINITY else min(address_bytes, hard), hard))
+
+
+def _answer(line: str, memory_mb: int) -> str:
+    """Print the answers to a question; return why it is rejected, '' if it is not."""
+    try:
+        asked = json.loads(line)
+        signal.setitimer(signal.ITIMER_REAL, asked.get('within_s', 0.0))
+        for answer in ACTS[asked['do']](asked):
+            text = json.dumps(answer, allow_nan=False, separators=(',', ':'))
+            if len(text) > ANSWER_BYTES_MAX:
+                return (f'written out, this site has more than {ANSWER_BYTES_MAX >> 20} MiB: it '
+                        'is too large for the editor')
+            print(text, flush=True)
+    except ConfigError as error:
+        return str(error)
+    except MemoryError:
+        return (f'this site takes more than {memory_mb} MB of memory to process: check it with '
+                '`swarm map check FILE`')
+    except (ArithmeticError, TypeError, ValueError) as error:
+        traceback.print_exc()
+        return f'this site holds a value that cannot be used ({error}): check its numbers'
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0.0)
+    return ''
 
 
 def main() -> int:
     """Answer until nobody asks any more."""
-    os.nice(_NICE)
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES_MAX, MEMORY_BYTES_MAX))
+    memory_mb, niceness = map(int, sys.argv[1:] or (MEMORY_BYTES_MAX // 10 ** 6, 10))
+    os.nice(niceness)
+    used = psutil.Process().memory_info()
+    _allow(used.vms - used.rss + memory_mb * 10 ** 6)
     for line in sys.stdin:
-        asked = json.loads(line)
-        try:
-            for answer in ACTS[asked['do']](asked):
-                print(json.dumps(answer), flush=True)
-        except ConfigError as error:
-            print(json.dumps({'refused': str(error)}), flush=True)
-        except MemoryError:
-            print(json.dumps({'refused': 'this drawing takes more memory than there is for it'}),
-                  flush=True)
+        refusal = _answer(line, memory_mb)
+        if refusal:
+            print(json.dumps({'refused': refusal[:_REFUSAL_MAX]}), flush=True)
     return 0
 
 

@@ -8,18 +8,20 @@ rate and the query before the body is even parsed. Refused changes of known clie
 into the fleet's log as audit notes, so many of one client as a person would cause.
 """
 
+from functools import cached_property
 import hashlib
 import hmac
 import json
 import re
 import secrets
 import time
-from typing import Callable, Optional
+from typing import Annotated, Any, Callable, Optional
 
 from fastapi import Request
 from fastapi.routing import APIRoute
+from pydantic import TypeAdapter
+from robot_swarm_orch.gateway.door.large_bodies import json_of, Lane, LARGE_BYTES, validated
 from robot_swarm_orch.gateway.door.limits import Buckets, Slots
-from robot_swarm_orch.gateway.door.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.door.tokens import BadToken, Caller, OneTime, Verifier
 from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import Problem
@@ -33,6 +35,8 @@ _UNQUOTED = re.compile(r'[^ !#-\[\]-~]')  # what may not stand in a quoted word 
 _BAD_TOKENS_PER_S, _BAD_TOKENS_BURST = 1.0, 20
 # Emergency stops of one client under way at once; each takes a second or two, whatever else runs.
 _STOPS_MAX = 8
+_LANE_BYTES = 2 ** 20  # of the large bodies that one lane has parsed at a time
+_UNPARSED = object()
 
 
 def needs(role: str, **more) -> dict:
@@ -64,6 +68,8 @@ class Gate:
         self.streams = Slots(config.streams_per_client_max, config.streams_max)
         self.orders = Slots(config.orders_pending_max, config.orders_pending_max)
         self._one_time = OneTime()
+        # Site files can take many seconds each; batches of orders must not wait for them.
+        self._site_lane, self._lane = Lane(_LANE_BYTES), Lane(_LANE_BYTES)
 
     # -- who ------------------------------------------------------------------------------------
 
@@ -125,15 +131,30 @@ class Gate:
         if is_limited:  # an emergency stop does not fail for its form
             if route.openapi_extra['x-role'] != ANYBODY:  # probes add what keeps caches away
                 route.check_query(request)
-            await route.check_body(strict)
         slots = self._in_flight if is_limited else self._stops
         if not slots.take(caller.subject):
             self._count('gateway_refused.in_flight')
             raise Problem('too-many-requests', 'too many requests of yours are under way', 1.0)
         try:
-            return await handler(strict)
+            return await (self._read_and_handle(strict, route, handler) if is_limited
+                          else handler(strict))
         finally:
             slots.give_back(caller.subject)
+
+    async def _read_and_handle(self, request: '_StrictRequest', route: 'GuardedRoute', handler):
+        """Check the body of a request and call its handler; a large body waits for its turn."""
+        body = await request.body()
+        if len(body) <= LARGE_BYTES:
+            await route.check_body(request)
+            return await handler(request)
+        is_site = route.path.startswith(('/site/', '/drafts/'))
+        async with (self._site_lane if is_site else self._lane).holding(len(body)):
+            try:
+                request.value = await validated(body, route.body_schema, is_site)
+                await route.check_body(request)
+                return await handler(request)
+            finally:
+                request.value = None  # a traceback may keep the request alive
 
     def use_once(self, caller: Caller) -> None:
         """Use a token for an act for which each token counts once; raise Problem."""
@@ -172,6 +193,11 @@ class Gate:
         """Write into the fleet's log what was done without a leader, as soon as there is one."""
         self._notes.keep(caller.subject, what, result)
 
+    @property
+    def trouble(self) -> str:
+        """Return the recent failure of the task that writes audit notes, '' for none."""
+        return self._notes.trouble
+
     async def close(self) -> None:
         """Give notes under way a moment."""
         await self._notes.close()
@@ -201,6 +227,14 @@ class GuardedRoute(APIRoute):
             return await request.app.state.gate.serve(request, self, inner)
         return handle
 
+    @cached_property
+    def body_schema(self) -> Optional[TypeAdapter]:
+        """Return what validates the body as FastAPI would, None if the route reads none."""
+        if self.body_field is None:
+            return None
+        field = self.body_field.field_info
+        return TypeAdapter(Annotated[(field.annotation, *field.metadata, None)])
+
     def check_query(self, request: Request) -> None:
         """Raise Problem for a query with unknown names, or with one that may stand there once."""
         given = request.query_params
@@ -227,12 +261,11 @@ class GuardedRoute(APIRoute):
 class _StrictRequest(Request):
     """A request whose JSON is read strictly."""
 
+    value: Any = _UNPARSED  # a large body, already validated: FastAPI takes a model as it is
+
     async def json(self):
         """Return the body's value; raise Problem."""
-        try:
-            return parse(await self.body())
-        except BadJson as error:
-            raise Problem('malformed', f'the body is not acceptable JSON: {error}') from error
+        return json_of(await self.body()) if self.value is _UNPARSED else self.value
 
 
 def protocols(connection) -> list:

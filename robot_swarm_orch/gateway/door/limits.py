@@ -38,19 +38,19 @@ class Slots:
         self._each_max, self._all_max = each_max, all_max
         self._taken, self.total = {}, 0
 
-    def take(self, client: str) -> bool:
-        """Take a slot, to be given back; False if there is none."""
+    def take(self, client: str, count: int = 1) -> bool:
+        """Take slots, to be given back; False if there are not so many."""
         taken = self._taken.get(client, 0)
-        if taken >= self._each_max or self.total >= self._all_max:
+        if taken + count > self._each_max or self.total + count > self._all_max:
             return False
-        self._taken[client] = taken + 1
-        self.total += 1
+        self._taken[client] = taken + count
+        self.total += count
         return True
 
-    def give_back(self, client: str) -> None:
-        """Give a slot back."""
-        left = self._taken[client] - 1
-        self.total -= 1
+    def give_back(self, client: str, count: int = 1) -> None:
+        """Give slots back."""
+        left = self._taken[client] - count
+        self.total -= count
         if left:
             self._taken[client] = left
         else:

@@ -14,6 +14,7 @@ from typing import Optional
 from urllib.parse import unquote_to_bytes
 import uuid
 
+from robot_swarm_orch.gateway.door.limits import Slots
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig, is_loopback
 from starlette.middleware.cors import CORSMiddleware
@@ -25,6 +26,11 @@ STOP_PATH = '/emergency-stop'
 
 PATH_MAX, QUERY_MAX, HEADERS_MAX, HEAD_BYTES_MAX = 512, 2048, 64, 16_384
 CHUNKS_MAX = 1024
+STOP_BYTES_MAX = 8192
+"""Size limit of a stop's body, which is parsed on the event loop."""
+BUFFERED_BYTES_MAX = 32 * 2 ** 20
+"""Total size of the bodies in memory, half of it for one address. Small ones do not count."""
+_UNCOUNTED_BYTES = 8192
 _STOP_BODY_S = 1.0  # a stop waits no longer for what may never come
 _ONCE = {b'authorization', b'content-length', b'content-type', b'host', b'idempotency-key',
          b'last-event-id', b'origin', b'transfer-encoding', b'upgrade'}
@@ -53,6 +59,7 @@ class Shield:
             expose_headers=['Location', 'Retry-After', 'WWW-Authenticate', 'X-Request-Id']
         ) if config.origins else self._serve
         self._waiting = set()  # tasks of requests that have no answer yet
+        self._buffered = Slots(BUFFERED_BYTES_MAX // 2, BUFFERED_BYTES_MAX)
         self.closing = False
         self._hosts = {host.lower() for host in config.hosts}
         self._headers = _FIXED_HEADERS + (
@@ -77,7 +84,15 @@ class Shield:
             await self._door(scope, receive, send)
 
     async def _serve(self, scope, receive, send):
-        """Serve a request of somebody who may call."""
+        """Serve a request of somebody who may call; its body counts until it is answered."""
+        scope['state']['buffered'] = 0
+        try:
+            await self._read_and_serve(scope, receive, send)
+        finally:
+            if scope['state']['buffered']:
+                self._buffered.give_back(_address(scope), scope['state']['buffered'])
+
+    async def _read_and_serve(self, scope, receive, send):
         try:
             if self.closing:
                 raise Problem('closing', 'this gateway ends: use another, and repeat this there')
@@ -167,10 +182,11 @@ class Shield:
         if scope['method'] not in ('GET', 'HEAD') and headers.get(b'if-match', b'*') != b'*':
             raise Problem('no-versions', 'what can be changed has no ETag, so If-Match never '
                           'holds and nothing was done: leave it out')
-        self._check_announced(headers)
+        self._check_announced(headers, self._config.body_max_bytes)
         if headers.get(b'content-length') in (None, b'0') and b'transfer-encoding' not in headers:
             return b''
-        body = await self._collect(receive, self._config.body_s)
+        body = await self._collect(scope, receive, self._config.body_s,
+                                   self._config.body_max_bytes)
         if body and scope['method'] in ('GET', 'HEAD'):
             raise Problem('malformed', f'a {scope["method"]} has no body here')
         kind, patches = _JSON(headers.get(b'content-type', b'')), scope['method'] == 'PATCH'
@@ -183,26 +199,27 @@ class Shield:
                           headers={'Accept-Encoding': 'identity'})
         return body
 
-    def _check_announced(self, headers):
+    def _check_announced(self, headers, size_max):
         """Raise Problem for a body that says of itself that it is not acceptable."""
         if b'transfer-encoding' in headers and b'content-length' in headers:
             raise Problem('malformed', 'both Content-Length and Transfer-Encoding: where does the '
                           'body end?', headers={'Connection': 'close'})
         announced = headers.get(b'content-length')
-        if announced is not None and (not announced.isdigit()
-                                      or int(announced[:20]) > self._config.body_max_bytes):
-            raise self._too_large()
+        if announced is not None and (not announced.isdigit() or int(announced[:20]) > size_max):
+            raise self._too_large(size_max)
 
     async def _read_stop(self, scope, receive):
         """Return the body of an emergency stop, whatever type it says to be of, b'' if unread."""
+        size_max = min(STOP_BYTES_MAX, self._config.body_max_bytes)
         try:
-            self._check_announced(dict(scope['headers']))
-            return await self._collect(receive, min(_STOP_BODY_S, self._config.body_s))
+            self._check_announced(dict(scope['headers']), size_max)
+            return await self._collect(scope, receive, min(_STOP_BODY_S, self._config.body_s),
+                                       size_max)
         except Problem as problem:
             scope['state']['unread_body'] = problem
             return b''
 
-    async def _collect(self, receive, within_s):
+    async def _collect(self, scope, receive, within_s, size_max):
         parts, size = [], 0
         loop = asyncio.get_running_loop()
         until_s = loop.time() + within_s
@@ -217,16 +234,25 @@ class Shield:
                 raise _Left()
             part = message.get('body', b'')
             size += len(part)
-            if size > self._config.body_max_bytes:
-                raise self._too_large()
+            if size > size_max:
+                raise self._too_large(size_max)
+            if size > _UNCOUNTED_BYTES:
+                self._count_buffered(scope, size)
             parts.append(part)
             if not message.get('more_body', False):
                 return b''.join(parts)
         raise Problem('malformed', f'the body came in more than {CHUNKS_MAX} pieces',
                       headers={'Connection': 'close'})
 
-    def _too_large(self):
-        return Problem('too-large', f'a body may have {self._config.body_max_bytes} bytes',
+    def _count_buffered(self, scope, size):
+        """Count a request's body at the size that it has now; raise Problem if memory is short."""
+        if not self._buffered.take(_address(scope), size - scope['state']['buffered']):
+            raise Problem('too-many-requests', 'too many large requests are under way: repeat '
+                          'this one later', 1.0)
+        scope['state']['buffered'] = size
+
+    def _too_large(self, size_max):
+        return Problem('too-large', f'a body may have {size_max} bytes',
                        headers={'Connection': 'close'})
 
     # -- answers --------------------------------------------------------------------------------
@@ -267,6 +293,11 @@ def _checked(headers) -> dict:
             raise Problem('malformed', 'a header holds control characters')
         seen[name] = value
     return seen
+
+
+def _address(scope) -> str:
+    """Return the address of a request's client."""
+    return (scope.get('client') or ('',))[0]
 
 
 def _is_stop(scope) -> bool:

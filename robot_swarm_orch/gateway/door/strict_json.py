@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """JSON as RFC 8259 has it, and bounded: no NaN, no name twice, no depths, no endless numbers."""
 
+from collections import Counter
 import json
 from math import isfinite
 import re
@@ -10,8 +11,11 @@ from robot_swarm_orch.errors import SwarmError
 
 DEPTH_MAX = 8
 DIGITS_MAX = 19
+VALUES_MAX = 1_000_000
 _EXACT_BELOW = 2.0 ** 53
-_MARKS = re.compile(r'"(?:[^"\\]|\\.)*"|([\[{])|([\]}])', re.DOTALL)
+# Escapes are removed first. A string that does not end is matched too, or each of its characters
+# would be searched again.
+_MARKS = re.compile(r'"[^"]*"?|([\[{])|([\]}])|(,)')
 
 
 class BadJson(SwarmError):
@@ -32,21 +36,25 @@ def parse(data: bytes):
 
 
 def _check_depth(text):
-    depth = 0
-    for mark in _MARKS.finditer(text):
+    depth = values = 0
+    for mark in _MARKS.finditer(text.replace('\\\\', '').replace('\\"', '')):
         if mark[1]:
             depth += 1
             if depth > DEPTH_MAX:
                 raise BadJson(f'nested deeper than {DEPTH_MAX}')
         elif mark[2]:
             depth -= 1
+        if mark[1] or mark[3]:
+            values += 1
+            if values > VALUES_MAX:
+                raise BadJson(f'more than {VALUES_MAX} values')
 
 
 def _object(pairs):
     result = dict(pairs)
     if len(result) < len(pairs):
-        names = [name for name, _ in pairs]
-        twice = next(name for name in names if names.count(name) > 1)
+        counts = Counter(name for name, _ in pairs)
+        twice = next(name for name, count in counts.items() if count > 1)
         raise BadJson(f'{twice[:80]!r} stands twice in one object')
     return result
 

@@ -68,17 +68,17 @@ def add_draft_routes(app: FastAPI, studio: Studio,
     @app.post(f'{PATH}/read', include_in_schema=False, openapi_extra=_VIEWER)
     async def read_draft(given: GivenText) -> Response:
         """Return the drawing in a site file's text; a parametric warehouse is written out."""
-        return JSONResponse(await studio.ask(do='read', text=given.text))
+        return await _relay(studio, do='read', text=given.text)
 
     @app.post(f'{PATH}/check', include_in_schema=False, openapi_extra=_VIEWER)
     async def check_draft(given: GivenDraft) -> Response:
         """Say what is wrong with a drawing, with the nodes named, or what is on it."""
-        return JSONResponse(await studio.ask(do='check', site=given.site))
+        return await _relay(studio, do='check', site=given.site)
 
     @app.post(f'{PATH}/write', include_in_schema=False, openapi_extra=_VIEWER)
     async def write_draft(given: GivenFile) -> Response:
         """Return a site file's text with a drawing in it; comments stay."""
-        return JSONResponse(await studio.ask(do='write', **given.model_dump()))
+        return await _relay(studio, do='write', **dict(given))
 
     @app.post(f'{PATH}/try', include_in_schema=False, openapi_extra=_OPERATOR)
     async def try_draft(given: GivenTrial) -> Response:
@@ -86,6 +86,11 @@ def add_draft_routes(app: FastAPI, studio: Studio,
         return StreamingResponse(
             _lines(studio.attempt(do='try', site=given.site, robots=given.robots)),
             media_type='application/x-ndjson', headers={'X-Accel-Buffering': 'no'})
+
+
+async def _relay(studio: Studio, **question: Any) -> Response:
+    """Return the worker's answer as it is: it may be megabytes long."""
+    return Response(await studio.ask_json(**question), media_type='application/json')
 
 
 async def _lines(answers: AsyncIterator[Dict[str, Any]]) -> AsyncIterator[str]:

@@ -8,16 +8,16 @@ from fastapi import FastAPI, Request
 from fastapi.responses import Response
 from pydantic import BaseModel, Field
 from robot_swarm_orch.acts import SiteChange
-from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.given import GivenSite
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.problems import of_reason
+from robot_swarm_orch.gateway.studio import Refused, Studio
 from robot_swarm_orch.gateway.told import answer, moment, ToldAct
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.changes import changes_between, in_words
-from robot_swarm_orch.site.loading import packed, unpacked
-from robot_swarm_orch.site.versions import first_drawing, next_drawing, SiteWord
+from robot_swarm_orch.site.loading import unpacked
+from robot_swarm_orch.site.versions import first_drawing, SiteWord
+from robot_swarm_orch.site_worker import plan_question
 from starlette.concurrency import run_in_threadpool
 
 
@@ -55,13 +55,16 @@ class ToldPlan(BaseModel):
 
 
 def add_site_routes(app: FastAPI, gate: Gate, site: Site,
-                    heard: Callable[[], Optional[SiteWord]]) -> None:
+                    heard: Callable[[], Optional[SiteWord]],
+                    studio: Optional[Studio] = None) -> None:
     """
     Add the routes to an application.
 
     heard() returns the leader's newest word on the site. Until there is one, the gateway's own
-    counts.
+    counts. Site files are parsed by the studio's worker process, never in the gateway.
     """
+    workers = studio or Studio()
+
     def word() -> SiteWord:
         return heard() or SiteWord(0, site.hash, first_drawing(site))
 
@@ -80,7 +83,8 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
     async def get_site_file() -> Response:
         """Give out the site file that the fleet has."""
         told = word()
-        return answer(ToldFile(version=told.number, site=unpacked(told.now.text)))
+        return answer(ToldFile(version=told.number,
+                               site=await run_in_threadpool(unpacked, told.now.text)))
 
     @app.post('/site/plan', tags=['acts'], response_model=ToldPlan,
               openapi_extra=needs('operator'))
@@ -88,12 +92,10 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
         """Tell what a changed site file would change; nothing happens yet."""
         told = word()
         try:
-            changes = await run_in_threadpool(
-                lambda: changes_between(told.now, next_drawing(told.now, packed(given.site))))
-        except SiteError as error:
-            raise invalid(str(error), 'body/site') from error
-        return answer(ToldPlan(version=told.number + 1, changes=in_words(changes),
-                               places=list(changes.places)))
+            plan = await workers.ask(**plan_question(told.now, given.site))
+        except Refused as error:
+            raise invalid(error.detail, 'body/site') from error
+        return answer(ToldPlan(version=told.number + 1, **plan))
 
     @app.post('/site/apply', tags=['acts'], response_model=ToldAct,
               openapi_extra=needs('admin', **{'x-conflicts': True}))
@@ -104,7 +106,13 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
         It is done once the change is in the log; `GET /site/versions` tells how it goes on.
         """
         caller = request.state.caller
-        done, reason = await gate.port.operate(SiteChange(given.site, given.note, caller.subject))
+        try:  # this gateway will have to load the site too
+            await workers.ask(**plan_question(word().now, given.site))
+        except Refused as error:
+            done, reason = False, error.detail
+        else:
+            done, reason = await gate.port.operate(
+                SiteChange(given.site, given.note, caller.subject))
         if not done:
             gate.note(caller, what_of(request), f'refused: {reason}')
             raise of_reason(reason or 'the leader refuses', 'conflict')

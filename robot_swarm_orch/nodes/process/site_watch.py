@@ -3,6 +3,7 @@
 """Hears which site the fleet has, for processes that show it or simulate its hall."""
 
 from concurrent.futures import ThreadPoolExecutor
+from functools import lru_cache
 from typing import Any, Optional
 
 from robot_swarm_orch.nodes import topics
@@ -10,14 +11,17 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
+from robot_swarm_orch.site_worker import why_not_change
 from robot_swarm_orch.workshop import Workshop
 
 _PERIOD_S = 0.5
 
 
 def workshop() -> Workshop:
-    """Return a workshop with a thread of its own, which ends with the process."""
-    return Workshop(ThreadPoolExecutor(1, 'workshop').submit)
+    """Return a workshop with threads of its own, which end with the process."""
+    return Workshop(ThreadPoolExecutor(1, 'workshop').submit,
+                    Workshop(ThreadPoolExecutor(1, 'screening').submit),
+                    lru_cache(maxsize=1)(why_not_change))  # clients repeat a slow request
 
 
 class SiteWatch:
