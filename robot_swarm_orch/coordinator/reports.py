@@ -210,6 +210,8 @@ class ReportBook:
             return bars.STOPPED
         if report.mode != Mode.AUTOMATIC:
             return _OF_MODE.get(report.mode, bars.UNFIT)
+        if 'unavailable' in report.errors:  # a VDA 5050 vehicle that takes no orders
+            return bars.UNFIT
         return bars.UNFIT if report.safety in _UNFIT or not report.held else None
 
     def all_stopped(self):

@@ -8,14 +8,12 @@ from robot_swarm_orch.insight.advice import activating
 from robot_swarm_orch.insight.cause import (
     Cause, detail_of, for_how_long, gait, in_brackets, limiter_word, place_of)
 from robot_swarm_orch.insight.picture import Picture, some
+from robot_swarm_orch.insight.vehicle_causes import vehicle_trouble
 from robot_swarm_orch.types import GrantStatus, Mode, Reason, Report
 
 WIRING_REMEDY = 'start the node that is missing, or remap the topic (`-r TOPIC:=NAME`)'
 
 ODOM_REMEDY = 'look after its base driver, the topic `odom` and the source of its pose'
-
-_VEHICLE_REMEDY = ('look after the vehicle and its connection to the MQTT broker; its '
-                   'manufacturer and serial number in the file of vehicles must be its own')
 
 
 def no_place(picture: Picture, robot: str) -> Tuple[str, str]:
@@ -23,8 +21,7 @@ def no_place(picture: Picture, robot: str) -> Tuple[str, str]:
     lack = picture.lack(robot, 'odom') or picture.lack(robot, 'pose')
     if lack:
         return lack, WIRING_REMEDY
-    vehicle = picture.lack(robot, 'vda5050 0')
-    return (f'the vehicle {vehicle}', _VEHICLE_REMEDY) if vehicle else ('', '')
+    return vehicle_trouble(picture, robot)
 
 
 def _emergency(picture: Picture, report: Report) -> Cause:

@@ -61,7 +61,10 @@ class Vda5050Node(RobotHost):
         super().build()
         self._by_topic = {topic: robot for robot in self._hosted
                           for topic in robot.vehicle.topics}
-        self._broker = Broker(self._options, [robot.vehicle.topics for robot in self._hosted])
+        self._broker = Broker(
+            self._options, [robot.vehicle.topics for robot in self._hosted],
+            live_only=[entry.address.topic(kind) for entry in self._entries.values()
+                       for kind in ('state', 'visualization')])
         self._broker.start()
 
     def _host(self, robot: str) -> HostedVehicle:
@@ -90,14 +93,22 @@ class Vda5050Node(RobotHost):
         """Return the robots for which something came, and those whose reports are due."""
         for came_s, topic, payload in self._broker.heard():
             robot = self._by_topic.get(topic)
-            if robot is not None:
+            if robot is None:
+                continue
+            try:
                 robot.hear(topic, payload, now_s - came_s)
+            except Exception as error:  # as in a tick: this vehicle is paused, the others go on
+                if not robot.halted:
+                    robot.halt(error)
+                    self._halted(robot, error)
         self._leases.update(shared.leases)
         is_for_all = bool(shared.stops or shared.view or shared.call)
         due = [robot for robot in self._hosted
                if is_for_all or now_s >= robot.due_s or robot.has_mail]
         shared.leases = {robot.robot: self._leases.pop(robot.robot, ()) for robot in due}
+        trouble = self._broker.trouble(time.monotonic())
         for robot in due:
+            robot.vehicle.broker_trouble = trouble
             robot.due_s = now_s + self._config.report_period_s
         return due
 

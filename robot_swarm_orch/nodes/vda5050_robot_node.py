@@ -68,10 +68,11 @@ class Vda5050RobotNode(RosBases):
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         agent = ObeyingAgent(robot, self._address, self._config, self._master.map_id,
                              self._journal(robot), self._master.visualization_s)
+        agent.type = self._master.robot_type
         self._limit(agent)
         heard = tuple(map(self._address.topic, ('order', 'instantActions')))
         self._broker = Broker(self._master, [heard], _KEEPALIVE_S,
-                              agent.last_will(datetime.now(timezone.utc)))
+                              agent.last_will(datetime.now(timezone.utc)), live_only=heard)
         self._broker.start()
         assert self._io is not None
         return self._body(agent, self._io, SimpleNamespace(), self._stops_in)

@@ -14,10 +14,12 @@ from typing import Any, Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion
+from robot_swarm_orch.vda5050.device_ids import master_id
 from robot_swarm_orch.vda5050.dialects import Address, VERSIONS
 from robot_swarm_orch.vda5050.letters import Letter
 from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
@@ -39,7 +41,7 @@ class Forks:
     def request(self, request: LoadRequest) -> None:
         """Start an action."""
         self._world.request_load(self._index, replace(
-            request, order_id=self._orders.get(request.action_id, '')))
+            request, order_id=self._orders.get(master_id(request.action_id), '')))
 
     def cancel(self, action_id: str) -> None:
         """Stop it."""
@@ -86,8 +88,18 @@ class Remote:
 
     def request(self, request: LoadRequest) -> None:
         """Ask for a load action."""
-        self._orders[request.action_id] = request.order_id
         self.vehicle.request(request)
+        self._orders.setdefault(self.vehicle.handling.action_id, request.order_id)
+
+
+class _VehicleAgent(RobotAgent):
+    """An agent whose outputs are amended, as the host of a real vehicle does."""
+
+    vehicle: Vehicle
+
+    def tick(self, inputs: Inputs) -> Outputs:
+        """Take one control step."""
+        return self.vehicle.amend(super().tick(inputs))
 
 
 class MixedCluster(Cluster):
@@ -114,8 +126,9 @@ class MixedCluster(Cluster):
         for letter in here.kept.values():
             self._post('fleet', name, letter)
         vehicle = Vehicle(name, here.address, self.site, config, self._options_of)
-        agent = RobotAgent(name, self.site, config, self._rng.getrandbits(62) | 1, journal,
-                           self.planner, self.peers, driver=vehicle)
+        agent = _VehicleAgent(name, self.site, config, self._rng.getrandbits(62) | 1, journal,
+                              self.planner, self.peers, driver=vehicle)
+        agent.vehicle = vehicle
         return agent, Remote(vehicle, here.orders)
 
     def _deliver_new(self, name: str, index: int, config: RobotConfig) -> Bought:
@@ -145,6 +158,7 @@ class MixedCluster(Cluster):
         for name in ours:
             robot = self.robots[name]
             if robot.agent is not None and self.now_s >= robot.frozen_until_s:
+                robot.hardware.vehicle.is_stopped = bool(robot.agent.latch.by)
                 for letter in robot.hardware.vehicle.tell(self.now_s, utc):
                     self._post('vehicle', name, letter)
 

@@ -75,6 +75,7 @@ PROFILES = {
     'outages': ('crash_majority', 'isolate_leader', 'split', 'rolling_restart'),
     'alarms': ('alarm', 'crash_leader', 'crash_majority', 'crash_robot', 'freeze_robot',
                'cut_robots', 'hold_words', 'storm'),
+    'vehicles': ('crash_robot', 'cut_robots', 'crash_leader'),  # and `vehicle_faults.py`
 }
 """The kinds of fault that a profile is about."""
 
@@ -184,7 +185,9 @@ def between(rng: random.Random, span: Tuple[float, float]) -> float:
 def draw_schedule(seed: int, options: FaultOptions = FaultOptions()) -> Schedule:
     """Return the faults of a seed; the same seed and options give the same faults."""
     rng = random.Random(f'faults {seed}')
-    profile = options.profile or rng.choice(sorted(PROFILES.keys() - ASKED_FOR))
+    profile = options.profile or rng.choice(sorted(PROFILES.keys() - ASKED_FOR - {'vehicles'}))
+    if not options.profile and random.Random(f'profile {seed}').randrange(len(PROFILES)) == 0:
+        profile = 'vehicles'  # drawn apart, so that the other seeds keep their schedules
     heal_s = options.start_s + rng.uniform(*options.phase_s)
     if profile == 'none':
         return Schedule(profile, (), heal_s)

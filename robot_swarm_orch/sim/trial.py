@@ -27,6 +27,7 @@ from robot_swarm_orch.sim.judges.linearizability import order_violations
 from robot_swarm_orch.sim.judges.strict_panel import StrictJudges
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.shelves import with_shelves
+from robot_swarm_orch.sim.vehicle_faults import FaultyVehicles
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import OrderKind, OrderState, Settlement
@@ -153,12 +154,16 @@ class Run:
             scans=lasers, disks=True, drift_ratio=trial.faults.drift_ratio,
             coordinator=self._coordinator(rng),
             coordinator_network=NetworkOptions(delay_s_mean=rng.choice((0.0005, 0.002))))
-        self.cluster = Cluster(self.ground.site, trial.robots, seed, options,
-                               self.ground.planner, StrictJudges)
+        fleet = self.ground.site, trial.robots, seed, options, self.ground.planner
+        has_vehicles = self.schedule.profile == 'vehicles'
+        self.cluster = (FaultyVehicles(*fleet, (trial.faults.start_s, self.schedule.heal_s))
+                        if has_vehicles else Cluster(*fleet, StrictJudges))
         orders = rng.randint(6, 10)
         self.customers = self.cluster.customers = Customers(
             self.ground.site, seed, orders, 2.0, self.schedule.heal_s)
         self.injector = Injector(self.cluster, self.schedule, trial.faults)
+        if has_vehicles:
+            self.cluster.log = self.injector.done
         self.bounds = self.ground.bounds(trial.robots, orders + trial.robots, options.coordinator,
                                          self.customers.rows)
         self._doubts = {}

@@ -28,6 +28,7 @@ class _Open:
     since_s: float        # when this action was first said
     said_s: float = -inf  # and last
     status: str = ''      # what the state says of it
+    until_s: float = inf  # it is not sent after this
 
 
 class Acts:
@@ -48,6 +49,12 @@ class Acts:
             self._open[kind] = _Open(Action(kind, self._new_id(kind), parameters), one.wanted_s,
                                      now_s)
 
+    def send_once(self, kind: str, now_s: float,
+                  parameters: Tuple[Tuple[str, object], ...]) -> None:
+        """Send an action that is only true now: it is repeated for `ANEW_S` at most."""
+        self._open[kind] = _Open(Action(kind, self._new_id(kind), parameters), now_s, now_s,
+                                 until_s=now_s + ANEW_S)
+
     def drop(self, *kinds: str) -> None:
         """Say that actions are not wanted any more."""
         for kind in kinds:
@@ -59,11 +66,14 @@ class Acts:
             shown = state.actions.get(one.action.action_id)
             if shown is not None:
                 one.status = shown.status
+            elif one.status:
+                one.status = 'FINISHED'  # vehicles drop actions that have ended
 
     def due(self, now_s: float) -> List[Action]:
         """Return what to say now."""
         found = [one for one in self._open.values()
-                 if not one.status and now_s - one.said_s >= self._repeat_s]
+                 if not one.status and now_s - one.said_s >= self._repeat_s
+                 and now_s < one.until_s]
         for one in found:
             one.said_s = now_s
         return [one.action for one in found]

@@ -10,7 +10,7 @@ from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.factsheet import Factsheet, factsheet_of
 from robot_swarm_orch.vda5050.options import VehicleOptions
-from robot_swarm_orch.vda5050.reading import opened
+from robot_swarm_orch.vda5050.reading import member, opened, short
 from robot_swarm_orch.vda5050.state import (
     CONTROLLED, motion_of, Place, place_of, stamp_of, State, state_of)
 
@@ -38,7 +38,8 @@ class Ears:
         self.motion = STANDSTILL
         self.refused: Dict[str, int] = {}
         self._address, self._options, self._map_id = address, options, map_id
-        self._stamps: Dict[str, Tuple[str, int]] = {}
+        self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
+        self._connected: Tuple[Any, ...] = ()  # the last connection message
         self._last_refused, self._last_refused_s = '', -inf
 
     def hear(self, topic: str, payload: bytes, now_s: float) -> Optional[State]:
@@ -56,7 +57,7 @@ class Ears:
 
     def _take(self, kind: str, told: Mapping[str, Any]) -> Optional[State]:
         if kind == 'connection':
-            self._connect(told.get('connectionState'))
+            self._connect(told)
         elif kind == 'factsheet':
             self.sheet, self.has_sheet = factsheet_of(told, self._address.dialect), True
         elif kind == 'visualization':
@@ -71,12 +72,12 @@ class Ears:
             return state
         return None
 
-    def _connect(self, said: Any) -> None:
-        """Follow the broker's word; who comes back may count its messages anew."""
-        if not isinstance(said, str):
-            raise WireError('connectionState is missing')
-        if said != self.connection:
-            self.connection = said
+    def _connect(self, told: Mapping[str, Any]) -> None:
+        """Follow the connection; a vehicle that reconnects may number its messages anew."""
+        self.connection = member(told, 'connectionState', str)
+        message = self.connection, told.get('timestamp'), told.get('headerId')
+        if message != self._connected:
+            self._connected = message
             self._stamps.clear()
 
     def _check_age(self, kind: str, told: Mapping[str, Any]) -> None:
@@ -84,9 +85,11 @@ class Ears:
         if kind == 'visualization' and 'headerId' not in told:
             return
         stamp, last = stamp_of(told), self._stamps.get(kind)
-        if last is not None and stamp[0] <= last[0] and stamp[1] <= last[1]:
+        # A vehicle that restarts unnoticed may reset both: its old numbers expire.
+        if (last is not None and stamp[0] <= last[0] and stamp[1] <= last[1]
+                and self.now_s - last[2] < self._options.silent_s):
             raise WireError(f'number {stamp[1]} came after {last[1]}')
-        self._stamps[kind] = stamp
+        self._stamps[kind] = (*stamp, self.now_s)
 
     def _move(self, place: Optional[Place], motion: Optional[Motion]) -> None:
         if place is not None:
@@ -110,14 +113,23 @@ class Ears:
         """Return whether its state still holds: one that rests may be silent for longer."""
         if self.state is None or not self.is_online:
             return False
-        if self.state.is_idle:
-            return self.now_s - self.state_s < self._options.silent_s
-        return self.now_s - max(self.state_s, self.place_s) < self._options.state_old_s
+        return self._is_recent(self.state_s) and (
+            self.state.is_at_rest
+            or self.now_s - max(self.state_s, self.place_s) < self._options.state_old_s)
+
+    @property
+    def has_position(self) -> bool:
+        """Return whether the last position is recent enough for a vehicle at rest."""
+        return self._is_recent(self.place_s)
+
+    def _is_recent(self, came_s: float) -> bool:
+        return self.now_s - came_s < self._options.silent_s
 
     @property
     def battery(self) -> float:
         """Return how full the battery is, 0 to 1; NaN: unknown."""
-        return self.state.battery if self.state is not None else nan
+        return (self.state.battery if self.state is not None and self._is_recent(self.state_s)
+                else nan)
 
     @property
     def is_by_hand(self) -> bool:
@@ -128,8 +140,8 @@ class Ears:
         """Yield (level, words) for whatever keeps the vehicle from getting more way."""
         state, place = self.state, self.place
         if not self.is_online:
-            yield 1, ('has left the broker' if self.connection == 'OFFLINE'
-                      else f'lost the broker ({self.connection})')
+            yield 1, {'OFFLINE': 'has left the broker', 'HIBERNATING': 'is hibernating'}.get(
+                self.connection, f'lost the broker ({self.connection[:40]})')
         if state is None:
             if self.is_online:
                 yield 1, 'was never heard on the broker: does it publish its state there?'
@@ -137,27 +149,18 @@ class Ears:
         if self.is_online and not self.is_heard:
             yield 1, f'has not told its state for {self.now_s - self.state_s:.0f} s'
         if self.is_by_hand:
-            yield 1, f'is in mode {state.mode}, in which it takes no orders'
-        if place is None:
+            yield 1, f'is in mode {state.mode[:40]}, in which it takes no orders'
+        if place is None or self.is_heard and not self.has_position:
             yield 2, ('does not say where it is: without positions in its state this fleet cannot '
                       'drive it')
         elif not place.localized:
             yield 2, 'does not know where it is: localise it, or put it onto a node'
         elif place.map_id != self._map_id:
-            yield 2, (f'is on map {place.map_id!r} instead of {self._map_id!r}: change its map, '
-                      'or the parameter map_id')
+            yield 2, (f'is on map {short(place.map_id)} instead of {self._map_id!r}: change its '
+                      'map, or the parameter map_id')
 
     def remarks(self) -> Iterator[Tuple[int, str]]:
         """Yield (level, words) for what people should know besides."""
         if self.now_s - self._last_refused_s < _NAMED_S:
             yield 1, (f'sent what cannot count, {self._last_refused}; '
                       f'{sum(self.refused.values())} refused so far')
-        if self.state is None:
-            return
-        if self.state.emergency_stop != 'NONE':
-            yield 2, f'has its emergency stop pressed ({self.state.emergency_stop})'
-        if self.state.field_violation:
-            yield 1, 'stands for something in its safety field'
-        for fault in self.state.errors:
-            text = f': {fault.text[:160]}' if fault.text else ''
-            yield 1 if fault.level in ('WARNING', 'URGENT') else 2, f'says {fault.kind}{text}'

@@ -23,6 +23,9 @@ _SLACK_M = 0.03
 # A heading this near the one that was asked for is that one, if the robot hardly turns [rad].
 _FACES_RAD, _TURNS_RADPS = 0.03, 0.05
 
+Key = Tuple[int, int]
+"""Identifies an action by its node's sequenceId and its index there: ids may be reused."""
+
 
 class Leg:
     """A straight piece of way, as the motion driver sees streets."""
@@ -55,8 +58,8 @@ class Errand:
         self.order_id, self.update_id = '', 0
         self.last_node, self.last_sequence = '', 0
         self.horizon: Tuple[Waypoint, ...] = ()
-        self.todo: List[Action] = []                   # at the node where the robot stands
-        self.actions: Dict[str, Dict[str, Any]] = {}   # as the state tells them, by id
+        self.todo: List[Tuple[Key, Action]] = []       # at the node where the robot stands
+        self.actions: Dict[Key, Dict[str, Any]] = {}   # as the state tells them
         self._config = config
         self._legs: List[Tuple[Leg, Waypoint]] = []    # released, and not passed
         self._newest: Optional[Order] = None           # as it came
@@ -118,6 +121,9 @@ class Errand:
     def _take(self, order: Order) -> None:
         """Add the waypoints beyond the first one."""
         self.order_id, self.update_id, self._newest = order.order_id, order.update_id, order
+        # An update replaces the horizon, with its actions.
+        self.actions = {key: told for key, told in self.actions.items()
+                        if key[0] <= order.stops[0].sequence}
         for stop in order.stops[1:]:
             if stop.released:
                 assert self._end is not None
@@ -128,21 +134,21 @@ class Errand:
         self.horizon = tuple(stop for stop in order.stops if not stop.released)
 
     def _note_actions(self, stop: Waypoint) -> None:
-        for action in stop.actions:
-            self.actions.setdefault(action.action_id, {
+        for index, action in enumerate(stop.actions):
+            self.actions[stop.sequence, index] = {
                 'actionId': action.action_id, 'actionType': action.kind,
-                'actionStatus': 'WAITING'})
+                'actionStatus': 'WAITING'}
 
     def cancel(self) -> Optional[Action]:
         """Forget all but the action that is under way, and return that one."""
         self._is_cancelled = True
         self._legs, self.horizon, self._facing_rad = [], (), nan
-        self.todo = [action for action in self.todo
-                     if self.actions[action.action_id]['actionStatus'] == 'RUNNING']
+        self.todo = [(key, action) for key, action in self.todo
+                     if self.actions[key]['actionStatus'] == 'RUNNING']
         for told in self.actions.values():
             if told['actionStatus'] not in (*ENDED, 'RUNNING'):
                 told['actionStatus'] = 'FAILED'
-        return self.todo[0] if self.todo else None
+        return self.todo[0][1] if self.todo else None
 
     # What it does
 
@@ -164,7 +170,8 @@ class Errand:
 
     def _arrive(self, stop: Waypoint) -> None:
         """Stay at a waypoint until all that is to be done there is done."""
-        self.todo, self._facing_rad = list(stop.actions), stop.yaw_rad
+        self.todo = [((stop.sequence, index), action) for index, action in enumerate(stop.actions)]
+        self._facing_rad = stop.yaw_rad
 
     def _turn(self, body: Odometry) -> None:
         """Note whether the robot stands as it has to."""
@@ -180,7 +187,7 @@ class Errand:
     @property
     def next_action(self) -> Optional[Action]:
         """Return what is to be done now, None while the robot drives or turns."""
-        return self.todo[0] if self.todo and isnan(self._facing_rad) else None
+        return self.todo[0][1] if self.todo and isnan(self._facing_rad) else None
 
     def base(self, body: Odometry, is_paused: bool = False) -> Base:
         """Return how far the robot may go now, without edges while it stays."""

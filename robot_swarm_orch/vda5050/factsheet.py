@@ -47,7 +47,8 @@ def factsheet_of(told: Mapping[str, Any], words: Dialect) -> Factsheet:
     lengths, arrays = (_object(limits, words['string_limits']),
                        _object(limits, words['array_limits']))
     actions = [one['actionType'] for one in _objects(features, words['actions'])
-               if isinstance(one.get('actionType'), str)]
+               if isinstance(one.get('actionType'), str)
+               and one.get('actionScopes') != ['INSTANT']]
     parameters = [one['parameter'].lower() for one in _objects(features, 'optionalParameters')
                   if isinstance(one.get('parameter'), str)]
     orders = [name for name in parameters if name.startswith('order.')]

@@ -19,7 +19,7 @@ from robot_swarm_orch.vda5050.state import ActionState, ASIDE, ENDED, State
 from robot_swarm_orch.work import TEXT_MAX
 
 _FULL = 0.995
-_NO_WORK = ASIDE | {'stopCharging', 'clearInstantActions'}  # what concerns no load and no place
+_NO_WORK = ASIDE | {'stopCharging'}  # what concerns no load and no place
 
 
 class Handling:
@@ -34,8 +34,9 @@ class Handling:
         self._state: Optional[State] = None
         self._carrying = False       # by what it has done, if it does not measure
         self._carried: Optional[bool] = None  # before the action, as measured
-        self._has_charged = False
+        self._has_charged = self._is_charge_begun = False
         self.is_cancelled = False    # the running action is to stop
+        self.must_stop_charging = False  # a charge is over, and the vehicle still charges
         self.waits = False           # an action is to be told to the vehicle
 
     @property
@@ -49,6 +50,22 @@ class Handling:
         return (self.is_running and self._request is not None
                 and self._request.action == LoadAction.CHARGE)
 
+    @property
+    def action_id(self) -> str:
+        """Return the id by which the vehicle knows the newest action, '' if there is none."""
+        return '' if self._action is None else self._action.action_id
+
+    @property
+    def is_missing(self) -> bool:
+        """Return whether an action was sent and has not ended, but the state does not list it."""
+        return (self.is_running and not self.waits and not self._is_charge_begun
+                and self._state is not None and self.action_id not in self._state.actions)
+
+    def forget(self) -> None:
+        """Give up an action that the vehicle has lost; the agent settles it by the load."""
+        self._request = self._action = None
+        self._end(LoadStatus.IDLE)
+
     def request(self, request: LoadRequest, sheet: Factsheet) -> None:
         """Start an action unless it is known, or stop the one that runs."""
         if request.action == LoadAction.CANCEL:
@@ -59,7 +76,7 @@ class Handling:
         kind = request.action_name or self._options.action(request.action)
         self._request, self._reason = request, ''
         self._action = Action(kind, _told_id(request.action_id, sheet), self._parameters(request))
-        self._has_charged = self.is_cancelled = False
+        self._has_charged = self._is_charge_begun = self.is_cancelled = False
         self._carried = self._state.carrying if self._state is not None else None
         if sheet.actions is not None and kind not in sheet.actions:
             self._status, self._reason = LoadStatus.FAILED, f'has no action {kind}'
@@ -103,13 +120,15 @@ class Handling:
     def hear(self, state: State) -> None:
         """Take in what a state says of the running action."""
         self._state = state
+        self.must_stop_charging = self.must_stop_charging and state.charging
         if not self.is_running or self.waits or self._action is None or self._request is None:
             return
         told = state.actions.get(self._action.action_id)
-        if told is None or told.status not in ENDED:
-            return
-        if self._request.action == LoadAction.CHARGE and told.status == 'FINISHED':
+        if self._is_charge_begun or (
+                self.is_charging and told is not None and told.status == 'FINISHED'):
             self._charge(state)
+        elif told is None or told.status not in ENDED:
+            return
         elif told.status == 'FINISHED' or self._has_happened(state):
             self._end(LoadStatus.DONE, told.result[:TEXT_MAX])
         elif self.is_cancelled:
@@ -120,7 +139,10 @@ class Handling:
     def _charge(self, state: State) -> None:
         """Follow a charge, which goes on after its action has ended."""
         self._has_charged = self._has_charged or state.charging
-        if state.battery >= _FULL or self._has_charged and not state.charging:
+        self._is_charge_begun = True
+        if state.battery >= _FULL or (
+                self._has_charged or self.is_cancelled) and not state.charging:
+            self.must_stop_charging = state.charging
             self._end(LoadStatus.CANCELLED if self.is_cancelled else LoadStatus.DONE)
 
     def _has_happened(self, state: State) -> bool:

@@ -36,6 +36,13 @@ class Names:
         """Return what a node is called."""
         return str(node) if self.are_numbers else self.site.node_names[node]
 
+    def stop(self, stop: Stop) -> str:
+        """Return the id of a node of an order; a temporary one has an id that no other has."""
+        if stop.at is None:
+            return self.node(stop.node)
+        return str(self.site.node_count + stop.node) if self.are_numbers else (
+            f'{self.node(stop.node)}.start')
+
     def street(self, a: int, b: int) -> str:
         """Return what the street from a to b is called."""
         return f'{a}{b:06d}' if self.are_numbers else f'{self.node(a)}-{self.node(b)}'
@@ -44,8 +51,10 @@ class Names:
 class Scribe:
     """Writes to one vehicle; each topic counts its own messages."""
 
-    def __init__(self, address: Address, names: Names, map_id: str):
+    def __init__(self, address: Address, names: Names, map_id: str,
+                 always_sends_speed: bool = False):
         """Begin with message 0 of each topic."""
+        self._always_sends_speed = always_sends_speed
         self._address, self._names, self._map_id = address, names, map_id
         self._written: Dict[str, int] = {}
 
@@ -53,6 +62,11 @@ class Scribe:
               sheet: Factsheet, utc: datetime) -> Letter:
         """Write an order or update whose first stop is the order's stop number `first`."""
         return self._letter('order', self._order(order_id, update_id, first, stops, sheet), utc)
+
+    def sends_speed(self, sheet: Factsheet) -> bool:
+        """Return whether edges carry their speed limit for a vehicle with this factsheet."""
+        return self._always_sends_speed or sheet.takes(
+            f'order.edges.{self._address.dialect["maximum_speed"]}')
 
     def fits(self, stops: Sequence[Stop], sheet: Factsheet) -> bool:
         """Return whether an order with these stops is short enough for the vehicle."""
@@ -64,7 +78,7 @@ class Scribe:
     def _order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
                sheet: Factsheet) -> Dict[str, Any]:
         words = self._address.dialect
-        edges = [self._edge(words, before.node, stop, 2 * (first + number) + 1, sheet)
+        edges = [self._edge(words, before, stop, 2 * (first + number) + 1, sheet)
                  for number, (before, stop) in enumerate(zip(stops, stops[1:]))]
         nodes = [self._node(words, stop, 2 * (first + number), sheet)
                  for number, stop in enumerate(stops)]
@@ -78,24 +92,24 @@ class Scribe:
             name: told for name in ('actions', words['draft_actions']) if name}, utc)
 
     def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Dict[str, Any]:
-        x_m, y_m = map(float, self._names.site.xy[stop.node])
+        x_m, y_m = stop.at or map(float, self._names.site.xy[stop.node])
         where: Dict[str, Any] = {'x': round(x_m, 4), 'y': round(y_m, 4), 'mapId': self._map_id}
         if sheet.takes('order.nodes.nodePosition.allowedDeviationXY'):
             radius = round(stop.deviation_m, 4)
             where['allowedDeviationXY'] = ({'a': radius, 'b': radius, 'theta': 0.0}
                                            if words.version == '3.0' else radius)
-        return {'nodeId': self._names.node(stop.node), 'sequenceId': sequence, 'released': True,
+        return {'nodeId': self._names.stop(stop), 'sequenceId': sequence, 'released': True,
                 'nodePosition': where,
                 'actions': [_action(words, action, 'HARD') for action in stop.actions]}
 
-    def _edge(self, words: Dialect, before: int, stop: Stop, sequence: int,
+    def _edge(self, words: Dialect, before: Stop, stop: Stop, sequence: int,
               sheet: Factsheet) -> Dict[str, Any]:
-        told: Dict[str, Any] = {'edgeId': self._names.street(before, stop.node),
+        told: Dict[str, Any] = {'edgeId': self._names.street(before.node, stop.node),
                                 'sequenceId': sequence, 'released': True, 'actions': []}
         if words['start_node']:
-            told[words['start_node']] = self._names.node(before)
+            told[words['start_node']] = self._names.stop(before)
             told[words['end_node']] = self._names.node(stop.node)
-        if isfinite(stop.speed_mps) and sheet.takes(f'order.edges.{words["maximum_speed"]}'):
+        if isfinite(stop.speed_mps) and self.sends_speed(sheet):
             told[words['maximum_speed']] = round(stop.speed_mps, 3)
         return told
 

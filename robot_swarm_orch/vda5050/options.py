@@ -36,6 +36,9 @@ class VehicleOptions:
     repeat_s: float = param(
         2.0, 'an order or action is said again after this long, until the state shows it [s]',
         0.2, 60.0)
+    obeys_max_speed: bool = param(
+        False, 'the vehicle obeys the speed limit of an edge although its factsheet does not list '
+        'that parameter')
     actions: tuple = param(
         (), 'names of load actions that differ, such as pick=liftLoad')
     parameters: tuple = param(

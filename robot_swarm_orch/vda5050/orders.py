@@ -12,7 +12,7 @@ from typing import Any, FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.reading import member, number, objects
+from robot_swarm_orch.vda5050.reading import FAR_M, member, number, objects
 from robot_swarm_orch.vda5050.released import Action
 
 # What versions before 3.0 call the types of errors.
@@ -110,9 +110,11 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
     if where is None:
         raise OrderRefused('UNSUPPORTED_PARAMETER',
                            f'{name} has no nodePosition, and this robot has no map of nodes')
-    if member(where, 'mapId', str) != map_id:
+    if member(where, 'mapId', str) not in (map_id, ''):  # Mission Dispatch leaves it empty
         raise OrderRefused('UNKNOWN_MAP_ID', f'{name} is on map {where["mapId"]!r}, and the robot '
                            f'on {map_id!r}')
+    if max(abs(number(where, 'x')), abs(number(where, 'y'))) > FAR_M:
+        raise WireError(f'the position of {name} is out of range')
     deviation = where.get('allowedDeviationXY')
     more: dict = {}
     if edge:
@@ -131,6 +133,8 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
                 'edge_sequence': member(edge, 'sequenceId', int),
                 'speed_mps': number(edge, words['maximum_speed'], inf),
                 'rate_radps': number(edge, words['maximum_rate'], inf)}
+        if min(more['speed_mps'], more['rate_radps']) < 0.0:
+            raise WireError(f'the edge that leads to {name} has a negative speed limit')
         if member(edge, 'released', bool) != member(node, 'released', bool):
             raise WireError(f'{name} and the edge that leads there are not released together')
     return Waypoint(

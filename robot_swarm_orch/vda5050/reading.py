@@ -4,30 +4,64 @@
 
 import json
 from math import isfinite
-from typing import Any, Dict, Mapping, Tuple
+import re
+from typing import Any, Dict, List, Mapping, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.vda5050.dialects import Address
 
-_LARGEST = 4_000_000  # a longer message is not even read [bytes]
+LARGEST_BYTES = 1_000_000
+"""A longer message is rejected without being parsed."""
+
+FAR_M = 1e6
+"""No coordinate is larger [m]."""
+
+_DEPTH_MAX, _VALUES_MAX, _INTEGER_MAX = 32, 100_000, 2 ** 64
+_SURROGATE = re.compile('[\ud800-\udfff]')
 _ANY: Any = object()
 
 
 def opened(payload: bytes, address: Address) -> Dict[str, Any]:
     """Return the object in a message of this vehicle; WireError if it is none."""
-    if len(payload) > _LARGEST:
-        raise WireError(f'it is {len(payload)} bytes long')
+    if len(payload) > LARGEST_BYTES:
+        raise WireError(f'it is longer than {LARGEST_BYTES} bytes')
     try:
         told = json.loads(payload, parse_constant=_no_number)
     except (ValueError, RecursionError) as error:
         raise WireError(f'it is no JSON: {error}') from error
     if not isinstance(told, dict):
         raise WireError('it is no JSON object')
+    _check_bounds(told)
     for name, own in (('manufacturer', address.manufacturer),
                       ('serialNumber', address.serial_number)):
-        if told.get(name, own) != own:
+        if told.get(name, own) not in (own, ''):  # Mission Dispatch leaves both empty
             raise WireError(f'{name} is {short(told[name])}, not {own!r}')
     return told
+
+
+def _check_bounds(message: Dict[str, Any]) -> None:
+    """Reject what would fail later, when it is converted, printed or sent back."""
+    level: List[Any] = [message]
+    count = 0
+    for _ in range(_DEPTH_MAX):
+        count += len(level)
+        if count > _VALUES_MAX:
+            raise WireError(f'it has more than {_VALUES_MAX} values')
+        below: List[Any] = []
+        for value in level:
+            if isinstance(value, str):
+                if not value.isascii() and _SURROGATE.search(value):
+                    raise WireError(f'{short(value)} is not valid Unicode')
+            elif isinstance(value, dict):
+                below += value.values()
+            elif isinstance(value, list):
+                below += value
+            elif isinstance(value, int) and abs(value) > _INTEGER_MAX:
+                raise WireError('it has an integer of more than 64 bits')
+        if not below:
+            return
+        level = below
+    raise WireError(f'it is nested deeper than {_DEPTH_MAX} levels')
 
 
 def member(told: Mapping[str, Any], name: str, kind: type, default: Any = _ANY) -> Any:

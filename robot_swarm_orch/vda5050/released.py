@@ -14,7 +14,7 @@ is made only when the state has shown that one.
 
 from dataclasses import dataclass
 from math import inf
-from typing import Optional, Tuple
+from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.vda5050.state import Fault, State
 
@@ -32,6 +32,11 @@ SURE_S = 2.0
 """A vehicle that has left an order unfinished must have said so for so long [s]: some tell of a
 new order first, and of its nodes a moment later."""
 
+# An error that names no order counts as a rejection this long after the order was sent [s].
+_ANSWER_S = 1.0
+# Longest interval between repeats of an order that the vehicle neither takes nor rejects [s].
+_REPEAT_MAX_S = 16.0
+
 
 @dataclass(frozen=True)
 class Action:
@@ -44,12 +49,17 @@ class Action:
 
 @dataclass(frozen=True)
 class Stop:
-    """A released node; speed_mps: on the street that leads there."""
+    """
+    A released node; speed_mps: on the street that leads there.
+
+    at: (x, y) of a temporary first node, for a vehicle that has stopped between two nodes.
+    """
 
     node: int
     deviation_m: float
     speed_mps: float = inf
     actions: Tuple[Action, ...] = ()
+    at: Optional[Tuple[float, float]] = None
 
 
 class Released:
@@ -67,6 +77,7 @@ class Released:
         self.refusal = ''       # why the vehicle did not take the newest update
         self.begun_s = self.sent_s = -inf  # when that was said first, and last [s]
         self._left_s: Optional[float] = None  # since when it has left the order unfinished [s]
+        self._stale_errors: FrozenSet[Tuple[str, str]] = frozenset()  # listed at an acceptance
 
     @property
     def way(self) -> Tuple[int, ...]:
@@ -99,13 +110,18 @@ class Released:
 
     def hear(self, state: State, now_s: float) -> None:
         """Take in what a state says of this order."""
+        errors = frozenset((fault.kind, fault.text) for fault in state.errors)
+        self._stale_errors &= errors
         if self.is_over:
             return
         if state.order_id == self.order_id and state.update_id <= self.update_id:
+            was_shown = self.is_shown
             self._follow(state)
+            if self.is_shown and not was_shown:
+                self._stale_errors = errors
         if not self.is_shown and not self.refusal:
-            self.refusal = next((f'{fault.kind} {fault.text}'.strip() for fault in state.errors
-                                 if self._is_refused(fault)), '')
+            self.refusal = next((f'{fault.kind} {fault.text}'.strip()[:200]
+                                 for fault in state.errors if self._is_refused(fault, now_s)), '')
         if not (state.is_idle and self._is_all_known(state, now_s)):
             self._left_s = None
         elif self.passed == len(self.stops) - 1:
@@ -113,6 +129,16 @@ class Released:
         else:
             self._left_s = now_s if self._left_s is None else self._left_s
             self.is_over = now_s - self._left_s >= SURE_S
+
+    def is_forgotten(self, state: State) -> bool:
+        """Return whether a state lacks what the vehicle had accepted, as after its restart."""
+        accepted = self.update_id if self.is_shown else self.update_id - 1
+        return not self.is_over and accepted >= 0 and (
+            state.order_id != self.order_id or state.update_id < accepted)
+
+    def abandon(self) -> None:
+        """End an order that the vehicle no longer has; only a state known to be new proves it."""
+        self.is_shown, self.is_over, self.refusal = True, True, ''
 
     def _is_all_known(self, state: State, now_s: float) -> bool:
         """Return whether a state speaks of all that the vehicle may have of this order."""
@@ -135,17 +161,23 @@ class Released:
             passed += 1
         self.passed = passed
 
-    def _is_refused(self, fault: Fault) -> bool:
+    def _is_refused(self, fault: Fault, now_s: float) -> bool:
         """Return whether an error says that the newest update was not taken."""
         about = {key.lower(): value for key, value in fault.about.items()}
-        return (fault.kind.replace('_', '').lower() in ORDER_ERRORS
-                and about.get('orderid', '') == self.order_id
-                and about.get('orderupdateid', str(self.update_id)) == str(self.update_id))
+        is_standard = fault.kind.replace('_', '').lower() in ORDER_ERRORS
+        update = str(self.update_id)
+        if not about.get('orderid'):  # references are optional
+            return (is_standard and now_s - self.begun_s >= _ANSWER_S
+                    and (fault.kind, fault.text) not in self._stale_errors)
+        # An error of the maker's own type may be about an earlier update that was accepted.
+        return about['orderid'] == self.order_id and about.get(
+            'orderupdateid', update if is_standard else '0') == update
 
     def is_due(self, now_s: float, repeat_s: float) -> bool:
         """Return whether to say the newest update, or to say it again."""
+        wait_s = max(repeat_s, min(_REPEAT_MAX_S, 0.5 * (self.sent_s - self.begun_s)))
         return not self.is_shown and not self.refusal and (
-            self.begun_s == inf or now_s - self.sent_s >= repeat_s)
+            self.begun_s == inf or now_s - self.sent_s >= wait_s)
 
     def say(self, now_s: float) -> Tuple[Stop, ...]:
         """Note that the newest update is said now; return its stops."""

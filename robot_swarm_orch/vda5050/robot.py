@@ -8,6 +8,7 @@ Whoever runs it hands it messages (`hear`), tells it each `config.tick_s` where 
 """
 
 from datetime import datetime
+from itertools import islice
 import json
 from math import inf
 from typing import Any, Dict, List, Optional
@@ -16,6 +17,7 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.seams import PayloadDriver
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Odometry
+from robot_swarm_orch.vda5050.device_ids import DeviceIds
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.errand import Errand
 from robot_swarm_orch.vda5050.letters import Letter, write
@@ -24,11 +26,17 @@ from robot_swarm_orch.vda5050.orders import action_of, order_of, OrderRefused, W
 from robot_swarm_orch.vda5050.reading import objects, opened
 from robot_swarm_orch.vda5050.released import Action
 from robot_swarm_orch.vda5050.robot_words import factsheet, state_words
+from robot_swarm_orch.vda5050.settings import RobotType
 from robot_swarm_orch.vda5050.state import CONTROLLED, ENDED
 from robot_swarm_orch.work import parameters_of, why_no_value
 
 # A state follows the one before no sooner than this, and no later than that [s].
 _STATE_MIN_S, _STATE_MAX_S = 0.1, 30.0
+# The state lists no more instant actions than this; the oldest that has ended goes first.
+_INSTANT_MAX = 200
+# Instant actions that are carried out whenever they come, since a repeat does no harm.
+_IDEMPOTENT = frozenset(('startPause', 'stopPause', 'stateRequest', 'factsheetRequest',
+                         'stopCharging', 'clearInstantActions'))
 
 
 class VdaRobot:
@@ -39,6 +47,9 @@ class VdaRobot:
         """Stand without an order; visualization_s: how often it says where it is."""
         self.address, self.config, self.map_id, self.device = address, config, map_id, device
         self.errand = Errand(config)
+        self.type = RobotType()  # for the factsheet
+        self._device_ids = DeviceIds()
+        self._device_id = ''     # of the action that the device was asked for last
         self.load_actions = {kind: action for action, kind in ACTIONS.items()}  # by its names
         self.paused, self.mode = False, 'AUTOMATIC'
         self.battery, self.charging = 0.8, False
@@ -63,14 +74,27 @@ class VdaRobot:
             if topic == self.address.topic('order'):
                 self._hear_order(told)
             elif topic == self.address.topic('instantActions'):
-                for word in objects(told, 'actions'):
-                    action = action_of(word)
-                    if action.action_id not in self.instant:
-                        self._act(action)
+                self._hear_instant_actions(told)
         except OrderRefused as error:
             self._refuse(told, error)
         except WireError as error:
             self._refuse(told, OrderRefused('VALIDATION_FAILURE', str(error)))
+
+    def _hear_instant_actions(self, told: Dict[str, Any]) -> None:
+        # Drafts of 2.0, and master controls that follow them, have another name for the list.
+        name = 'instantActions' if told.get('actions') is None and (
+            'instantActions' in told) else 'actions'
+        for action in map(action_of, objects(told, name)):
+            known = self.instant.get(action.action_id, {}).get('actionType')
+            if known != action.kind or action.kind in _IDEMPOTENT:
+                self._act(action)
+                self._drop_ended(len(self.instant) - _INSTANT_MAX)
+
+    def _drop_ended(self, count: int) -> None:
+        """Remove up to `count` of the oldest instant actions that have ended."""
+        ended = (key for key, told in self.instant.items() if told['actionStatus'] in ENDED)
+        for key in list(islice(ended, max(0, count))):
+            del self.instant[key]
 
     def _hear_order(self, told: Dict[str, Any]) -> None:
         if self.mode not in CONTROLLED:
@@ -86,15 +110,15 @@ class VdaRobot:
             if self.charging:
                 self.stop_charging()
             if not self.address.dialect['clear_actions']:
-                self.instant.clear()
+                self._drop_ended(len(self.instant))
 
     def _refuse(self, told: Dict[str, Any], error: OrderRefused) -> None:
         """Tell the master what it said that can't be taken."""
-        about = [{'referenceKey': name, 'referenceValue': str(told[name])}
+        about = [{'referenceKey': name, 'referenceValue': str(told[name])[:256]}
                  for name in ('orderId', 'orderUpdateId') if name in told]
         self.errors = [{
             'errorType': error.type_in(self.address.version), 'errorLevel': 'WARNING',
-            'errorDescription': str(error), 'errorReferences': about}]
+            'errorDescription': str(error)[:500], 'errorReferences': about}]
 
     def _act(self, action: Action) -> None:
         """Carry out an instant action."""
@@ -110,7 +134,7 @@ class VdaRobot:
         elif kind == 'stopCharging':
             self.stop_charging()
         elif kind == 'clearInstantActions':
-            self.instant.clear()
+            self._drop_ended(len(self.instant))
         elif kind == 'cancelOrder':
             status = self.cancel(told, dict(action.parameters).get('orderId'))
         elif kind != self.address.dialect['init_position'] or not self.put(
@@ -124,7 +148,7 @@ class VdaRobot:
             return 'FAILED'
         running = self.errand.cancel()
         if running is not None:
-            self.device.cancel(running.action_id)
+            self.device.cancel(self._device_id)
         self._ending.append(told)
         return 'RUNNING'
 
@@ -146,7 +170,7 @@ class VdaRobot:
         stands = abs(body.motion.speed_mps) < STILL_MPS
         action = self.errand.next_action
         if action is not None and stands:
-            self._work(action, self.errand.actions[action.action_id])
+            self._work(action, self.errand.actions[self.errand.todo[0][0]])
         if self._ending and stands and self.errand.is_idle:
             for told in self._ending:
                 told['actionStatus'] = 'FINISHED'
@@ -163,13 +187,16 @@ class VdaRobot:
             parameters: Dict[str, Any] = {
                 name: value for name, value in action.parameters if not why_no_value(value)}
             place = str(parameters.pop('stationName', ''))
+            self._device_id = self._device_ids.new(
+                action.action_id, (self.errand.order_id, self.errand.todo[0][0]), load_action,
+                self.device.reading())
             self.device.request(LoadRequest(
-                action.action_id, load_action, '', place,
+                self._device_id, load_action, '', place,
                 action.kind if load_action == LoadAction.ACT else '', parameters_of(parameters)))
             told['actionStatus'] = 'RUNNING'
         else:
             reading = self.device.reading()
-            if reading is None or reading.action_id != action.action_id:
+            if reading is None or reading.action_id != self._device_id:
                 return
             begins = load_action == LoadAction.CHARGE and reading.status == LoadStatus.RUNNING
             if reading.status == LoadStatus.DONE or begins:

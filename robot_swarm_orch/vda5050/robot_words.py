@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a robot tells its master control of itself: the bodies of its state and its factsheet."""
 
-from typing import Any, Dict
+from math import isfinite
+from typing import Any, Dict, List, Optional
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
+from robot_swarm_orch.types import LoadReading, Odometry, Pose, STANDSTILL
+from robot_swarm_orch.vda5050.reading import LARGEST_BYTES
 
 # What stands for the position of a robot that knows none: the standard has it say so, and lets
 # only those leave the position out that can never tell it.
@@ -30,10 +32,9 @@ def state_words(robot: Any) -> Dict[str, Any]:
         words['position']: {
             'x': pose.x_m, 'y': pose.y_m, 'theta': pose.yaw_rad, 'mapId': robot.map_id,
             words['localized']: robot.is_localized and robot.body is not None,
-            'deviationRange': body.pose_error_m},
+            **({'deviationRange': body.pose_error_m} if isfinite(body.pose_error_m) else {})},
         'velocity': {'vx': motion.speed_mps, 'vy': 0.0, 'omega': motion.yaw_rate_radps},
-        'loads': ([{'weight': reading.load_mass_kg}]
-                  if reading is not None and reading.carrying else []),
+        'loads': _loads(reading),
         words['power']: {words['charge']: 100.0 * robot.battery, 'charging': robot.charging},
         'errors': robot.errors + robot.complaints,
         'safetyState': {words['emergency_stop']: robot.emergency_stop,
@@ -42,6 +43,14 @@ def state_words(robot: Any) -> Dict[str, Any]:
     told = words['instant_states']
     state[told] = state.get(told, []) + list(robot.instant.values())
     return state
+
+
+def _loads(reading: Optional[LoadReading]) -> List[Dict[str, Any]]:
+    """Return the loads on board; a mass that is not known is left out."""
+    if reading is None or not reading.carrying:
+        return []
+    is_known = isfinite(reading.load_mass_kg) and reading.load_mass_kg >= 0.0
+    return [{'weight': reading.load_mass_kg} if is_known else {}]
 
 
 _FORMS = {
@@ -65,17 +74,29 @@ def factsheet(robot: Any) -> Dict[str, Any]:
     own = {what: names[address.version == '3.0'] for what, names in _FORMS.items()}
     actions = [{'actionType': kind, 'actionScopes': ['NODE'], 'pauseAllowed': False,
                 'cancelAllowed': True} for kind in (*robot.load_actions, *config.tools)]
+    instant = ('cancelOrder', 'startPause', 'stopPause', 'stopCharging', 'stateRequest',
+               'factsheetRequest', words['init_position'], words['clear_actions'])
+    actions += [{'actionType': kind, 'actionScopes': ['INSTANT'], 'pauseAllowed': False,
+                 'cancelAllowed': False} for kind in instant if kind]
+    supported = ('nodes.nodePosition.theta', 'nodes.nodePosition.allowedDeviationXY',
+                 'nodes.actions.actionParameters', f'edges.{words["maximum_speed"]}',
+                 f'edges.{words["maximum_rate"]}')
+    optional = [{'parameter': 'order.nodes.nodePosition', 'support': 'REQUIRED'},
+                *({'parameter': f'order.{name}', 'support': 'SUPPORTED'} for name in supported)]
     return {
         'typeSpecification': {
-            'seriesName': 'robot_swarm_orch', own['kinematics']: 'DIFF', own['class']: 'FORKLIFT',
-            own['load']: 1000.0, 'localizationTypes': ['NATURAL'],
+            'seriesName': robot.type.series_name, own['class']: robot.type.vehicle_class,
+            own['kinematics']: 'DIFFERENTIAL' if address.version == '3.0' else 'DIFF',
+            own['load']: config.payload_max_kg, 'localizationTypes': ['NATURAL'],
             'navigationTypes': ['VIRTUAL_LINE_GUIDED']},
         'physicalParameters': {
             words['top_speed']: config.speed_mps, own['slowest']: 0.01,
             own['acceleration']: config.acceleration_mps2, own['braking']: config.brake_mps2,
-            own['lowest']: 0.3, own['highest']: 2.0, 'length': side_m, 'width': side_m},
+            own['lowest']: robot.type.height_m, own['highest']: robot.type.height_m,
+            'length': side_m, 'width': side_m},
         'protocolLimits': {
-            words['string_limits']: {}, words['array_limits']: {},
+            words['string_limits']: {words['message_length']: LARGEST_BYTES},
+            words['array_limits']: {},
             'timing': {words['order_interval']: 0.0, own['state_interval']: 0.1}},
-        'protocolFeatures': {'optionalParameters': [], words['actions']: actions},
+        'protocolFeatures': {'optionalParameters': optional, words['actions']: actions},
         words['geometry']: {}, 'loadSpecification': {}}

@@ -88,4 +88,5 @@ def _value(name: str, value: Any) -> Any:
     return value
 
 
-_WORDS = {float: 'a number', int: 'a whole number', str: 'a text', tuple: 'a list of texts'}
+_WORDS = {float: 'a number', int: 'a whole number', str: 'a text', tuple: 'a list of texts',
+          bool: 'true or false'}

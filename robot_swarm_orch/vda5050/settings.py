@@ -59,6 +59,15 @@ class MasterConfig(BrokerConfig):
 
 
 @dataclass(frozen=True)
+class RobotType:
+    """What the factsheet of a robot says that its other parameters do not."""
+
+    series_name: str = 'robot_swarm_orch'
+    vehicle_class: str = 'CARRIER'
+    height_m: float = 0.0
+
+
+@dataclass(frozen=True)
 class ObedienceConfig(BrokerConfig):
     """Who a robot is to the master control that it obeys."""
 
@@ -69,6 +78,22 @@ class ObedienceConfig(BrokerConfig):
     map_id: str = param('map', "what the master control calls the map of the robot's poses")
     visualization_s: float = param(
         1.0, 'how often it tells where it is, besides its state; 0: never [s]', 0.0, 60.0)
+    series_name: str = param(RobotType.series_name, 'name of its series in the factsheet')
+    vehicle_class: str = param(
+        RobotType.vehicle_class, 'its factsheet class: CARRIER, CONVEYOR, FORKLIFT or TUGGER')
+    vehicle_height_m: float = param(
+        RobotType.height_m, 'its height in the factsheet; 0: not specified [m]', 0.0, 20.0)
+
+    def __post_init__(self) -> None:
+        """Check the class too."""
+        super().__post_init__()
+        check(self.vehicle_class in ('CARRIER', 'CONVEYOR', 'FORKLIFT', 'TUGGER'),
+              f'vehicle_class {self.vehicle_class!r} is not CARRIER, CONVEYOR, FORKLIFT or TUGGER')
+
+    @property
+    def robot_type(self) -> RobotType:
+        """Return what the factsheet says of the robot's type."""
+        return RobotType(self.series_name, self.vehicle_class, self.vehicle_height_m)
 
     def address(self, robot: str) -> Address:
         """Return who a robot is to the broker; ConfigError."""

@@ -11,9 +11,10 @@ from dataclasses import dataclass, field
 from math import hypot, nan
 from typing import Any, Dict, Iterable, Mapping, Optional, Tuple
 
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Motion, Pose
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.reading import member, number, objects
+from robot_swarm_orch.vda5050.reading import FAR_M, member, number, objects
 
 CONTROLLED = frozenset(('AUTOMATIC', 'SEMIAUTOMATIC'))
 """Operating modes in which the fleet drives the vehicle."""
@@ -22,8 +23,10 @@ ENDED = frozenset(('FINISHED', 'FAILED'))
 """What an action says that is over."""
 
 ASIDE = frozenset(('startPause', 'stopPause', 'stateRequest', 'factsheetRequest', 'cancelOrder',
-                   'initPosition', 'initializePosition'))
+                   'initPosition', 'initializePosition', 'clearInstantActions'))
 """Instant actions, which versions before 3.0 list among those of the order."""
+
+_FASTEST = 50.0  # [m/s; rad/s]
 
 
 @dataclass(frozen=True)
@@ -91,6 +94,17 @@ class State:
         return not self.ahead and not self.driving and all(
             one.status in ENDED or one.kind in ASIDE for one in self.actions.values())
 
+    @property
+    def is_self_stopped(self) -> bool:
+        """Return whether the vehicle reports a reason of its own not to drive."""
+        return (self.emergency_stop != 'NONE' or self.field_violation
+                or any(fault.level in ('CRITICAL', 'FATAL') for fault in self.errors))
+
+    @property
+    def is_at_rest(self) -> bool:
+        """Return whether nothing changes until the vehicle reports an event."""
+        return self.is_idle or not self.driving and (self.paused or self.is_self_stopped)
+
 
 def stamp_of(told: Mapping[str, Any]) -> Tuple[str, int]:
     """Return the (timestamp, headerId) of a message, by which newer ones are told from older."""
@@ -132,9 +146,11 @@ def place_of(told: Mapping[str, Any], address: Address) -> Optional[Place]:
     where = member(told, words['position'], dict, None)
     if where is None:
         return None
-    return Place(Pose(number(where, 'x'), number(where, 'y'), number(where, 'theta')),
-                 member(where, 'mapId', str), member(where, words['localized'], bool),
-                 abs(number(where, 'deviationRange', 0.0)))
+    pose = Pose(number(where, 'x'), number(where, 'y'), number(where, 'theta'))
+    if max(abs(pose.x_m), abs(pose.y_m), abs(pose.yaw_rad)) > FAR_M:
+        raise WireError(f'{words["position"]} is out of range')
+    return Place(pose, member(where, 'mapId', str), member(where, words['localized'], bool),
+                 min(FAR_M, abs(number(where, 'deviationRange', 0.0))))
 
 
 def motion_of(told: Mapping[str, Any]) -> Optional[Motion]:
@@ -142,8 +158,11 @@ def motion_of(told: Mapping[str, Any]) -> Optional[Motion]:
     velocity = member(told, 'velocity', dict, None)
     if velocity is None:
         return None
-    return Motion(hypot(number(velocity, 'vx', 0.0), number(velocity, 'vy', 0.0)),
-                  number(velocity, 'omega', 0.0))
+    motion = Motion(hypot(number(velocity, 'vx', 0.0), number(velocity, 'vy', 0.0)),
+                    number(velocity, 'omega', 0.0))
+    if max(motion.speed_mps, abs(motion.yaw_rate_radps)) > _FASTEST:
+        raise WireError('velocity is out of range')
+    return motion
 
 
 def _actions(told: Iterable[Mapping[str, Any]], result: str) -> Dict[str, ActionState]:

@@ -8,7 +8,9 @@ vehicle:
 
 -   `hear` each message that the broker delivers on a topic of `topics`.
 -   Each tick: `program.sense` with `odometry()`, tick the agent with `reading()` and `battery`,
-    with `manual=is_by_hand`, hand its load request to `request`, then send what `tell` returns.
+    with `manual=is_by_hand`, hand its load request to `request`, set `is_stopped` to whether an
+    emergency stop latches the agent, then send what `tell` returns. The agent's outputs go
+    through `amend`.
 -   Show `troubles()` beside those of the program.
 
 All times are of one clock, that by which odometry ages (`sense`: ros_s). The agent gets the
@@ -19,37 +21,48 @@ more way, but neither slow it down on a street that it was given nor take that s
 docs/vda5050.md.
 """
 
+from dataclasses import replace
 from datetime import datetime
 from math import hypot, inf
 from typing import Iterator, List, Optional, Tuple
 
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.base import Base, Progress
 from robot_swarm_orch.edge.kinematics import stop_distance_m
+from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Nodes, Odometry
-from robot_swarm_orch.vda5050.acts import Acts
+from robot_swarm_orch.vda5050.acts import Acts, ANEW_S
+from robot_swarm_orch.vda5050.conditions import blockers_of, Condition, warnings_of
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.ears import Ears
 from robot_swarm_orch.vda5050.handling import Handling
 from robot_swarm_orch.vda5050.letters import Letter, Names, Scribe
 from robot_swarm_orch.vda5050.options import VehicleOptions
-from robot_swarm_orch.vda5050.released import Action, Released, Stop
+from robot_swarm_orch.vda5050.pause import Pause, PAUSE_PREFIX
+from robot_swarm_orch.vda5050.released import Action, QUIET_S, Released, Stop, SURE_S
+from robot_swarm_orch.vda5050.state import State
 
 # A vehicle whose place is not known is off by more than any bound [m].
 _LOST_M = 1000.0
 # From the vehicle's word that it passed a node to the update that prolongs its way [s].
 _ROUND_TRIP_S = 1.0
-# Who stands idle is asked for its state this often [s], who has no factsheet for that.
-_IDLE_ASK_S, _FACTSHEET_S = 10.0, 30.0
+# A vehicle at rest is asked for its state this long before it would count as silent [s].
+_LAST_CALL_S = 3.0
+# A silent vehicle is asked this often [s]; one without a factsheet at first this often.
+_SILENT_ASK_S, _FACTSHEET_S = 10.0, 30.0
 # Longest pause before a vehicle that refuses orders gets the next one [s].
 _PAUSE_MAX_S = 60.0
 # Actions that are not obeyed for so long are named [s].
 _OBEYS_S = 5.0
 # More actions than this in one state are cleared away.
 _MANY_ACTIONS = 40
-# How the ids of our pauses begin, so that a restarted process knows whose they are.
-_PAUSE = 'swarm-pause-'
+# Before 3.0 only a new order clears them; one is sent for that after so long without any [s].
+_CLEAR_S = 300.0
+# An order waits for `stopCharging` this long at most: some vehicles stop only by leaving [s].
+_UNPLUG_S = 10.0
+# A lost order is shown in the diagnostics for this long [s].
+_LOST_SHOWN_S = 60.0
 
 
 class Vehicle:
@@ -66,16 +79,23 @@ class Vehicle:
         self.topics: Tuple[str, ...] = tuple(self.ears.topics)
         self.released = Released()
         self.handling = Handling(options)
+        self.pause = Pause()
+        self.is_stopped = False   # set by the host: an emergency stop latches the agent
+        self.broker_trouble = ''  # set by the host: what is wrong with its own connection
         self._acts = Acts(self._act_id, options.repeat_s)
         self._site, self._config, self._map_id = site, config, map_id
         self._names = Names(site)
-        self._scribe = Scribe(address, self._names, map_id)
+        self._scribe = Scribe(address, self._names, map_id, options.obeys_max_speed)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
         self._is_astray = False  # it is off the way that it was given
         self._halts = False      # it is to stand, wherever it is
+        self._sets_out = False   # the agent would let it begin an order
+        self._slow_lane = ''     # the next lane, if its speed limit cannot be sent
         self._node = -1          # where the mind has it
         self._refusals, self._again_s = 0, -inf
+        self._missing_s: Optional[float] = None  # since when states lack its order or action
+        self._lost_s = -inf                      # when that was given up
         self._rested_s = self._asked_s = -inf  # when it was known to rest, and asked for its state
 
     def go_over(self, site: Site) -> None:
@@ -89,18 +109,41 @@ class Vehicle:
         state = self.ears.hear(topic, payload, now_s)
         if state is None:
             return
-        released, was_refused = self.released, self.released.refusal
+        released = self.released
+        was_refused, was_over = released.refusal, released.is_over
         released.hear(state, now_s)
         self._acts.hear(state)
         self.handling.hear(state)
+        self.pause.observe(state, now_s)
+        if released.refusal and released.is_over and not was_over:
+            self.handling.refuse(released.refusal)  # only now is it certain not to run
+        self._give_up_what_is_lost(state, now_s)
         self._is_met = self._is_met or not self._has_strange_order
         self._is_astray = self._is_astray and not released.is_over
         if released.refusal and not was_refused:
             self._refusals += 1
-            self._again_s = now_s + min(_PAUSE_MAX_S, 2.0 ** self._refusals)
-            self.handling.refuse(released.refusal)
+            self._again_s = now_s + min(_PAUSE_MAX_S, 2.0 ** min(self._refusals, 10))
         elif released.is_shown and not released.is_over:
             self._refusals = 0
+
+    def _give_up_what_is_lost(self, state: State, now_s: float) -> None:
+        """End an order or action that the vehicle no longer knows, as after its restart."""
+        released, handling = self.released, self.handling
+        if not (state.is_idle and state.mode != 'STARTUP' and (
+                released.is_forgotten(state) or released.is_over and handling.is_missing)):
+            self._missing_s = None
+        elif self._missing_s is None:
+            self._missing_s = now_s
+        elif now_s - self._missing_s >= SURE_S and now_s - released.sent_s >= QUIET_S:
+            released.abandon()
+            if handling.is_missing:
+                handling.forget()
+            self._missing_s, self._lost_s = None, now_s
+
+    @property
+    def _has_lost_order(self) -> bool:
+        """Return whether the last state lacks the order that the vehicle had accepted."""
+        return self.ears.state is not None and self.released.is_forgotten(self.ears.state)
 
     @property
     def _has_strange_order(self) -> bool:
@@ -118,10 +161,39 @@ class Vehicle:
         ears = self.ears
         if ears.place is None or ears.state is None or not self._is_met:
             return None
-        if ears.state.is_idle and self.released.is_over and ears.is_heard:
+        if self._rests and ears.is_heard and ears.has_position:
             self._rested_s = ears.now_s
         return Odometry(ears.place.pose, ears.motion, max(ears.place_s, self._rested_s),
                         ears.place.error_m if ears.is_here else _LOST_M)
+
+    @property
+    def _rests(self) -> bool:
+        """Return whether the vehicle stays where it is until it reports otherwise."""
+        state = self.ears.state
+        if state is None or not state.is_at_rest:
+            return False
+        if state.is_idle:
+            return self.released.is_over
+        return self.pause.is_settled and self.ears.motion.speed_mps < STILL_MPS and (
+            self._must_stop or self.pause.is_foreign or not state.paused)
+
+    @property
+    def _must_stop(self) -> bool:
+        """Return whether the vehicle is to be paused; an emergency stop pauses actions too."""
+        return self._halts or self.is_stopped and not self.is_by_hand
+
+    @property
+    def is_unavailable(self) -> bool:
+        """Return whether the fleet is to give its orders to other robots for now."""
+        state = self.ears.state
+        return state is None or not self.ears.is_heard or any(blockers_of(state, self.pause.owner))
+
+    def amend(self, outputs: Outputs) -> Outputs:
+        """Return the agent's outputs, with a report that says if the vehicle takes no orders."""
+        report = outputs.report
+        if report is None or not self.is_unavailable:
+            return outputs
+        return replace(outputs, report=replace(report, errors=(*report.errors, 'unavailable')))
 
     @property
     def battery(self) -> float:
@@ -154,6 +226,7 @@ class Vehicle:
         if base.node >= 0:
             self._node = base.node
         self._is_astray = self._is_astray or goes and known is None
+        self._sets_out, self._slow_lane = False, ''
         if (goes and base.edges and known is not None and not self._is_astray
                 and not any(self._obstacles())):
             self._release(body, base, known)
@@ -164,9 +237,10 @@ class Vehicle:
         released, ears = self.released, self.ears
         if released.is_over:
             start = self._start(body)
-            may = ears.state is not None and ears.state.is_idle and not self.handling.is_running
+            self._sets_out = not self.handling.is_running
+            may = self._sets_out and self._takes_new_order
         else:
-            start, may = released.stops[-1], released.may_grow
+            start, may = released.stops[-1], released.may_grow and not self._has_lost_order
         if not may or ears.now_s - released.sent_s < ears.sheet.order_interval_s:
             return
         stops = self._wanted(body, base)[known:]
@@ -176,6 +250,14 @@ class Vehicle:
             released.begin(self._new_id(), (start, *stops))
         elif stops:
             released.extend(stops)
+
+    @property
+    def _takes_new_order(self) -> bool:
+        """Return whether the vehicle is idle and has had the time to stop charging."""
+        state = self.ears.state
+        return state is not None and state.is_idle and (
+            not state.charging
+            or self._acts.unheeded_s('stopCharging', self.ears.now_s) >= _UNPLUG_S)
 
     def _known(self, base: Base) -> Optional[int]:
         """Return how many streets ahead are released; None if the base is on another way."""
@@ -197,6 +279,10 @@ class Vehicle:
         for edge in base.edges:
             if len(stops) >= count and room_m >= needed_m and not self._is_doorway(stops[-1]):
                 break
+            if edge.speed_mps < self._unlimited_mps:
+                self._slow_lane = '' if stops else (
+                    f'{self._site.node_names[edge.b]} ({edge.speed_mps:g} m/s)')
+                break
             stops.append(Stop(edge.b, self.options.deviation_m,
                               min(edge.speed_mps, config.speed_mps)))
             room_m += edge.length_m
@@ -204,14 +290,28 @@ class Vehicle:
             stops.pop()
         return tuple(stops)
 
+    @property
+    def _unlimited_mps(self) -> float:
+        """Return how fast a vehicle may drive that cannot be sent speed limits; else 0."""
+        sheet = self.ears.sheet
+        return 0.0 if self._scribe.sends_speed(sheet) else sheet.speed_mps
+
     def _is_doorway(self, stop: Stop) -> bool:
         """Return whether a door could not shut if the vehicle lost the broker and stood here."""
         return stop.node in self._site.guards
 
     def _start(self, body: Odometry, actions: Tuple[Action, ...] = ()) -> Stop:
-        """Return the first stop of an order, drawn so large that the vehicle is there already."""
+        """
+        Return the first stop of an order, at which the vehicle must be already.
+
+        Between nodes the standard has two means: a temporary node, or the last one with a large
+        deviation. Not every vehicle takes both, so a rejection switches to the other.
+        """
         x_m, y_m = map(float, self._site.xy[self._node])
         off_m = hypot(body.pose.x_m - x_m, body.pose.y_m - y_m)
+        if off_m > self._config.position_error_m and not actions and self._refusals % 2 == 0:
+            return Stop(self._node, self._config.position_error_m,
+                        at=(body.pose.x_m, body.pose.y_m))
         return Stop(self._node, off_m + self.options.deviation_m, actions=actions)
 
     # The seam for loads
@@ -234,8 +334,7 @@ class Vehicle:
         """Tell the vehicle that it stands at a node, for a person who sees it there."""
         x_m, y_m = map(float, self._site.xy[node])
         kind = self.address.dialect['init_position']
-        self._acts.drop(kind)
-        self._acts.want(kind, self.ears.now_s, (
+        self._acts.send_once(kind, self.ears.now_s, (
             ('x', x_m), ('y', y_m), ('theta', yaw_rad), ('mapId', self._map_id),
             ('lastNodeId', self._names.node(node))))
 
@@ -247,13 +346,15 @@ class Vehicle:
         self._names.are_numbers = ears.sheet.has_numerical_ids
         self._begin_action()
         letters = []
-        if not self._halts and released.is_due(now_s, self.options.repeat_s):
+        if (not self._must_stop and not self._has_lost_order
+                and released.is_due(now_s, self.options.repeat_s)
+                and not (ears.state and any(blockers_of(ears.state, self.pause.owner)))):
             letters.append(self._scribe.order(
                 released.order_id, released.update_id, released.first, released.say(now_s),
                 ears.sheet, utc))
         self._want_acts(now_s)
         acts = self._acts.due(now_s)
-        if now_s - max(self._asked_s, ears.state_s) >= self._ask_s():
+        if self._must_ask(now_s):
             self._asked_s = now_s
             acts.append(Action('stateRequest', self._new_id()))
         if acts:
@@ -261,29 +362,44 @@ class Vehicle:
         return letters
 
     def _begin_action(self) -> None:
-        """Make an order of the load action that waits, once the vehicle can take it."""
-        state, place = self.ears.state, self.ears.place
-        if (self.handling.waits and self.released.is_over and self._node >= 0
-                and state is not None and state.is_idle and place is not None
-                and not any(self._obstacles())):
+        """Make an order of the load action that waits, or an empty one that clears the state."""
+        place = self.ears.place
+        if ((self.handling.waits or self._needs_clearing) and self.released.is_over
+                and self._node >= 0 and self._takes_new_order and place is not None
+                and not self._must_stop and not any(self._obstacles())):
             body = Odometry(place.pose, self.ears.motion, self.ears.place_s)
-            self.released.begin(self._new_id(), (self._start(body, (self.handling.take(),)),))
+            actions = (self.handling.take(),) if self.handling.waits else ()
+            self.released.begin(self._new_id(), (self._start(body, actions),))
+
+    @property
+    def _needs_clearing(self) -> bool:
+        """Return whether a 2.x vehicle lists so many ended actions that an order is worth it."""
+        state = self.ears.state
+        return (state is not None and len(state.actions) > _MANY_ACTIONS and not state.charging
+                and not self.address.dialect['clear_actions'] and not self.handling.is_running
+                and self.ears.now_s - self.released.sent_s >= _CLEAR_S)
 
     def _want_acts(self, now_s: float) -> None:
         """Say which instant actions the situation asks for."""
         state, handling = self.ears.state, self.handling
         kinds = {'factsheetRequest': not self.ears.has_sheet}
         if state is not None:
-            is_ours = any(action_id.startswith(_PAUSE) for action_id in state.actions)
+            command = self.pause.command(self._must_stop, now_s)
             kinds.update({
-                'startPause': self._halts and not state.paused,
-                'stopPause': not self._halts and state.paused and is_ours,
+                'startPause': command == 'startPause',
+                'stopPause': command == 'stopPause',
                 'cancelOrder': self._must_cancel and not state.is_idle,
-                'stopCharging': handling.is_charging and handling.is_cancelled,
+                'stopCharging': handling.is_charging and handling.is_cancelled or (
+                    state.charging and (handling.must_stop_charging or handling.waits
+                                        or self._sets_out)),
                 self.address.dialect['clear_actions']: len(state.actions) > _MANY_ACTIONS})
         for kind, is_wanted in kinds.items():
             if kind and is_wanted:
-                self._acts.want(kind, now_s)
+                # Each attempt stays in the vehicle's state, so these become rarer.
+                waited_s = 0.5 * self._acts.unheeded_s(kind, now_s)
+                self._acts.want(kind, now_s, anew_s={
+                    'factsheetRequest': max(_FACTSHEET_S, waited_s),
+                    'stopCharging': max(ANEW_S, min(_PAUSE_MAX_S, waited_s))}.get(kind, ANEW_S))
             else:
                 self._acts.drop(kind)
 
@@ -295,11 +411,22 @@ class Vehicle:
                 or self._is_astray and released.is_shown
                 or self.handling.is_cancelled and not self.handling.is_charging)
 
-    def _ask_s(self) -> float:
-        """Return how long the vehicle may be silent before it is asked for its state [s]."""
-        state = self.ears.state
-        is_busy = state is None or not state.is_idle or not self.released.is_over
-        return self.options.state_period_s if is_busy else _IDLE_ASK_S
+    def _must_ask(self, now_s: float) -> bool:
+        """
+        Return whether to send a `stateRequest` now.
+
+        Each one stays in the state of a 2.x vehicle until its next order. So a vehicle at rest is
+        asked only when the state that the standard demands every 30 s is overdue.
+        """
+        options, silent_s = self.options, now_s - self.ears.state_s
+        period_s = wait_s = options.state_period_s
+        expects_news = (not self.pause.is_settled or self.handling.is_missing
+                        or 0.0 < self._acts.unheeded_s('stopCharging', now_s) < _OBEYS_S)
+        if self._rests and not expects_news:
+            wait_s = options.silent_s - _LAST_CALL_S
+        if options.silent_s < silent_s < inf:
+            period_s = max(period_s, _SILENT_ASK_S)
+        return silent_s >= wait_s and now_s - self._asked_s >= period_s
 
     def _new_id(self) -> str:
         """Return an id that was never used: a time, so that it is new after a restart too."""
@@ -309,39 +436,70 @@ class Vehicle:
     def _act_id(self, kind: str) -> str:
         """Return the id of an instant action."""
         is_named = kind == 'startPause' and not self._names.are_numbers
-        return f'{_PAUSE if is_named else ""}{self._new_id()}'
+        return f'{PAUSE_PREFIX if is_named else ""}{self._new_id()}'
 
     # What people should know
 
-    def _obstacles(self) -> Iterator[Tuple[int, str]]:
-        """Yield (level, words) for each reason to give the vehicle nothing more."""
-        yield from self.ears.complaints()
+    def _obstacles(self) -> Iterator[Condition]:
+        """Yield each reason to give the vehicle nothing more."""
         ears, radius_m = self.ears, self._config.footprint_radius_m
+        if self.broker_trouble and not ears.is_heard:
+            yield Condition(2, f'cannot be reached: {self.broker_trouble}', 'broker')
+        for level, text in ears.complaints():
+            yield Condition(level, text, 'setup' if ears.is_heard else 'connection')
+        if ears.state is not None:
+            yield from blockers_of(ears.state, self.pause.owner)
         if ears.sheet.radius_m > radius_m:
-            yield 2, (f'reaches {ears.sheet.radius_m:.2f} m from its middle, more than '
-                      f'footprint_radius_m {radius_m:.2f}: it gets no orders')
+            yield Condition(2, f'reaches {ears.sheet.radius_m:.2f} m from its middle, more than '
+                            f'footprint_radius_m {radius_m:.2f}: it gets no orders', 'setup')
         if self._has_strange_order:
-            yield 2, 'drives an order that it does not have from this fleet'
+            yield Condition(2, 'drives an order that it does not have from this fleet', 'foreign')
         if ears.now_s < self._again_s:
-            yield 1, (f'refused an order ({self.released.refusal or "see its errors"}): it gets '
-                      f'the next one in {self._again_s - ears.now_s:.0f} s')
+            reason = self.released.refusal or 'see its errors'
+            yield Condition(1, f'refused an order ({reason}): it gets the next one in '
+                            f'{self._again_s - ears.now_s:.0f} s', 'rejects')
+
+    def _delays(self) -> Iterator[Condition]:
+        """Yield what the fleet is waiting for."""
+        released, now_s = self.released, self.ears.now_s
+        if self._has_lost_order:
+            yield Condition(1, 'no longer reports its order; it gets a new one once it is idle',
+                            'restarted')
+        for kind in ('startPause', 'stopPause', 'cancelOrder', 'stopCharging'):
+            waits_s = self._acts.unheeded_s(kind, now_s)
+            if waits_s > _OBEYS_S:
+                yield Condition(2, f'does not obey {kind} for {waits_s:.0f} s', 'disobeys')
+        if released.refusal and not released.is_over and now_s >= self._again_s:
+            yield Condition(1, f'refused an order ({released.refusal})', 'rejects')
+        late_s = now_s - released.begun_s
+        if not released.is_shown and not released.refusal and late_s > _OBEYS_S:
+            yield Condition(1, f'has not taken its order for {late_s:.0f} s', 'disobeys')
+        if self._slow_lane:
+            yield Condition(2, f'may not enter the slow lane to {self._slow_lane}: its factsheet '
+                            f'does not list {self.address.dialect["maximum_speed"]}', 'speed')
+
+    def conditions(self) -> List[Condition]:
+        """Return all that is wrong with the vehicle, what stops it first."""
+        ears, way_m = self.ears, self.way_left_m
+        found = [*self._obstacles(), *self._delays(),
+                 *(warnings_of(ears.state) if ears.state is not None else ()),
+                 *(Condition(*remark) for remark in ears.remarks())]
+        if not ears.is_heard and way_m:
+            end = self._site.node_names[self.released.way[-1]]
+            found.append(Condition(
+                1, f'may drive on for {way_m:.0f} m, to {end}: nobody can stop it'))
+        if ears.now_s - self._lost_s < _LOST_SHOWN_S:
+            found.append(Condition(1, 'lost its order, probably in a restart; the fleet went on '
+                                   'from where it stopped'))
+        if self._unlimited_mps > self._config.speed_mps:
+            found.append(Condition(
+                1, f'may drive faster than speed_mps {self._config.speed_mps:g}: its factsheet '
+                f'does not list {self.address.dialect["maximum_speed"]}'))
+        return found
 
     def troubles(self) -> List[Tuple[int, str]]:
         """Return (level, sentence) of what is wrong with the vehicle or keeps it from driving."""
-        found = [*self._obstacles(), *self.ears.remarks()]
-        now_s, way_m = self.ears.now_s, self.way_left_m
-        if not self.ears.is_heard and way_m:
-            found.append((1, f'may drive on for {way_m:.0f} m, to '
-                          f'{self._site.node_names[self.released.way[-1]]}: nobody can stop it'))
-        for kind in ('startPause', 'cancelOrder', 'stopCharging'):
-            waits_s = self._acts.unheeded_s(kind, now_s)
-            if waits_s > _OBEYS_S:
-                found.append((2, f'does not obey {kind} for {waits_s:.0f} s'))
-        if not self.released.is_shown and not self.released.refusal:
-            late_s = now_s - self.released.begun_s
-            if late_s > _OBEYS_S:
-                found.append((1, f'has not taken its order for {late_s:.0f} s'))
-        return [(level, f'{self.robot} {words}') for level, words in found]
+        return [(one.level, f'{self.robot} {one.text}') for one in self.conditions()]
 
     @property
     def way_left_m(self) -> float:

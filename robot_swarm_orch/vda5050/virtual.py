@@ -20,11 +20,14 @@ from robot_swarm_orch.edge.motion import Follower, Reckoner
 from robot_swarm_orch.edge.seams import PayloadDriver
 from robot_swarm_orch.types import LoadAction, Motion, Odometry
 from robot_swarm_orch.vda5050.dialects import Address
+from robot_swarm_orch.vda5050.errand import Errand
 from robot_swarm_orch.vda5050.letters import Letter
 from robot_swarm_orch.vda5050.options import ACTIONS, VehicleOptions
 from robot_swarm_orch.vda5050.orders import OrderRefused, Waypoint
+from robot_swarm_orch.vda5050.reading import objects
 from robot_swarm_orch.vda5050.released import Action
 from robot_swarm_orch.vda5050.robot import VdaRobot
+from robot_swarm_orch.vda5050.state import ENDED
 from robot_swarm_orch.vda5050.virtual_body import VirtualForks
 
 
@@ -39,6 +42,19 @@ class Faults:
     is_deaf: bool = False      # hears nothing
     refuses: str = ''          # the error with which it answers each new order
     fails_actions: bool = False
+    forgets_actions: bool = False     # drops an ended instant action after two states
+    numeric_ids: bool = False         # its factsheet asks for ids that are numbers
+    trickle_charges: bool = False     # charges on when full, and rejects orders while it charges
+    omits_references: bool = False    # its rejections do not name the order
+    ignores_max_speed: bool = False   # its factsheet does not list speed limits; it obeys none
+    unknown_mass: bool = False        # reports its load without a weight
+    fatal_error: str = ''             # a FATAL error: it stops and rejects orders
+    emergency_pressed: bool = False   # its own emergency stop: it stops and rejects orders
+
+
+QUIRKS = ('forgets_actions', 'numeric_ids', 'trickle_charges', 'omits_references',
+          'ignores_max_speed', 'unknown_mass')
+"""The switches of `Faults` that the standard allows: a fleet has to work with them for good."""
 
 
 class VirtualVehicle(VdaRobot):
@@ -60,6 +76,20 @@ class VirtualVehicle(VdaRobot):
         self._follower = Follower(config, self._reckoner)
         self._unsaid: List[Tuple[float, Waypoint]] = []  # passed, not told yet
         self._states = 0
+        self._was_pressed = False
+        self._fatal: Optional[Dict[str, Any]] = None  # its entry in `complaints`
+        self._listed: Dict[str, int] = {}  # ended instant action -> states that have listed it
+
+    def reboot(self) -> None:
+        """Restart: order, pause, errors and message numbers are lost; body and load stay."""
+        if self.errand.cancel() is not None:
+            self.device.cancel(self._device_id)
+        self.errand = Errand(self.config)
+        self.instant, self.errors, self._ending, self._unsaid = {}, [], [], []
+        self.paused = self.charging = False
+        self._headers.clear()
+        self._told = None
+        self.go_offline()
 
     def hear(self, topic: str, payload: bytes) -> None:
         """Take in an order or instant actions."""
@@ -67,9 +97,23 @@ class VirtualVehicle(VdaRobot):
             super().hear(topic, payload)
 
     def _hear_order(self, told: Dict[str, Any]) -> None:
-        if self.faults.refuses and told['orderId'] != self.errand.order_id:
+        if self.faults.refuses and told.get('orderId') != self.errand.order_id:
             raise OrderRefused(self.faults.refuses, 'this vehicle takes no orders')
+        if self._is_disabled:
+            raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', 'this vehicle cannot drive')
+        if self.faults.trickle_charges and self.charging:
+            raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', 'this vehicle is charging')
+        if self.faults.ignores_max_speed:
+            for edge in objects(told, 'edges'):
+                edge.pop(self.address.dialect['maximum_speed'], None)
         super()._hear_order(told)
+
+    def _refuse(self, told: Dict[str, Any], error: OrderRefused) -> None:
+        super()._refuse({} if self.faults.omits_references else told, error)
+
+    @property
+    def _is_disabled(self) -> bool:
+        return bool(self.faults.fatal_error) or self.faults.emergency_pressed
 
     def cancel(self, told: Dict[str, Any], order_id: Any = None) -> str:
         """Forget the order, or pretend to."""
@@ -89,10 +133,12 @@ class VirtualVehicle(VdaRobot):
     def drive(self, body: Odometry, now_s: float) -> Motion:
         """Return how the body is to move in this tick; `body` is where it is."""
         self.look(body, now_s)
+        if self.battery >= 1.0 and not self.faults.trickle_charges:
+            self.charging = False
         while self._unsaid and self._unsaid[0][0] <= now_s:
             super().passed(self._unsaid.pop(0)[1], now_s)
         state = self._reckoner.at(body, now_s)
-        base = self.errand.base(body, self.paused)
+        base = self.errand.base(body, self.paused or self._is_disabled)
         motion = self._follower.drive(state, base, base.speed_mps(
             state.pose.x_m, state.pose.y_m, self.config.brake_mps2))
         self._reckoner.sent(now_s, motion)
@@ -122,15 +168,49 @@ class VirtualVehicle(VdaRobot):
         if self.faults.is_offline:
             self.go_offline()
             return []
+        faults = self.faults
+        if faults.emergency_pressed or self._was_pressed:
+            self.emergency_stop = 'MANUAL' if faults.emergency_pressed else 'NONE'
+        self._was_pressed = faults.emergency_pressed
+        self.complaints = [one for one in self.complaints if one is not self._fatal]
+        if faults.fatal_error:
+            self._fatal = {'errorType': faults.fatal_error, 'errorLevel': 'FATAL',
+                           'errorReferences': []}
+            self.complaints.append(self._fatal)
         return [self._spoilt(letter) for letter in super().tell(now_s, utc)]
 
     def _spoilt(self, letter: Letter) -> Letter:
         """Return a letter as this vehicle sends it."""
-        if not self.faults.malformed_every or not letter.topic.endswith('/state'):
-            return letter
-        self._states += 1
-        if self._states % self.faults.malformed_every:
+        faults, kind = self.faults, letter.topic.rpartition('/')[2]
+        if kind == 'state' and faults.forgets_actions:
+            self._forget_actions()
+        if not (kind == 'factsheet' or kind == 'state' and (
+                faults.malformed_every or faults.unknown_mass)):
             return letter
         told = json.loads(letter.payload)
-        del told['nodeStates']
+        (self._spoil_state if kind == 'state' else self._spoil_factsheet)(told)
         return letter._replace(payload=json.dumps(told).encode())
+
+    def _forget_actions(self) -> None:
+        self._listed = {key: self._listed.get(key, 0) + 1 for key, told in self.instant.items()
+                        if told['actionStatus'] in ENDED}
+        for key, count in self._listed.items():
+            if count >= 2:
+                del self.instant[key]
+
+    def _spoil_state(self, told: Dict[str, Any]) -> None:
+        if self.faults.unknown_mass:
+            told['loads'] = [{} for _ in told['loads']]
+        if self.faults.malformed_every:
+            self._states += 1
+            if not self._states % self.faults.malformed_every:
+                del told['nodeStates']
+
+    def _spoil_factsheet(self, told: Dict[str, Any]) -> None:
+        words, features = self.address.dialect, told['protocolFeatures']
+        if self.faults.numeric_ids:
+            told['protocolLimits'][words['string_limits']]['idNumericalOnly'] = True
+        if self.faults.ignores_max_speed:
+            features['optionalParameters'] = [
+                one for one in features['optionalParameters']
+                if one['parameter'] != f'order.edges.{words["maximum_speed"]}']

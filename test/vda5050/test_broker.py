@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The connection to a real broker comes back by itself, and says nothing that is out of date."""
 
+import getpass
+from glob import glob
 import shutil
 import socket
 import subprocess
@@ -16,11 +18,13 @@ from robot_swarm_orch.nodes.vda5050.broker import Broker  # noqa: E402
 from robot_swarm_orch.nodes.vda5050.virtual_fleet import VirtualFleet  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.vda5050.letters import Letter  # noqa: E402
+from robot_swarm_orch.vda5050.reading import LARGEST_BYTES  # noqa: E402
 from robot_swarm_orch.vda5050.robot_words import factsheet  # noqa: E402
 from robot_swarm_orch.vda5050.roster import read_roster  # noqa: E402
 from robot_swarm_orch.vda5050.settings import MasterConfig  # noqa: E402
 
 MOSQUITTO = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin')
+SECURITY = glob('/usr/lib/*/mosquitto_dynamic_security.so')
 needs_mosquitto = pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed')
 
 
@@ -92,6 +96,73 @@ def test_a_broker_that_refuses_this_client_is_named_with_its_reason(tmp_path):
         until(lambda: 'refuses this client: Not authorized' in broker.trouble(0.0))
     finally:
         broker.stop()
+        server.kill()
+
+
+@needs_mosquitto
+@pytest.mark.skipif(not SECURITY, reason="mosquitto's dynamic security plugin is not installed")
+def test_a_subscription_that_the_broker_rejects_is_reported(tmp_path):
+    rules = tmp_path / 'rules.json'
+    rules.write_text('{"defaultACLAccess": {"subscribe": false}}')
+    server = Server(tmp_path, 'allow_anonymous true', f'user {getpass.getuser()}',
+                    f'plugin {SECURITY[0]}', f'plugin_opt_config_file {rules}')
+    broker = Broker(MasterConfig(broker_port=server.port), [('a/state',)])
+    broker.start()
+    try:
+        until(lambda: 'rejects 1 subscriptions, such as a/state' in broker.trouble(0.0))
+    finally:
+        broker.stop()
+        server.kill()
+
+
+def test_an_exception_in_the_network_thread_is_reported():
+    broker = Broker(MasterConfig(broker='a..b'), [])  # no look-up: the name cannot be encoded
+    broker.start()
+    try:
+        until(lambda: 'the MQTT client failed (Unicode' in broker.trouble(0.0))
+    finally:
+        broker.stop()
+
+
+@needs_mosquitto
+def test_the_network_thread_reconnects_after_an_exception(tmp_path, monkeypatch):
+    server, take = Server(tmp_path, 'allow_anonymous true'), Broker._take
+
+    def fragile(self, client, data, message):
+        take(self, client, data, message)
+        assert message.payload != b'fatal'
+    monkeypatch.setattr(Broker, '_take', fragile)
+    broker = Broker(MasterConfig(broker_port=server.port), [('a',)])
+    broker.start()
+    try:
+        until(lambda: broker.is_there)
+        broker.send(Letter('a', b'fatal'))
+        until(lambda: broker.connects == 2 and broker.is_there)
+        broker.send(Letter('a', b'next'))
+        until(lambda: b'next' in [one.payload for one in broker.heard()])
+    finally:
+        broker.stop()
+        server.kill()
+
+
+@needs_mosquitto
+def test_a_retained_state_is_ignored_and_a_long_message_is_cut(tmp_path):
+    server, heard = Server(tmp_path, 'allow_anonymous true'), []
+    config = MasterConfig(broker_port=server.port)
+    vehicle = Broker(config, [('sheet',)])
+    master = Broker(config, [('state',), ('sheet',)], live_only=['state'])
+    vehicle.start()
+    try:
+        until(lambda: vehicle.is_there)
+        vehicle.send(Letter('state', b'old', 1, True))
+        vehicle.send(Letter('sheet', b'x' * 2 * LARGEST_BYTES, 1, True))
+        until(vehicle.heard)
+        master.start()
+        until(lambda: heard.extend(master.heard()) or heard)
+        assert [(one.topic, len(one.payload)) for one in heard] == [('sheet', LARGEST_BYTES + 1)]
+    finally:
+        master.stop()
+        vehicle.stop()
         server.kill()
 
 

@@ -103,10 +103,11 @@ class VdaRig(Rig):
         for letter in self.to_fleet.deliver(now):
             self.vehicle.hear(letter.topic, letter.payload, now)
         values = {'odometry': self.vehicle.odometry(), 'load': self.vehicle.reading(),
-                  'manual': self.vehicle.is_by_hand, **values}
+                  'manual': self.vehicle.is_by_hand, 'battery': self.vehicle.battery, **values}
         out = super().tick(**values)
         if out.load_request is not None:
             self.vehicle.request(out.load_request)
+        self.vehicle.is_stopped = bool(self.agent.latch.by)
         for letter in self.vehicle.tell(now, utc):
             self.to_robot.send(now, letter)
         return out

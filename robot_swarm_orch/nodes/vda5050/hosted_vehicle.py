@@ -8,6 +8,7 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.msg import MovementAuthority
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
@@ -17,6 +18,7 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.types import LoadRequest, Odometry
+from robot_swarm_orch.vda5050.conditions import by_key
 from robot_swarm_orch.vda5050.letters import Letter
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 
@@ -75,6 +77,7 @@ class HostedVehicle(FleetRobot):
         """Send what the vehicle is to be told now, repetitions too; return it."""
         if self.program.is_hushed(self._times()[0]):
             return []
+        self.vehicle.is_stopped = bool(self.agent.latch.by)
         letters = self.vehicle.tell(self._ros_s(), datetime.now(timezone.utc))
         for letter in letters:
             self._send(letter)
@@ -105,6 +108,10 @@ class HostedVehicle(FleetRobot):
         return {'load': vehicle.reading(), 'battery': vehicle.battery,
                 'manual': vehicle.is_by_hand, 'tools': vehicle.ears.sheet.tools}
 
+    def _tell(self, outputs: Outputs) -> None:
+        """Publish what the agent decided, and whether the vehicle takes orders."""
+        super()._tell(self.vehicle.amend(outputs))
+
     def _handle(self, request: LoadRequest) -> None:
         """Let the vehicle pick, drop or charge."""
         self.vehicle.request(request)
@@ -116,5 +123,4 @@ class HostedVehicle(FleetRobot):
     @property
     def found(self) -> Dict[str, str]:
         """Return what keeps the vehicle from its work, as wiring.Wiring does."""
-        return {f'vda5050 {number}': words.removeprefix(f'{self.robot} ')
-                for number, (_, words) in enumerate(self.vehicle.troubles())}
+        return by_key(self.vehicle.conditions())

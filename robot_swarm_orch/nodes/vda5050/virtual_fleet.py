@@ -12,7 +12,7 @@ import argparse
 from datetime import datetime, timezone
 import sys
 import time
-from typing import Dict, Optional, Sequence, Tuple
+from typing import Any, Dict, Optional, Sequence, Tuple
 
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import RobotConfig
@@ -22,22 +22,25 @@ from robot_swarm_orch.types import Pose
 from robot_swarm_orch.vda5050.options import config_of
 from robot_swarm_orch.vda5050.roster import Entry, read_roster
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
-from robot_swarm_orch.vda5050.virtual import VirtualVehicle
+from robot_swarm_orch.vda5050.virtual import Faults, QUIRKS, VirtualVehicle
 from robot_swarm_orch.vda5050.virtual_body import VirtualBody
 
 # While a vehicle drives, it says where it is this often [s].
 _VISUALIZATION_S = 1.0
+# A fault of the connection is printed this often [s].
+_COMPLAIN_S = 5.0
 
 
 class VirtualFleet:
     """Vehicles, their bodies, and one connection for all of them."""
 
     def __init__(self, site: Site, entries: Sequence[Entry], config: MasterConfig, after: int = 0,
-                 actions: Sequence[str] = ()):
+                 actions: Sequence[str] = (), quirks: Sequence[str] = ()):
         """
         Put them onto the places behind the first `after`; ConfigError.
 
         actions: what they can do besides picking, dropping and charging, by the names of orders.
+        quirks: those of `virtual.QUIRKS` that they have.
         """
         try:
             from robot_swarm_orch.nodes.vda5050.broker import Broker
@@ -51,6 +54,8 @@ class VirtualFleet:
             mind = config_of(self._config, entry.options)
             vehicle = VirtualVehicle(entry.address, mind, entry.options.map_id or site.name,
                                      visualization_s=_VISUALIZATION_S, options=entry.options)
+            switches: Dict[str, Any] = dict.fromkeys(quirks, True)
+            vehicle.faults = Faults(**switches)
             x_m, y_m = map(float, site.xy[node])
             self.pairs.append((vehicle, VirtualBody(mind, Pose(x_m, y_m, 0.0))))
             self._by_topic.update({topic: vehicle for topic in _heard(entry)})
@@ -61,9 +66,15 @@ class VirtualFleet:
         self._broker.start()
         period_s = self._config.tick_s
         due_s = time.monotonic()
+        complain_s = due_s + _COMPLAIN_S
         try:
             while True:
                 self.tick(datetime.now(timezone.utc))
+                if due_s >= complain_s:
+                    complain_s = due_s + _COMPLAIN_S
+                    trouble = self._broker.trouble(due_s)
+                    if trouble:
+                        print(f'virtual_fleet: {trouble}', file=sys.stderr)
                 due_s = max(due_s + period_s, time.monotonic() - period_s)
                 time.sleep(max(0.0, due_s - time.monotonic()))
         finally:
@@ -102,11 +113,13 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
         help='leave the first places to so many other robots (default: %(default)s)')
     add('--action', action='append', default=[], metavar='NAME',
         help='what the vehicles can do besides, such as scan; may be given several times')
+    add('--quirk', action='append', default=[], choices=QUIRKS,
+        help="behave as some makers' vehicles do; may be given several times")
     options = parser.parse_args(arguments)
     try:
         fleet = VirtualFleet(load_site(options.site), read_roster(options.vehicles), MasterConfig(
             broker=options.broker, broker_port=options.broker_port), options.after,
-            options.action)
+            options.action, options.quirk)
         fleet.run()
     except KeyboardInterrupt:
         pass

@@ -1,0 +1,60 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What is wrong with a vehicle, as diagnostics and `swarm why` show it."""
+
+from typing import Dict, Iterable, Iterator, NamedTuple
+
+from robot_swarm_orch.vda5050.pause import Owner
+from robot_swarm_orch.vda5050.state import Fault, State
+
+# Errors of one state beyond this number are not shown.
+_ERRORS_MAX = 8
+
+
+class Condition(NamedTuple):
+    """
+    One finding; level: 1 is a warning, 2 an error. text follows the vehicle's name.
+
+    kind: why the vehicle does not work, a key of `insight.vehicle_causes.REMEDIES`; empty if the
+    finding does not stop it.
+    """
+
+    level: int
+    text: str
+    kind: str = ''
+
+
+def blockers_of(state: State, pause: Owner) -> Iterator[Condition]:
+    """Yield what a state reports that keeps orders from the vehicle."""
+    if state.emergency_stop != 'NONE':
+        yield Condition(2, f'has its emergency stop pressed ({state.emergency_stop[:40]})',
+                        'emergency')
+    for fault in [fault for fault in state.errors if fault.level == 'FATAL'][:_ERRORS_MAX]:
+        yield Condition(2, f'reports the FATAL error {_described(fault)}', 'error')
+    if pause == Owner.OTHER:
+        yield Condition(1, 'is paused, but not by this fleet', 'paused')
+    elif pause == Owner.UNKNOWN:
+        yield Condition(1, 'was already paused when this process started', 'found_paused')
+
+
+def warnings_of(state: State) -> Iterator[Condition]:
+    """Yield what else a state reports; the vehicle is still sent orders."""
+    if state.field_violation:
+        yield Condition(1, 'stands for something in its safety field', 'field')
+    for fault in [fault for fault in state.errors if fault.level != 'FATAL'][:_ERRORS_MAX]:
+        stops = fault.level == 'CRITICAL' and bool(state.ahead) and not state.driving
+        yield Condition(1 if fault.level in ('WARNING', 'URGENT') else 2,
+                        f'says {_described(fault)}', 'error' if stops else '')
+
+
+def by_key(conditions: Iterable[Condition]) -> Dict[str, str]:
+    """Return the texts for a robot's diagnostics: the first of a kind by it, others numbered."""
+    found: Dict[str, str] = {}
+    for number, condition in enumerate(conditions, 1):
+        key = f'vda5050 {condition.kind or number}'
+        found[f'vda5050 {number}' if key in found else key] = condition.text
+    return found
+
+
+def _described(fault: Fault) -> str:
+    return fault.kind[:80] + (f': {fault.text[:160]}' if fault.text else '')

@@ -1,0 +1,40 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+//
+// Virtual vehicles of vda-5050-lib that a test controls: node scripted_vehicles.js BROKER_URL
+// Each line of the input is [command, serial number, argument].
+const { createInterface } = require('readline');
+const { AgvController, VirtualAgvAdapter } = require('vda-5050-lib');
+
+const brokerUrl = process.argv[2];
+const vehicles = new Map();
+const FATAL = { errorType: 'driveFault', errorLevel: 'FATAL', errorReferences: [] };
+
+const commands = {
+  async start(serial, options) {
+    const controller = new AgvController(
+      { manufacturer: 'RobotCompany', serialNumber: serial },
+      { interfaceName: 'uagv', transport: { brokerUrl }, vdaVersion: '2.0.0' },
+      { agvAdapterType: VirtualAgvAdapter, publishVisualizationInterval: 200 },
+      { initialPosition: { mapId: 'line', x: 0, y: 0, theta: 0, lastNodeId: 'n0' },
+        vehicleSpeed: 1.0, tickRate: 10, ...options });
+    vehicles.set(serial, controller);
+    await controller.start();
+  },
+  // A new controller, which knows only where it is. It waits until the vehicle has reached x.
+  async reboot(serial, x) {
+    const old = vehicles.get(serial);
+    while (old.currentState.agvPosition.x < x) await new Promise((done) => setTimeout(done, 10));
+    const initialPosition = { ...old.currentState.agvPosition, lastNodeId: '' };
+    await old.stop();
+    await commands.start(serial, { initialPosition });
+  },
+  safety: (serial, status) => vehicles.get(serial).updateSafetyStatus(
+    { eStop: 'NONE', fieldViolation: false, ...status }),
+  fatal: (serial, mode) => vehicles.get(serial).updateErrors(FATAL, mode, true),
+};
+
+createInterface({ input: process.stdin }).on('line', (line) => {
+  const [command, serial, argument] = JSON.parse(line);
+  commands[command](serial, argument);
+}).on('close', () => process.exit(0));
