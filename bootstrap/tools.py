@@ -98,9 +98,14 @@ class Toolbox:
         environment = {key: value for key, value in os.environ.items()
                        if not key.startswith(('PYTHON', 'VIRTUAL_ENV', '_ROS_WHEELS'))}
         self._stamp(tool).unlink(missing_ok=True)
-        run_steps([Step(f'test tool {tool.name} ({tool.size_mb} MB)', self._command(tool),
-                        self.folder / f'{tool.name}.log', {**IMPATIENT, **environment},
-                        shown_lines=3)])
+        try:
+            run_steps([Step(f'test tool {tool.name} ({tool.size_mb} MB)', self._command(tool),
+                            self.folder / f'{tool.name}.log', {**IMPATIENT, **environment},
+                            shown_lines=3)])
+        except SetupError:
+            # Tests would take half an installation for a whole one, and fail instead of skipping.
+            shutil.rmtree(self._root / '.swarm' / tool.name, ignore_errors=True)
+            raise
         self._stamp(tool).write_text(self._digest(tool))
 
     def remedies(self, tools: Iterable[Tool]) -> List[str]:

@@ -83,6 +83,7 @@ def test_a_failed_installation_stops_nothing_and_is_tried_again(swarm, tmp_path,
     notice, runs = prepare(swarm)
     assert runs == ['desk', 'clients', 'vda5050'] and './swarm setup desk;' in notice
     assert 'network unreachable' in capfd.readouterr().err
+    assert not (tmp_path / '.swarm' / 'desk').exists()
     assert prepare(swarm)[1] == [*runs, 'desk']
 
 
