@@ -57,7 +57,7 @@ jobs:
   no_ros:
     name: no ROS, Python ${{ matrix.python }}, ${{ matrix.distro }} wheels
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -73,6 +73,7 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: ${{ matrix.python }}
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
   dependencies:
