@@ -21,7 +21,7 @@ from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
 from robot_swarm_orch.coordinator.event_log.hour_fold import Places
-from robot_swarm_orch.coordinator.event_log.named_orders import with_facts
+from robot_swarm_orch.coordinator.group import why_foreign
 from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.presence import Presence
 from robot_swarm_orch.coordinator.replica import Lifeline, Replica
@@ -53,7 +53,7 @@ from robot_swarm_orch.nodes.process.pulse import Ears, Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.wiring import Line
-from robot_swarm_orch.raft import FileStore
+from robot_swarm_orch.raft import FileStore, FOUNDED
 from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site.versions import forget_drawings
 from robot_swarm_orch.telemetry.event_log import WARNING
@@ -112,7 +112,7 @@ class CoordinatorNode(Host):
                 count=self.metrics.count,
                 ros_time=lambda: 1e-9 * self.clock.ros_ns(),
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
-                group_id=RaftMessage.NO_GROUP + 1 + secrets.randbits(61), workshop=workshop(),
+                group_id=FOUNDED | (2 + secrets.randbits(60)), workshop=workshop(),
                 lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen))
         self._replica = self._kept.opened(self.site, make)
         for name in initial_counts():
@@ -236,7 +236,8 @@ class CoordinatorNode(Host):
         for data in self._raft_in.all_raw():
             word = self.wire.hear(self._envelopes.read, data)
             if word is not None and word[0].to == self._config.node_id:
-                self._replica.receive(self.clock.now_s(), *word)
+                self._replica.receive(self.clock.now_s(), word[0],
+                                      0 if word[1] == RaftMessage.NO_GROUP else word[1])
 
     def _hear_presence(self, msg, now_s) -> None:
         """Take in that a coordinator is there; WireError when it is not one of this group."""
@@ -367,8 +368,8 @@ class CoordinatorNode(Host):
             self._trail.status(status)
             self._replica.show_life()
         if outputs.statuses and self._news_out.listeners:
-            self._news_out.send(wire.write_news(with_facts(
-                outputs.statuses, self._replica.state, self._scribe.notes.clock)))
+            self._news_out.send(wire.write_news(self._scribe.notes.details.news(
+                outputs.statuses, self._replica.state)))
         if outputs.call is not None:
             self._call_out.send(wire.write_call(outputs.call))
         for request in outputs.devices:
@@ -426,6 +427,7 @@ class CoordinatorNode(Host):
         """Add what the replica says about itself."""
         super().gather()
         if self._replica is not None:
+            self._kept.save()
             self.details = self._replica.status()
             for name in ('term', 'commit_index', 'elections'):
                 self.metrics.set(f'consensus_{name}', self.details[name])
@@ -442,7 +444,7 @@ class CoordinatorNode(Host):
         if self._replica is None:
             return []
         now_s = self.clock.now_s()
-        found = self._presence.trouble(now_s)
+        found = self._presence.trouble(now_s) or why_foreign(self._replica.raft)
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard())
         doors = [f'{trouble}; robots go round it or wait' for trouble in self._replica.doors()[1]]
@@ -470,6 +472,8 @@ class CoordinatorNode(Host):
         raft, own = self._replica.raft, self._config.node_id
         if self.details['disk_refusal']:
             return f"silent: {self.details['disk_refusal']}"
+        if why_foreign(raft):
+            return 'its log belongs to another group'
         if own not in raft.members.voters:
             return f'{own} is no voter'
         if self.details['leader'] is None:
