@@ -40,3 +40,7 @@
   message: root
   when: not root
   why: Packages, images and containers are installed and started by root.
+- tests: '*'
+  message: no private tmpfs
+  when: not root
+  why: Full disks are small tmpfs mounts, and Ubuntu 24.04 gives users no mount namespace.
