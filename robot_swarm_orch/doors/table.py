@@ -18,12 +18,17 @@ A lift has the names of its levels where a door has `open`, and behind a PLC a p
                say: {topic: hall/lift_1/state, ground: '0', upper: '1', shut: moving}}
       lift_2: {ask: {ground: {coil: 4}, upper: {coil: 5}},
                open: {ground: {input: 4}, upper: {input: 5}}}
+
+By MQTT a device may have `max_age_s` and `availability` (`freshness.py`), and `repeat_s`
+(`repeats.py`). A PLC may have a `heartbeat` bit.
 """
 
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, NamedTuple
 
+from robot_swarm_orch.doors.freshness import UNLIMITED
+from robot_swarm_orch.doors.repeats import NEVER
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 from robot_swarm_orch.yaml_files import read_yaml
@@ -59,10 +64,11 @@ class Table:
         return name in self.doors or name in self.panels
 
 
-_SERVERS = {
+_SERVERS: Dict[str, Dict[str, Any]] = {
     'mqtt': {'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool,
-             'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str},
-    'modbus': {'host': str, 'port': int, 'unit': int}}
+             'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str,
+             'max_age_s': object},
+    'modbus': {'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object}}
 
 
 def read_table(path: str) -> Table:
@@ -80,6 +86,10 @@ def read_table(path: str) -> Table:
             not isinstance(value, known.get(name, type(None))) for name, value in server.items()):
         raise ConfigError(f'the table of doors {path}: {kind} is {server!r}; it needs a host, and '
                           f'may have {", ".join(known)}')
+    why_not = _check_timing(server) or (
+        _check_place('heartbeat', server['heartbeat']) if 'heartbeat' in server else '')
+    if why_not:
+        raise ConfigError(f'the table of doors {path}: {kind}: {why_not}')
     if not isinstance(panels, dict):
         raise ConfigError(f'the table of doors {path}: panels is {panels!r}; it must name some')
     if not isinstance(doors, dict) or not (doors or panels):
@@ -127,7 +137,21 @@ def _check_mqtt(door: Any) -> str:
                 not isinstance(word, (str, int, float)) for word in told.values()):
             return (f'{part} is {told!r}; it must be {{topic: ..., open: ..., shut: ...}}, or of '
                     'a lift {topic: ..., shut: ...} and a word for each level')
-    return _check_openings(openings['ask'], openings['say'])
+    return _check_openings(openings['ask'], openings['say']) or _check_timing(door)
+
+
+def _check_timing(entry: Mapping[str, Any]) -> str:
+    """Return what is wrong with `max_age_s`, `repeat_s` or `availability`, '' if nothing."""
+    for key, off in (('max_age_s', UNLIMITED), ('repeat_s', NEVER)):
+        value = entry.get(key, off)
+        if value != off and not (type(value) in (int, float) and 0.1 <= value <= 86400):
+            return f'{key} is {value!r}; it must be seconds, from 0.1 to 86400, or {off}'
+    will = entry.get('availability', {'topic': ''})
+    if not isinstance(will, dict) or not {'topic'} <= set(will) <= {'topic', 'online'} or any(
+            type(word) not in (str, int) for word in will.values()):
+        return (f'availability is {will!r}; it must be {{topic: ..., online: ...}}, with the '
+                'payload in quotes')
+    return ''
 
 
 def _check_openings(asked: List[str], said: List[str]) -> str:
@@ -170,9 +194,10 @@ def _check_place(part: str, place: Any) -> str:
 def _check_mqtt_panel(panel: Any) -> str:
     """Return what is wrong with a fire panel, '' if nothing."""
     words = {'topic', ALARM, QUIET}
-    if isinstance(panel, dict) and words <= set(panel) <= words | {'fault'} and all(
-            isinstance(word, (str, int, float)) for word in panel.values()):
-        return ''
+    if isinstance(panel, dict) and words <= set(panel) <= words | {
+            'fault', 'max_age_s', 'availability'} and all(
+            isinstance(panel.get(key, ''), (str, int, float)) for key in (*words, 'fault')):
+        return _check_timing(panel)
     return f'it is {panel!r}; it must be {{topic: ..., alarm: ..., quiet: ...}}'
 
 

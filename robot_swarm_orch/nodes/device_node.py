@@ -72,11 +72,20 @@ class DeviceNode(Host):
         for name, request in self._requests.items():
             link.ask(name, request.opening)
         said = link.look()
-        self._faults = {name: how.fault for name, how in said.items() if how.fault}
+        self._log_changes({name: how.fault for name, how in said.items() if how.fault})
         self.wire.set_time(self.get_clock().now().nanoseconds)
         for name, request in self._requests.items():
             self._said_out.send(self.wire.write_device_state(
                 DeviceState(name, request.seq, *said[name])))
+
+    def _log_changes(self, faults: Dict[str, str]) -> None:
+        """Keep the faults of all devices, and log those that have come or gone."""
+        for name, fault in faults.items():
+            if fault != self._faults.get(name):
+                self.get_logger().warning(f'{name}: {fault}')
+        for name in self._faults.keys() - faults.keys():
+            self.get_logger().info(f'{name}: its state is valid')
+        self._faults = faults
 
     def health(self) -> tuple:
         """Return which doors have a fault."""

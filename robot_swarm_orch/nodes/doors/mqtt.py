@@ -1,79 +1,154 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Doors that listen and speak on topics of an MQTT broker."""
+"""Doors, lifts, dispensers and fire panels on the topics of an MQTT broker."""
 
-from typing import Any, Dict, Mapping
+from collections import deque
+import time
+from typing import Any, Callable, Deque, Dict, Iterable, Iterator, Mapping, Tuple
 
+from robot_swarm_orch.doors.freshness import MAX_AGE_S, max_age_s, Message, TrackedState
 from robot_swarm_orch.doors.panels import said_in_words
+from robot_swarm_orch.doors.repeats import Repeater
 from robot_swarm_orch.doors.table import openings_in, Said, Table
 from robot_swarm_orch.nodes.vda5050.broker import Broker
-from robot_swarm_orch.types import SHUT
+from robot_swarm_orch.types import ALARM, SHUT
 from robot_swarm_orch.vda5050.letters import Letter
 from robot_swarm_orch.vda5050.settings import MasterConfig
 
+ALARM_HOLD_S = 60.0
+"""An alarm message counts for this long, even if it is retained or its panel goes offline [s]."""
+
 _KEEPALIVE_S = 2
 _FIELDS = {'host': 'broker', 'port': 'broker_port'}
+_QUEUE_MAX, _PAYLOAD_MAX_BYTES = 20_000, 4096
+_UNREACHABLE = ('no answer yet', 'nobody answers', 'the connection was lost')
+
+
+class _DeviceBroker(Broker):
+    """A connection that keeps the retain flag of each message, and the connection it came on."""
+
+    def __init__(self, config: MasterConfig, topics: Iterable[str], clock: Callable[[], float]):
+        self._clock = clock
+        self._messages: Deque[Tuple[int, Message]] = deque(maxlen=_QUEUE_MAX)
+        super().__init__(config, [(topic,) for topic in topics], _KEEPALIVE_S)
+
+    def _take(self, client: Any, _: Any, message: Any) -> None:
+        payload = message.payload[:_PAYLOAD_MAX_BYTES].decode('utf-8', 'replace').strip()
+        self._messages.append((self.connects, Message(
+            message.topic, payload, self._clock(), bool(message.retain))))
+
+    def messages(self, connection: int) -> Iterator[Message]:
+        """Yield what came on a connection; older messages are dropped, and newer ones wait."""
+        for _ in range(len(self._messages)):
+            if self._messages[0][0] > connection:
+                return
+            came_on, message = self._messages.popleft()
+            if came_on == connection:
+                yield message
+
+    def fault(self, topics: Iterable[str]) -> str:
+        """Return why nothing can be received on some topics, '' if it can."""
+        if not self.is_there:
+            return ('the MQTT broker does not answer' if self._why.startswith(_UNREACHABLE)
+                    else f'no connection to the MQTT broker at {self.name}: {self._why}')
+        return next((f'the MQTT broker rejects the subscription to {topic}: correct its access '
+                     'rules, and restart the device node'
+                     for topic in topics if topic in self._denied), '')
 
 
 class MqttLink:
-    """
-    The doors of one broker.
+    """The devices of one broker; `doors/freshness.py` says for how long a message counts."""
 
-    What a door said counts until it says something else or the broker is lost: most speak only
-    when they change. After a new connection they are heard anew, so their words must be retained.
-    """
-
-    def __init__(self, table: Table):
-        """Begin to connect; ConfigError for settings that can't be used."""
-        self._doors, self._panels = table.doors, table.panels
-        self._said: Dict[str, str] = {}
-        self._asked: Dict[str, str] = {}
-        self._connects = 0
-        self._broker = Broker(
+    def __init__(self, table: Table, clock: Callable[[], float] = time.monotonic):
+        """Begin to connect; ConfigError for settings that can't be used. clock: steady [s]."""
+        self._doors, self._clock = table.doors, clock
+        self._devices: Dict[str, Mapping[str, Any]] = {**table.doors, **table.panels}
+        self._max_age_s = table.server.get('max_age_s', MAX_AGE_S)
+        self._topics = {name: _topics_of(device, name not in table.panels)
+                        for name, device in self._devices.items()}
+        self._invalid = {name: topic for name, topics in self._topics.items()
+                         for topic in topics if not _is_topic_name(topic)}
+        self._invalid.update((name, str(door['ask']['topic'])) for name, door in
+                             table.doors.items() if not _is_topic_name(str(door['ask']['topic'])))
+        self._start_over(0)
+        self._broker = _DeviceBroker(
             MasterConfig(**{_FIELDS.get(name, name): value for name, value in
-                            table.server.items()}),
-            [(str(said['topic']),) for said in (
-                *(door['say'] for door in table.doors.values()), *table.panels.values())],
-            _KEEPALIVE_S)
+                            table.server.items() if name != 'max_age_s'}),
+            sorted({topic for topics in self._topics.values() for topic in topics
+                    if _is_topic_name(topic)}), clock)
         self._broker.start()
 
+    def _start_over(self, connection: int) -> None:
+        """Forget what was received and requested on earlier connections."""
+        self._connection = connection
+        self._repeaters = {name: Repeater(door) for name, door in self._doors.items()}
+        self._states = {
+            name: TrackedState(self._topics[name][0], max_age_s(device, self._max_age_s),
+                               device.get('availability'))
+            for name, device in self._devices.items()}
+
+    def _receive(self) -> None:
+        """Take in all new messages."""
+        if self._broker.connects != self._connection:
+            self._start_over(self._broker.connects)
+        for message in self._broker.messages(self._connection):
+            for state in self._states.values():
+                state.receive(message)
+
     def ask(self, door: str, opening: str) -> None:
-        """Ask a door for OPEN or SHUT, once for each connection."""
-        if door in self._doors and self._broker.is_there and self._asked.get(door) != opening:
+        """Ask a door for OPEN, a level or SHUT; `doors/repeats.py` says when that is published."""
+        if door not in self._doors or door in self._invalid or not self._broker.is_there:
+            return
+        self._receive()
+        now_s = self._clock()
+        if self._repeaters[door].is_due(now_s, opening, self._state(door, now_s) == Said(SHUT)):
             told = self._doors[door]['ask']
             word = str(told[opening if opening in openings_in(told) else 'shut'])
             self._broker.send(Letter(str(told['topic']), word.encode(), 1, False))
-            self._asked[door] = opening
 
     def look(self) -> Dict[str, Said]:
-        """Return how each door is now, as far as it said."""
-        if self._broker.connects != self._connects or not self._broker.is_there:
-            self._connects = self._broker.connects
-            self._said.clear()
-            self._asked.clear()
-        for heard in self._broker.heard():
-            self._said[heard.topic] = heard.payload.decode('utf-8', 'replace').strip()
-        return {**{name: self._look_at(door['say']) for name, door in self._doors.items()},
-                **{name: self._look_at_panel(panel) for name, panel in self._panels.items()}}
+        """Return the state of each device; one whose state is too old has a fault."""
+        self._receive()
+        now_s = self._clock()
+        return {name: self._state(name, now_s) for name in self._devices}
 
-    def _look_at_panel(self, panel: Mapping[str, Any]) -> Said:
-        if not self._broker.is_there:
-            return Said(fault='the MQTT broker does not answer')
-        return said_in_words(panel, self._said.get(str(panel['topic'])))
-
-    def _look_at(self, words: Mapping[str, Any]) -> Said:
-        if not self._broker.is_there:
-            return Said(fault='the MQTT broker does not answer')
-        said = self._said.get(str(words['topic']))
-        if said is None:
-            return Said(fault=f'nothing was heard on {words["topic"]}')
-        if said == str(words.get('fault')):
-            return Said(fault='it says so itself')
-        if said == str(words['shut']):
-            return Said(SHUT)
-        return next((Said(name) for name in openings_in(words) if said == str(words[name])),
-                    Said(moving=True))
+    def _state(self, name: str, now_s: float) -> Said:
+        if name in self._invalid:
+            return Said(fault=f'{self._invalid[name]!r} in the table is no MQTT topic name: it '
+                              'must not be empty or contain + or #')
+        fault = self._broker.fault(self._topics[name])
+        if fault:
+            return Said(fault=fault)
+        device, last = self._devices[name], self._states[name].last
+        fault = self._states[name].fault(now_s)
+        if last is None:
+            return Said(fault=fault)
+        if 'say' in device:
+            return Said(fault=fault) if fault else _door_state(device['say'], last.payload)
+        said = said_in_words(device, last.payload)
+        is_held = said.opening == ALARM and now_s - last.received_s <= ALARM_HOLD_S
+        return Said(fault=fault) if fault and not is_held else said
 
     def close(self) -> None:
         """End the connection; doors stay as they are."""
         self._broker.stop()
+
+
+def _topics_of(device: Mapping[str, Any], is_door: bool) -> Tuple[str, ...]:
+    """Return a device's state topic, then its availability topic if it has one."""
+    parts = device['say'] if is_door else device, device.get('availability')
+    return tuple(str(part['topic']) for part in parts if part)
+
+
+def _is_topic_name(topic: str) -> bool:
+    return bool(topic) and set(topic).isdisjoint('+#\0')
+
+
+def _door_state(payloads: Mapping[str, Any], payload: str) -> Said:
+    """Return what a payload on a door's state topic means."""
+    if 'fault' in payloads and payload == str(payloads['fault']):
+        return Said(fault='it says so itself')
+    if payload == str(payloads['shut']):
+        return Said(SHUT)
+    return next((Said(name) for name in openings_in(payloads) if payload == str(payloads[name])),
+                Said(moving=True))
