@@ -8,6 +8,7 @@ durable queue. An MQTT broker holds nothing for those who are away, so a listene
 """
 
 import asyncio
+import getpass
 import json
 import os
 from pathlib import Path
@@ -16,6 +17,7 @@ import signal
 import socket
 import subprocess
 from typing import Any, Dict, List, Optional, Tuple
+from urllib.parse import quote
 
 import aio_pika
 import nats
@@ -27,7 +29,9 @@ from robot_swarm_orch.bench.bridge import Heard
 
 LOST = (OSError, asyncio.TimeoutError, nats.errors.Error, aio_pika.exceptions.AMQPError)
 """What a broker that is not up lets happen."""
-HOST = '127.0.0.1'
+HOST, USER = '127.0.0.1', 'fleet'
+VIRTUAL_HOST = 'plant/1'
+"""The only virtual host of a RabbitMQ that has a password."""
 _RABBIT = '/usr/lib/rabbitmq/bin/rabbitmq-server'  # Debian's other one asks for a certain user
 
 
@@ -36,9 +40,9 @@ class Broker:
 
     program, url, orders = '', '', ''
 
-    def __init__(self, folder: Path):
-        """Start it, with its data and its log in a folder."""
-        self.folder, self.port = folder, _free_port()
+    def __init__(self, folder: Path, password: str = ''):
+        """Start it, with its data and its log in a folder; with a password only USER may in."""
+        self.folder, self.port, self.password = folder, _free_port(), password
         self.heard: List[Heard] = []
         self.robots = 0  # words on how all robots do
         self.process: Optional['subprocess.Popen[bytes]'] = None
@@ -48,6 +52,11 @@ class Broker:
     def address(self) -> str:
         """Return the address for a gateway's file of receivers."""
         return self.url.format(port=self.port)
+
+    @property
+    def login(self) -> Dict[str, str]:
+        """Return the fields that a gateway's file of receivers needs besides the address."""
+        return {'user': USER, 'password': self.password} if self.password else {}
 
     def command(self) -> List[str]:
         """Return what starts it."""
@@ -109,13 +118,14 @@ class Nats(Broker):
 
     def command(self) -> List[str]:
         """Return what starts it."""
-        return [self.program, '-js', '-sd', str(self.folder), '-a', HOST, '-p', str(self.port)]
+        return [self.program, '-js', '-sd', str(self.folder), '-a', HOST, '-p', str(self.port),
+                *(('--user', USER, '--pass', self.password) if self.password else ())]
 
     async def _connected(self) -> Any:
         async def pass_over(_: Exception) -> None:
             """Pass over what is told where it was asked for."""
         return await nats.connect(f'nats://{HOST}:{self.port}', allow_reconnect=False,
-                                  error_cb=pass_over)
+                                  error_cb=pass_over, **self.login)
 
     async def prepare(self) -> None:
         """Make a stream."""
@@ -154,29 +164,52 @@ class Mqtt(Broker):
     program = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin') or ''
     url, orders = 'mqtt://127.0.0.1:{port}/fleet/events', 'orders'
     _listener: Any = None
+    _is_subscribed = False
 
     def command(self) -> List[str]:
         """Return what starts it; what it has confirmed is on its way, not in its memory."""
         settings = self.folder / 'mosquitto.conf'
-        settings.write_text(f'listener {self.port} {HOST}\nallow_anonymous true\n'
-                            'max_inflight_messages 0\n', encoding='utf-8')
+        settings.write_text('\n'.join([f'listener {self.port} {HOST}', 'max_inflight_messages 0',
+                                       f'user {getpass.getuser()}', *self.access(), '']),
+                            encoding='utf-8')
         return [self.program, '-c', str(settings)]
+
+    def access(self) -> List[str]:
+        """Return the lines of its configuration that decide who may do what."""
+        if not self.password:
+            return ['allow_anonymous true']
+        users = self.folder / 'users'
+        subprocess.run(['mosquitto_passwd', '-c', '-b', users, USER, self.password], check=True)
+        return [f'password_file {users}']
 
     async def prepare(self) -> None:
         """Begin to listen."""
-        if self._listener is not None:
-            return
+        if self._listener is None:
+            self._listen()
+        while not self._is_subscribed:
+            await asyncio.sleep(0.01)
+
+    def _note_subscription(self, is_subscribed: bool) -> None:
+        self._is_subscribed = is_subscribed
+
+    def kill(self) -> None:
+        """Kill it with SIGKILL; it forgets the listener."""
+        super().kill()
+        self._is_subscribed = False
+
+    def _listen(self) -> None:
         listener = self._listener = mqtt.Client(
             CallbackAPIVersion.VERSION2, protocol=mqtt.MQTTv5)
+        if self.password:
+            listener.username_pw_set(USER, self.password)
         listener.reconnect_delay_set(1, 1)
         listener.on_connect = lambda client, *_: client.subscribe('fleet/#', qos=1)
+        listener.on_subscribe = lambda *_: self._note_subscription(True)
         listener.on_message = lambda client, _, told: self.note(
             dict(told.properties.UserProperty)['id'], told.topic.removeprefix('fleet/events/'),
             told.payload)
         listener.connect_async(HOST, self.port)
         listener.loop_start()
-        while not listener.is_connected():
-            await asyncio.sleep(0.01)
 
     async def offer(self, *orders: bytes) -> None:
         """Publish orders."""
@@ -196,10 +229,18 @@ class Amqp(Broker):
     program = _RABBIT if os.path.exists(_RABBIT) else ''
     url, orders = 'amqp://127.0.0.1:{port}/fleet', 'orders'
 
-    def __init__(self, folder: Path):
+    def __init__(self, folder: Path, password: str = ''):
         """Start it."""
         self._own = {'ERL_EPMD_PORT': str(_free_port()), 'ERL_EPMD_ADDRESS': HOST}
-        super().__init__(folder)
+        (folder / 'rabbitmq.conf').write_text(
+            f'default_user = {USER}\ndefault_pass = {password}\ndefault_vhost = {VIRTUAL_HOST}\n'
+            if password else '', encoding='utf-8')
+        super().__init__(folder, password)
+
+    @property
+    def login(self) -> Dict[str, str]:
+        """Return the fields that a gateway's file of receivers needs besides the address."""
+        return {**super().login, 'virtual_host': VIRTUAL_HOST} if self.password else {}
 
     def command(self) -> List[str]:
         """Return what starts it."""
@@ -211,15 +252,21 @@ class Amqp(Broker):
         return {**os.environ, **self._own, 'HOME': folder, 'RABBITMQ_NODENAME': 'test@localhost',
                 'RABBITMQ_NODE_PORT': str(self.port), 'RABBITMQ_NODE_IP_ADDRESS': HOST,
                 'RABBITMQ_DIST_PORT': str(_free_port()), 'RABBITMQ_MNESIA_BASE': folder,
-                'RABBITMQ_LOG_BASE': folder, 'RABBITMQ_ENABLED_PLUGINS_FILE': f'{folder}/plugins'}
+                'RABBITMQ_LOG_BASE': folder, 'RABBITMQ_ENABLED_PLUGINS_FILE': f'{folder}/plugins',
+                'RABBITMQ_CONFIG_FILE': f'{folder}/rabbitmq.conf',
+                'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS':
+                    '-kernel inet_dist_use_interface {127,0,0,1}'}
 
-    async def _channel(self) -> Tuple[Any, Any]:
-        connection = await aio_pika.connect(f'amqp://{HOST}:{self.port}/')
+    async def channel(self) -> Tuple[Any, Any]:
+        """Return a new connection and a channel of it."""
+        connection = await aio_pika.connect(
+            f'amqp://{USER}:{self.password}@{HOST}:{self.port}/{quote(VIRTUAL_HOST, "")}'
+            if self.password else f'amqp://{HOST}:{self.port}/')
         return connection, await connection.channel()
 
     async def prepare(self) -> None:
         """Make an exchange and a queue that gets everything."""
-        connection, channel = await self._channel()
+        connection, channel = await self.channel()
         exchange = await channel.declare_exchange('fleet', 'topic', durable=True)
         queue = await channel.declare_queue('wms', durable=True)
         await queue.bind(exchange, '#')
@@ -228,7 +275,7 @@ class Amqp(Broker):
 
     async def take(self) -> None:
         """Take in what the queue holds."""
-        connection, channel = await self._channel()
+        connection, channel = await self.channel()
         try:
             queue = await channel.get_queue('wms')
             while (told := await queue.get(fail=False)) is not None:
@@ -239,7 +286,7 @@ class Amqp(Broker):
 
     async def offer(self, *orders: bytes) -> None:
         """Put orders into a queue."""
-        connection, channel = await self._channel()
+        connection, channel = await self.channel()
         for body in orders:
             await channel.default_exchange.publish(aio_pika.Message(
                 body, delivery_mode=aio_pika.DeliveryMode.PERSISTENT), self.orders)

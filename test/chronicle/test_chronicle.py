@@ -437,3 +437,12 @@ def test_unknown_entry_kinds_do_not_stop_replay(fold):
     fold.take(Entry(2, 2, b'', 1), None)
     fold.write()
     assert state_at(fold.chronicle, 2).digest() == fold.digests[2]
+
+
+def test_entries_that_are_applied_again_take_no_room_in_the_notebook(tmp_path):
+    fold = Fold(tmp_path).begin().go('o1')
+    log, fold.state = list(fold.log), type(fold.state)()
+    for entry, batch in log:
+        fold.take(entry, batch)
+    assert [note.index for note in fold.notes.take()] == [1, 2, 3, 4, 5]
+    fold.chronicle.close()

@@ -10,5 +10,5 @@ import pytest
 for _name in ('fastapi', 'httptools', 'httpx', 'jwt', 'cryptography', 'uvicorn', 'websockets'):
     pytest.importorskip(_name, reason=f'{_name} is not installed; see requirements/python.txt')
 _TESTS = Path(__file__).resolve().parent.parent
-sys.path += [str(_TESTS / folder)
-             for folder in ('gateway', 'nodes', 'bad_input', 'insight', 'chronicle', 'desk')]
+sys.path += [str(_TESTS / folder) for folder in (
+    'gateway', 'nodes', 'bad_input', 'insight', 'chronicle', 'desk', 'coordinator', 'disks')]

@@ -2,10 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Events into real message brokers: each is stored, in turn, though the broker is killed."""
 
-import asyncio
 from collections import Counter
 import json
-import time
 
 import pytest
 from robot_swarm_orch.client.port import NoConsensus
@@ -17,7 +15,8 @@ from webhook_rig import LoggedFleet, Post, webhooks_file
 pytest.importorskip('nats', reason='nats-py is not installed')
 pytest.importorskip('aio_pika', reason='aio-pika is not installed')
 pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
-from robot_swarm_orch.bench.brokers import BROKERS, LOST, Mqtt  # noqa: E402,I100
+from broker_rig import up  # noqa: E402,I100
+from robot_swarm_orch.bench.brokers import BROKERS  # noqa: E402
 
 WHOLE = ['order.accepted', 'order.assigned', 'order.done']
 
@@ -37,17 +36,6 @@ def fleet(tmp_path):
     made = LoggedFleet(tmp_path / 'log')
     yield made
     made.fold.chronicle.close()
-
-
-def up(post, server, step):
-    """Carry out a step of the server as soon as it is up."""
-    end_s = time.monotonic() + 60.0
-    while True:
-        try:
-            return post.run(asyncio.wait_for(step(), 10.0))
-        except LOST:
-            assert time.monotonic() < end_s, (server.folder / 'server.log').read_text()[-2000:]
-            post.run(asyncio.sleep(0.2))
 
 
 def test_a_broker_that_is_killed_misses_nothing_and_gets_each_event_in_turn(
@@ -104,9 +92,7 @@ def test_orders_are_taken_out_of_a_broker_once_and_refusals_are_told(server, tmp
     order = {'order_id': 'a', 'kind': 'go', 'drop': 'desk'}
     told = [json.dumps(one).encode() for one in (
         order, order, {'kind': 'go', 'drop': 'desk'}, {**order, 'order_id': 'b'})]
-    if server.orders == 'orders' and isinstance(server, Mqtt):  # it keeps what somebody wants
-        post.until(lambda: post.couriers._at_work[-1]._broker._reader is not None, 60.0)
-        post.run(asyncio.sleep(0.5))
+    post.until(lambda: post.couriers.intakes[0].is_subscribed, 60.0)
     up(post, server, lambda: server.offer(told[0], b'no order', *told[1:]))
     post.until(lambda: post.counts.get('gateway_broker_orders') == 5, 60.0)
     post.until(lambda: post.counts.get('gateway_webhook_letters', 0) >= 6, 60.0)
@@ -121,7 +107,9 @@ def test_orders_are_taken_out_of_a_broker_once_and_refusals_are_told(server, tmp
 @pytest.mark.parametrize(('given', 'words'), [
     ({'url': 'nats://127.0.0.1:4222'}, 'fleet.events'),
     ({'url': 'nats://127.0.0.1/fleet', 'secret': 'whsec_'}, 'secret is for receivers by HTTP'),
-    ({'url': 'http://127.0.0.1/fleet', 'user': 'me'}, 'user is for message brokers')])
+    ({'url': 'http://127.0.0.1/fleet', 'user': 'me'}, 'user is for message brokers'),
+    ({'url': 'nats://127.0.0.1/fleet', 'virtual_host': 'a'}, 'virtual_host is for AMQP'),
+    ({'url': 'mqtt://127.0.0.1/fleet', 'client_id': 'a'}, 'client_id is for orders from MQTT')])
 def test_an_address_that_is_none_of_a_broker_is_refused(tmp_path, given, words):
     with pytest.raises(ConfigError, match=words):
         load_receivers(webhooks_file(tmp_path, wms={'secret': None, **given}))

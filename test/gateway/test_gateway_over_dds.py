@@ -162,8 +162,8 @@ def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(serve
         lines = stream.iter_lines()
         next(lines)
         for order in ('hook-1', 'hook-2'):
-            client.call(one, 'POST', '/orders', json={'kind': 'go', 'drop': 'desk'},
-                        headers={'Idempotency-Key': order})
+            client.call(one, 'POST', '/orders', headers={'Idempotency-Key': order},
+                        json={'kind': 'go', 'drop': 'desk', 'group': 'hooks'})
             for line in lines:
                 event = json.loads(line[5:]) if line.startswith('data:') else {}
                 if event.get('order_id') == order:
@@ -178,11 +178,10 @@ def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(serve
     heard = {(event['order_id'], event['index']): event for event in (
         letter['data'] for letter in wms.letters()) if event['order_id'].startswith('hook-')}
     assert list(heard) == [(event['order_id'], event['index']) for event in told]
-    same = 'order_id', 'state', 'robot', 'kind', 'drop', 'client', 'legs', 'priority'
+    assert list(heard.values()) == told
     for event in told:
-        other = heard[event['order_id'], event['index']]
-        assert {name: other[name] for name in same} == {name: event[name] for name in same}
-        assert other['accepted_at'] and bool(other['ended_at']) == (event['state'] == 'done')
+        assert event['accepted_at'] and bool(event['ended_at']) == (event['state'] == 'done')
+        assert event['group'] == 'hooks'
     assert all(is_signed(headers, body) for headers, body in wms.taken)
     fleet.end('gateway_w2', signal.SIGTERM)
     wms.close()

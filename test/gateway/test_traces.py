@@ -6,6 +6,7 @@ import json
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.webhooks import backlog
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 from robot_swarm_orch.gateway.webhooks.traces import is_sampled, trace_of
 from robot_swarm_orch.orders import Order, OrderEvent, OrderKind, OrderState
@@ -65,6 +66,24 @@ def test_each_order_that_ends_is_sent_as_a_trace(fleet, tmp_path):
     names = [{one['key']: one['value'] for one in spans_of(json.loads(body))[0]['attributes']}
              ['order_id']['stringValue'] for _, body in collector.taken]
     assert names == ['a', 'b']
+    post.close()
+    collector.close()
+
+
+@pytest.mark.parametrize('status, sent, dropped', [
+    (400, 1, 1), (500, 1, 1), (429, 2, 0), (502, 2, 0), (503, 2, 0), (504, 2, 0)])
+def test_only_a_retryable_status_holds_later_traces_up(
+        fleet, tmp_path, monkeypatch, status, sent, dropped):
+    monkeypatch.setattr(backlog, 'AGAIN_S', 0.01)
+    collector = Receiver()
+    collector.answers.append((status,))
+    post = Post(fleet, tmp_path, traces={
+        'url': f'otlp://127.0.0.1:{collector.port}', 'secret': None})
+    post.until(lambda: (tmp_path / 'places' / 'traces.json').exists())
+    fleet.go('a')
+    fleet.go('b')
+    post.until(lambda: post.standing_now().taken_upto == fleet.fold.state.index)
+    assert (len(collector.taken), post.counts.get('gateway_traces_dropped', 0)) == (sent, dropped)
     post.close()
     collector.close()
 

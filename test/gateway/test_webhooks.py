@@ -2,18 +2,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Events by webhook: each at least once and in turn, whoever is down, slow or started again."""
 
+from email.utils import formatdate
 from random import Random
+import time
 from unittest.mock import Mock
 
 from certificates import certificate
 import pytest
 from robot_swarm_orch.client.port import GetOrder
+from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.webhooks import couriers, log_reader
 from robot_swarm_orch.gateway.webhooks.backlog import AGAIN_MAX_S, AGAIN_S, Backlog
 from robot_swarm_orch.gateway.webhooks.letters import Letter
+from robot_swarm_orch.gateway.webhooks.place_file import Place, PlaceFile
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+from small_disks import fill, SmallDisks
 from webhook_rig import is_signed, LoggedFleet, Post, Receiver, SECRET, webhooks_file
 
 WHOLE = ['accepted', 'assigned', 'done']
@@ -90,8 +95,10 @@ def test_what_is_refused_is_sent_again_as_it_was(fleet, tmp_path, wms, answer):
     post.close()
 
 
-def test_a_receiver_is_left_alone_for_as_long_as_it_asks(fleet, tmp_path, wms):
-    wms.answers.append((429, ('Retry-After', '120')))
+@pytest.mark.parametrize('as_date', [False, True])
+def test_a_receiver_is_left_alone_for_as_long_as_it_asks(fleet, tmp_path, wms, as_date):
+    wait = formatdate(time.time() + 120.0, usegmt=True) if as_date else '120'
+    wms.answers.append((429, ('Retry-After', wait)))
     post = begin(fleet, tmp_path, wms)
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
@@ -128,6 +135,92 @@ def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, w
     assert wms.letters()[-1]['data']['drop'] == 'd', 'what b asks for was told while it was away'
     assert not any(isinstance(one, GetOrder) for one in fleet.asked), 'the log has it all'
     post.close()
+
+
+def test_a_planned_stop_waits_for_the_answer_to_the_delivery_under_way(
+        fleet, tmp_path, wms, monkeypatch):
+    monkeypatch.setattr(couriers, 'FINISH_S', 20.0)
+    post, answer = begin(fleet, tmp_path, wms), wms.hold()
+    fleet.go('a')
+    post.until(lambda: wms.tried)
+    closing = post.loop.create_task(post.couriers.close())
+    post.loop.call_later(0.05, answer)
+    post.run(closing)
+    post.close()
+    post = Post(fleet, tmp_path, wms={'port': wms.port})
+    post.until(lambda: ('a', 'done') in wms.told())
+    assert wms.told() == whole('a')
+    post.close()
+
+
+def test_a_restart_within_one_log_entry_repeats_none_of_its_events(fleet, tmp_path, wms):
+    post = begin(fleet, tmp_path, wms)
+    wms.answers.extend([(200,), (503, ('Retry-After', '300'))])
+    fleet.fold.apply(*(OrderPlaced(name, 'trace', 2, '', 'd', '', 100, 0.0) for name in 'abc'))
+    fleet.go('d')
+    post.until(lambda: post.counts.get('gateway_webhook_failures'))
+    post.close()
+    post = Post(fleet, tmp_path, wms={'port': wms.port})
+    post.until(lambda: ('d', 'done') in wms.told())
+    assert wms.told() == [(name, 'accepted') for name in 'abc'] + whole('d')
+    post.close()
+
+
+def test_a_write_that_was_overtaken_does_not_move_the_position_back(tmp_path):
+    file = PlaceFile(str(tmp_path), 'wms')
+    file.write(Place(7, 20), 2)
+    file.write(Place(7, 10), 1)
+    assert file.read() == Place(7, 20)
+
+
+def test_a_new_receiver_gets_what_happens_right_after_the_first_leader_is_heard(
+        fleet, tmp_path, wms):
+    fleet.is_led = False
+    post = Post(fleet, tmp_path, wms={'port': wms.port})
+    fleet.is_led = True
+    fleet.listeners[0].hear_view(fleet.view())
+    fleet.go('a')
+    post.until(lambda: len(wms.taken) == 3)
+    post.close()
+
+
+@pytest.fixture
+def small_disk(tmp_path):
+    disks = SmallDisks([tmp_path / 'disk'], 1)
+    yield disks.path(tmp_path / 'disk')
+    disks.close()
+
+
+def test_the_position_is_saved_on_a_full_disk(fleet, small_disk, wms):
+    post = begin(fleet, small_disk, wms)
+    fill(small_disk)
+    fleet.go('a')
+    place = PlaceFile(str(small_disk / 'places'), 'wms')
+    post.until(lambda: place.read().after == fleet.fold.state.index)
+    assert wms.told() == whole('a') and post.couriers.trouble == ''
+    post.close()
+
+
+def test_log_entries_of_an_earlier_release_are_sent(fleet, tmp_path, wms):
+    post = begin(fleet, tmp_path, wms)
+    fleet.go('a')
+    fleet.fold.chronicle._db.execute('DROP TABLE detail')
+    post.until(lambda: len(wms.taken) == 3)
+    assert wms.told() == whole('a') and {one['data']['drop'] for one in wms.letters()} == {'d'}
+    post.close()
+
+
+def test_proxies_of_the_environment_and_cookies_are_not_used(fleet, tmp_path, wms, monkeypatch):
+    proxy = Receiver()
+    monkeypatch.setenv('HTTP_PROXY', f'http://127.0.0.1:{proxy.port}')
+    monkeypatch.setenv('NO_PROXY', '')
+    wms.answers.append((200, ('Set-Cookie', 'a=b')))
+    post = begin(fleet, tmp_path, wms)
+    fleet.go('a')
+    post.until(lambda: len(wms.taken) == 3)
+    assert not proxy.tried and not any('Cookie' in headers for headers, _ in wms.taken)
+    post.close()
+    proxy.close()
 
 
 def test_a_gateway_that_was_killed_repeats_rather_than_leaves_out(

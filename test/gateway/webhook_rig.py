@@ -167,9 +167,9 @@ def webhooks_file(folder, **receivers):
 class Post:
     """The couriers of one gateway, from its start to its end."""
 
-    def __init__(self, fleet, folder, **receivers):
+    def __init__(self, fleet, folder, loop=None, **receivers):
         self.counts = {}
-        self.loop = asyncio.new_event_loop()
+        self.loop = loop or asyncio.new_event_loop()
         self.couriers = Couriers(fleet, webhooks_file(folder, **receivers), str(folder / 'places'),
                                  time.time, self._count)
         self.run(self._start())
@@ -192,9 +192,13 @@ class Post:
                 await asyncio.sleep(0.005)
         self.run(wait())
 
+    def standing_now(self):
+        """Return how the first receiver does; for conditions of `until`."""
+        return self.couriers.standings()[0]
+
     def standing(self):
         async def ask():
-            return self.couriers.standings()[0]
+            return self.standing_now()
         return self.run(ask())
 
     def close(self):

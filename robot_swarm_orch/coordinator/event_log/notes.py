@@ -85,7 +85,7 @@ class Notebook:
     """
 
     __slots__ = ('_notes', '_put_bytes', '_taken_bytes', '_bound_bytes', 'dropped', 'clock',
-                 'details', 'wants_state', '_next')
+                 'details', 'wants_state', '_run')
 
     def __init__(self, bound_bytes: int = BOUND_BYTES):
         """Start empty; what is put beyond `bound_bytes` is dropped and counted."""
@@ -96,7 +96,7 @@ class Notebook:
         self.clock = LogClock()
         self.details = OrderDetails(self.clock)
         self.wants_state = False
-        self._next = 1  # the entry that follows the last one noted
+        self._run = range(1, 1)  # the last entries that were noted without a gap
 
     def batch(self, entry, batch, effects, state) -> None:
         """Note a Raft entry that held an events.Batch, and what it did to the FleetState."""
@@ -123,14 +123,17 @@ class Notebook:
 
     def _put_entry(self, note, state):
         """Put the note of an entry; after missed entries also the orders of the state."""
-        if not self._put(note):
+        # A replica whose disk refuses applies its log again at each retry; that must not fill up
+        # the notebook.
+        if note.index in self._run or not self._put(note):
             return
-        if note.index > self._next or self.wants_state:
+        if note.index > self._run.stop or self.wants_state:
             self.wants_state = False
             self.details.forget_ended(state)
             self._append(StateNote(note.index, state.time_ms, state.ended.freeze(),
                                    tuple(state.live)))
-        self._next = note.index + 1
+        self._run = range(self._run.start if note.index == self._run.stop else note.index,
+                          note.index + 1)
 
     def _put(self, note):
         if self._put_bytes - self._taken_bytes > self._bound_bytes:

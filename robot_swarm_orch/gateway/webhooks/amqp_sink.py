@@ -11,12 +11,13 @@ import aio_pika
 from aio_pika.exceptions import (
     AMQPError, AuthenticationError, ChannelNotFoundEntity, DeliveryError,
     ProbableAuthenticationError, PublishError)
+from pamqp.exceptions import AMQPInternalError, PAMQPException
 from robot_swarm_orch.gateway.supervision import clean_up
 from robot_swarm_orch.gateway.webhooks.letters import Letter
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Message, Untaken
 
-_LOST = AMQPError, OSError, asyncio.TimeoutError, RuntimeError
+_LOST = AMQPError, PAMQPException, OSError, asyncio.TimeoutError, RuntimeError
 _CHECK_S = 1.0  # how often an idle consumer checks that it is still one
 
 
@@ -100,12 +101,10 @@ class AmqpSink:
             return await aio_pika.connect(self._server)
         except (AuthenticationError, ProbableAuthenticationError) as error:
             raise OSError('the broker rejects the login; check user and password') from error
-        except AMQPError as error:
-            if isinstance(error, OSError) and error.errno:
-                raise
+        except AMQPInternalError as error:  # the broker answers Connection.Open with Close
             raise OSError(f'the broker does not open the virtual host '
                           f"{self._receiver.virtual_host}; check virtual_host and the user's "
-                          f'permissions ({error})') from error
+                          'permissions') from error
 
     async def _in_time(self, step: Awaitable[None]) -> None:
         """Run a step within the time limit; aiormq cancels the steps of a lost connection."""
