@@ -8,8 +8,9 @@ import random
 import pytest
 from robot_swarm_orch.sim.bought import MixedCluster
 from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.faults import FaultOptions
 from robot_swarm_orch.sim.network import NetworkOptions
-from robot_swarm_orch.sim.trial import COORDINATOR, ROBOT, WAREHOUSE, WORLD
+from robot_swarm_orch.sim.trial import COORDINATOR, ROBOT, run_trial, Trial, WAREHOUSE, WORLD
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.vda5050.virtual import Faults
 
@@ -69,3 +70,23 @@ def test_the_judge_sees_a_vehicle_that_drives_beyond_its_base():
             body.motion, speed_mps=1.0, yaw_rate_radps=0.0)
     fleet.run(20.0)
     assert fleet.judges.violations()
+
+
+def test_a_disabled_vehicle_is_assigned_no_order():
+    fleet = MixedCluster(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), 2, 1, OPTIONS,
+                         bought=('r001',))
+    fleet.bought['r001'].set_faults(Faults(fatal_error='driveFault'))
+    fleet.run(6.0)
+    robots = fleet.replicas[fleet.leader()].state.robots
+    assert robots['r002'].order_id and not robots['r001'].order_id
+    fleet.bought['r001'].set_faults(Faults())
+    fleet.run(10.0, lambda: fleet.robots['r001'].report.order_id)
+    assert fleet.robots['r001'].report.order_id
+
+
+@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
+                                       for seed in range(2, 8))])
+def test_verify_draws_quirks_and_faults_of_vehicles(seed):
+    outcome = run_trial(Trial(seed, 5, FaultOptions(profile='vehicles')))
+    assert outcome.violations == [] and outcome.orders_done
+    assert sum(' vehicle r' in line for line in outcome.log) > 6
