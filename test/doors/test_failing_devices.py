@@ -230,7 +230,7 @@ def test_a_rejected_login_is_reported_as_such(tmp_path, connect):
 def test_a_rejected_subscription_faults_its_device_alone(tmp_path, connect):
     plugin = next(Path('/usr/lib').glob('*/mosquitto_dynamic_security.so'), None)
     if plugin is None:
-        pytest.skip('mosquitto is not installed')
+        pytest.skip("mosquitto's dynamic security plugin is not installed")
     rules = tmp_path / 'rules.json'
     rules.write_text(json.dumps({
         'defaultACLAccess': {'subscribe': False}, 'anonymousGroup': 'all', 'clients': [],
