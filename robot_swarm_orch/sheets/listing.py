@@ -63,8 +63,8 @@ class Listing:
                                 key=lambda pair: (pair[1], -pair[0]), default=(0, 0))[0]
         self._placeholders: Dict[str, List[int]] = {}  # text -> rows in which it was left out
         loads = self.cells('load') if 'load' in self.columns else []
-        self._are_loads_rounded = all(
-            cell.endswith('000') for cell in loads if len(cell) == 18 and cell.isdecimal())
+        ends = {cell[-3:] for cell in loads if len(cell) == 18 and cell.isdecimal()}
+        self._are_loads_rounded = ends == {'000'}
 
     def need(self, *fields: str) -> None:
         """Raise ConfigError unless these fields have columns, too."""
@@ -178,6 +178,9 @@ class Listing:
                            f'if the last ones were empty; first row {short[0]}')
         remarks += [f"{text!r} is read as an empty cell, first in row {rows[0]}; write '{text} if "
                     'it is a name' for text, rows in self._placeholders.items()]
+        if self._are_loads_rounded:
+            remarks.append('all loads of 18 digits end in 000: check that no spreadsheet has '
+                           'rounded them')
         if self._idle:
             remarks.append(f'{len(self._idle)} rows hold nothing of {what}, first row '
                            f'{self._idle[0]}')
