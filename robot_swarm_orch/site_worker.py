@@ -24,6 +24,7 @@ LEADER_MEMORY_MB, LEADER_TIME_S = 1500, 120.0
 _ONE_THREAD = dict.fromkeys(('OPENBLAS_NUM_THREADS', 'OMP_NUM_THREADS', 'MKL_NUM_THREADS'), '1')
 _REFUSED = b'{"refused"'
 _GRACE_S = 5.0
+_NUMBA_FROM_MB = 500
 
 
 def command(memory_mb: int, niceness: int = 10) -> List[str]:
@@ -31,9 +32,10 @@ def command(memory_mb: int, niceness: int = 10) -> List[str]:
     return [sys.executable, '-m', 'robot_swarm_orch.studio', str(memory_mb), str(niceness)]
 
 
-def environment() -> Dict[str, str]:
-    """Return the environment of a worker."""
-    return {**os.environ, **_ONE_THREAD}
+def environment(memory_mb: int) -> Dict[str, str]:
+    """Return the environment of a worker; one with little memory does without Numba's 110 MB."""
+    lean = {'NUMBA_DISABLE_JIT': '1'} if memory_mb < _NUMBA_FROM_MB else {}
+    return {**os.environ, **_ONE_THREAD, **lean}
 
 
 def line_of(question: Dict[str, Any], within_s: float) -> bytes:
@@ -56,8 +58,9 @@ def why_not_change(now: Drawing, text: str, memory_mb: int = LEADER_MEMORY_MB,
     """Work out a change of the site in a worker; return why it is rejected, '' if it is not."""
     try:
         # At normal priority: the client waits only a few seconds for the leader's answer.
-        done = subprocess.run(command(memory_mb, 0), env=environment(), stdout=subprocess.PIPE,
-                              input=line_of(plan_question(now, text), within_s), timeout=within_s)
+        done = subprocess.run(command(memory_mb, 0), env=environment(memory_mb), timeout=within_s,
+                              input=line_of(plan_question(now, text), within_s),
+                              stdout=subprocess.PIPE)
     except subprocess.TimeoutExpired:
         return (f'this site takes more than {within_s:g} s to process: simplify it, or start a '
                 'new fleet with it')

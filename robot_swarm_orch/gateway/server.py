@@ -11,6 +11,7 @@ import asyncio
 from contextlib import suppress
 import socket
 import ssl
+import sys
 import threading
 import time
 from typing import Awaitable, Callable, Dict
@@ -25,6 +26,9 @@ HEAD_BYTES_MAX = 32_768
 # they send a request into one that is being closed.
 KEEP_ALIVE_S = 75
 START_S, PARTING_S, CLOSE_S = 10.0, 0.1, 1.5
+# A thread waits this long for the interpreter lock after each system call while another one
+# computes. With Python's 5 ms, parsing a large body would delay a stop by some tenths of a second.
+SWITCH_INTERVAL_S = 0.0002
 
 
 def _modules():
@@ -215,6 +219,7 @@ class WebServer:
 
     def start(self) -> None:
         """Serve; returns once requests are taken. Raises what the gateway's making raised."""
+        sys.setswitchinterval(SWITCH_INTERVAL_S)
         self._thread.start()
         self._ready.wait(START_S)
         if self._failure is not None:

@@ -44,7 +44,7 @@ class _Worker:
         self._thread = ThreadPoolExecutor(1, 'gateway-worker')
         self._process = self._thread.submit(
             subprocess.Popen, command(memory_mb), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-            env=environment())
+            env=environment(memory_mb))
         self._is_ended = False
 
     @property

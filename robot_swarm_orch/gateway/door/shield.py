@@ -28,8 +28,8 @@ PATH_MAX, QUERY_MAX, HEADERS_MAX, HEAD_BYTES_MAX = 512, 2048, 64, 16_384
 CHUNKS_MAX = 1024
 STOP_BYTES_MAX = 8192
 """Size limit of a stop's body, which is parsed on the event loop."""
-BUFFERED_BYTES_MAX = 32 * 2 ** 20
-"""Total size of the bodies in memory, half of it for one address. Small ones do not count."""
+BUFFERED_BYTES_MAX = 16 * 2 ** 20
+"""Total size of the large bodies in memory, or two of the largest; one address gets half."""
 _UNCOUNTED_BYTES = 8192
 _STOP_BODY_S = 1.0  # a stop waits no longer for what may never come
 _ONCE = {b'authorization', b'content-length', b'content-type', b'host', b'idempotency-key',
@@ -59,7 +59,8 @@ class Shield:
             expose_headers=['Location', 'Retry-After', 'WWW-Authenticate', 'X-Request-Id']
         ) if config.origins else self._serve
         self._waiting = set()  # tasks of requests that have no answer yet
-        self._buffered = Slots(BUFFERED_BYTES_MAX // 2, BUFFERED_BYTES_MAX)
+        share = max(BUFFERED_BYTES_MAX // 2, config.body_max_bytes)
+        self._buffered = Slots(share, 2 * share)
         self.closing = False
         self._hosts = {host.lower() for host in config.hosts}
         self._headers = _FIXED_HEADERS + (
@@ -185,6 +186,7 @@ class Shield:
         self._check_announced(headers, self._config.body_max_bytes)
         if headers.get(b'content-length') in (None, b'0') and b'transfer-encoding' not in headers:
             return b''
+        self._count_buffered(scope, int(headers.get(b'content-length', b'0')[:20]))
         body = await self._collect(scope, receive, self._config.body_s,
                                    self._config.body_max_bytes)
         if body and scope['method'] in ('GET', 'HEAD'):
@@ -236,8 +238,7 @@ class Shield:
             size += len(part)
             if size > size_max:
                 raise self._too_large(size_max)
-            if size > _UNCOUNTED_BYTES:
-                self._count_buffered(scope, size)
+            self._count_buffered(scope, size)
             parts.append(part)
             if not message.get('more_body', False):
                 return b''.join(parts)
@@ -245,7 +246,9 @@ class Shield:
                       headers={'Connection': 'close'})
 
     def _count_buffered(self, scope, size):
-        """Count a request's body at the size that it has now; raise Problem if memory is short."""
+        """Count a request's body at the largest size known; raise Problem if memory is short."""
+        if size <= max(_UNCOUNTED_BYTES, scope['state']['buffered']):
+            return
         if not self._buffered.take(_address(scope), size - scope['state']['buffered']):
             raise Problem('too-many-requests', 'too many large requests are under way: repeat '
                           'this one later', 1.0)
