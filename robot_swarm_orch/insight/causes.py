@@ -15,6 +15,7 @@ from robot_swarm_orch.insight.cause import (
 from robot_swarm_orch.insight.own_causes import (  # noqa: F401: no_lease, released
     no_lease, no_place, ODOM_REMEDY, OWN_RULES, WIRING_REMEDY)
 from robot_swarm_orch.insight.picture import in_words, Picture, some
+from robot_swarm_orch.insight.vehicle_causes import vehicle_cause
 from robot_swarm_orch.insight.way_causes import authority, drive, not_ready, ride
 from robot_swarm_orch.site.parts import part_named
 from robot_swarm_orch.types import Mode, Reason, Report
@@ -38,6 +39,13 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     if has_twin(picture.boots.get(robot, ())):
         return Cause('twins', robot, 'stands: two programs report under this one name', '',
                      'give one of the two robots a name of its own and restart it')
+    vehicle = vehicle_cause(picture, report)
+    if vehicle is not None:
+        return vehicle
+    if robot in picture.rejected and report.safety in (Reason.LEASE, Reason.JOINING):
+        return Cause('key_rejected', robot, f'is stopped: {picture.rejected[robot]}', '',
+                     'give it a valid key and every machine the current roster (`swarm keys '
+                     'list`, docs/security.md)')
     rule = {**OWN_RULES, Reason.AUTHORITY: authority}.get(report.safety)
     if rule is not None:
         return rule(picture, report)
@@ -105,6 +113,9 @@ def alarm_of(picture: Picture, who: str, does: str) -> Cause:
 def _at_work(picture: Picture, report: Report) -> Cause:
     """Return what a robot does that nothing limits."""
     robot = report.robot
+    if 'journal' in report.errors:
+        return Cause('journal', robot, 'cannot write its journal, so it starts and completes no '
+                     'command', '', "free or repair the robot's disk; it then continues by itself")
     if picture.view is not None and picture.view.alarm and 'no_way' not in report.errors:
         if gait(report) == 'drives':
             goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its base'

@@ -13,11 +13,11 @@ from dataclasses import replace
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import json
 import os
-import random
 from threading import Thread
 import time
 from urllib.request import Request, urlopen
 
+from free_domains import free_domain
 import pytest
 from robot_swarm_orch import bringup
 from robot_swarm_orch.bringup.supervisor import module_command, Supervisor
@@ -88,10 +88,9 @@ class Trial:
         self._mounts = {name: folder / 'data' / f'coordinator_{name}' for name in COORDINATORS}
         self._disks = SmallDisks(list(self._mounts.values()), DISK_MIB)
         stack.callback(self._disks.close)
-        domain = random.SystemRandom().randint(1, 100)
         self.supervisor = Supervisor(
             map(self._with_metrics, bringup.processes(plan)), folder,
-            bringup.one_host_environment(os.environ, domain), self._command)
+            bringup.one_host_environment(os.environ, free_domain()), self._command)
         stack.callback(self.supervisor.stop)
         self.supervisor.start()
         self.accepted, self.is_ordering = [], False

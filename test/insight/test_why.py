@@ -382,3 +382,8 @@ def test_who_finds_no_way_for_a_box_is_told_with_it():
     words = said(report('r1', goal=7, errors=('no_way',)), processes={
         '/c1': Process('/c1', 1, f'leader, term 1; {box}: clear it away')})
     assert f'no way leads to node 7 (desk); {box}' in words and 'clear it away' in words
+
+
+def test_a_robot_that_cannot_write_its_journal_says_so():
+    assert 'cannot write its journal' in explain(
+        picture(report('r1', goal=3, errors=('journal',))), 'r1').text
