@@ -12,6 +12,7 @@ from typing import Any, Dict, Iterable, List, Sequence
 
 from robot_swarm_orch.sim.bought import MixedCluster
 from robot_swarm_orch.sim.judges.strict_panel import StrictJudges
+from robot_swarm_orch.sim.judges.word_checks import RestJudge
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.vda5050.pause import Owner
 from robot_swarm_orch.vda5050.virtual import Faults, QUIRKS
@@ -29,7 +30,7 @@ class VehicleJudges(StrictJudges):
     def __init__(self, cluster: MixedCluster):
         """Judge a fleet with vehicles."""
         super().__init__(cluster)
-        self.rest = _WithoutVehicles(self.rest, cluster)
+        self.rest = _NativeRestJudge(self.rest.bound_s, cluster)
 
     def _judge_motion(self, robot: Any, inputs: Any, outputs: Any) -> None:
         if robot.name in self.cluster.bought:
@@ -38,18 +39,17 @@ class VehicleJudges(StrictJudges):
             super()._judge_motion(robot, inputs, outputs)
 
 
-class _WithoutVehicles:
-    """Shows the checker of the time to rest only native robots: a vehicle finishes its base."""
+class _NativeRestJudge(RestJudge):
+    """Checks the time to rest of native robots only: a vehicle may finish its base."""
 
-    def __init__(self, judge: Any, cluster: MixedCluster):
-        self._judge, self._cluster = judge, cluster
+    def __init__(self, bound_s: float, cluster: MixedCluster):
+        super().__init__(bound_s)
+        self._cluster = cluster
 
-    def feed(self, time_s: float, possible: bool, moving: Iterable[str], late_s: float) -> None:
-        self._judge.feed(time_s, possible,
-                         [name for name in moving if name not in self._cluster.bought], late_s)
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(self._judge, name)
+    def feed(self, time_s: float, possible: bool, moving: Iterable[str],
+             late_s: float = 0.0) -> None:
+        super().feed(time_s, possible,
+                     [name for name in moving if name not in self._cluster.bought], late_s)
 
 
 class FaultyVehicles(MixedCluster):

@@ -49,6 +49,7 @@ class VdaRobot:
         self.errand = Errand(config)
         self.type = RobotType()  # for the factsheet
         self._device_ids = DeviceIds()
+        self._rests_s = inf      # since when it has stood where an action is due
         self._device_id = ''     # of the action that the device was asked for last
         self.load_actions = {kind: action for action, kind in ACTIONS.items()}  # by its names
         self.paused, self.mode = False, 'AUTOMATIC'
@@ -169,7 +170,9 @@ class VdaRobot:
             self.passed(stop, now_s)
         stands = abs(body.motion.speed_mps) < STILL_MPS
         action = self.errand.next_action
-        if action is not None and stands:
+        self._rests_s = min(self._rests_s, now_s) if action is not None and stands else inf
+        # A velocity that was commanded before the arrival may still move the base.
+        if action is not None and now_s - self._rests_s >= self.config.react_s:
             self._work(action, self.errand.actions[self.errand.todo[0][0]])
         if self._ending and stands and self.errand.is_idle:
             for told in self._ending:

@@ -9,6 +9,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.spelling import is_id
+from robot_swarm_orch.types import Motion
 from robot_swarm_orch.vda5050.factsheet import factsheet_of
 from robot_swarm_orch.vda5050.robot_words import factsheet
 from robot_swarm_orch.vda5050.settings import ObedienceConfig
@@ -85,6 +86,16 @@ def test_a_mass_or_pose_error_that_is_not_known_is_left_out():
     robot.act('stateRequest')
     robot.tick()
     assert 'deviationRange' not in robot.told['agvPosition']
+
+
+def test_an_action_does_not_start_while_the_base_only_pauses_on_its_last_centimetres():
+    robot = Obedient()
+    robot.order([at('a', 0, 0.0, 'pick')], [])
+    rest = robot.body.odometry
+    for tick, speed_mps in enumerate((0.0, 0.05, 0.0, 0.05)):
+        robot.agent.look(replace(rest, motion=Motion(speed_mps, 0.0)), robot.now_s + 0.1 * tick)
+    assert robot.agent.hands.due(robot.now_s) is None
+    assert robot.run(5.0, lambda: robot.forks.reading().carrying)
 
 
 def test_actions_of_a_horizon_go_with_it():
