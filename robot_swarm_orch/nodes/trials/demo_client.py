@@ -65,6 +65,7 @@ class DemoClient:
              topics.LEASE, topics.FLEET_STATUS, topics.TASK_STATUS, topics.DIAGNOSTICS,
              topics.ROBOT_REPORT, topics.SITE))
         self._reports_due_s = 0.0
+        self._joined_ns = None  # the fleet's time when this client first knew it
         self.late_words = LateWords(
             self._node, self._endpoints, observation.robots, repeats,
             self.clock.now_s) if repeats else None
@@ -112,10 +113,12 @@ class DemoClient:
         """Take in all that has come."""
         if not self.has_time:
             return
+        if self._joined_ns is None:
+            self._joined_ns = self.clock.ros_ns()
         wire, observation = self._wire, self._observation
         for msg in wire.lease_messages(self._leases):
             lease = wire.hear(wire.read_lease, msg)
-            if lease is not None:
+            if lease is not None and self._is_of_this_run(msg.header.stamp):
                 observation.hear_lease(self._sent_s(msg.header.stamp, now_s), lease)
         if now_s < self._reports_due_s:
             return
@@ -126,7 +129,7 @@ class DemoClient:
             self.late_words.turn(now_s)
         for msg in self._views.all():
             view = wire.hear(wire.read_view, msg)
-            if view is not None:
+            if view is not None and self._is_of_this_run(msg.header.stamp):
                 observation.hear_view(now_s, view)
         for msg in self._statuses.all():
             status = wire.hear(wire.read_status, msg)
@@ -145,6 +148,15 @@ class DemoClient:
             observation.hear_report(now_s, stamp_s, report)
         for msg in self._diagnostics.all():
             self._read_diagnostics(now_s, msg)
+
+    def _is_of_this_run(self, stamp) -> bool:
+        """
+        Return False for a message that may have been sent before a reset of the simulation.
+
+        A reset makes a new client, and terms start again. The old leader's last status is latched,
+        and would look like a second leader of its term.
+        """
+        return not self.clock.run or stamp.sec * 1_000_000_000 + stamp.nanosec > self._joined_ns
 
     def _sent_s(self, stamp, now_s: float) -> float:
         """Return when a message was sent [s, as `now_s`]; never later than it was heard."""
