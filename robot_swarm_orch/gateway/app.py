@@ -148,6 +148,7 @@ class Gateway:
     async def close(self) -> None:
         """Let streams end and notes be written."""
         self.turn_away()
+        await self.film.task.stop()
         await self.couriers.close()
         await self.gate.close()
 
