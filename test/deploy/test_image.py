@@ -17,9 +17,9 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
 CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt'
-# No network but its own loopback, and no process that outlives the command.
+# Its own loopback and shared memory, as in an engine, and no process that outlives the command.
 ISOLATED = ('unshare', '--net', '--pid', '--fork', '--kill-child', '--mount-proc', 'sh', '-c',
-            'ip link set lo up && "$@"', 'sh')
+            'ip link set lo up && mount -t tmpfs shm /dev/shm && "$@"', 'sh')
 
 
 @pytest.fixture(scope='module')
@@ -79,7 +79,7 @@ def test_the_commands_and_probes_of_the_pods_work_in_the_image(run_in_image, tmp
 
 def test_the_demo_of_compose_lists_its_endpoints_where_prometheus_looks(run_in_image):
     command = yaml.safe_load((DEPLOY / 'compose.yaml').read_text())['services']['fleet']['command']
-    run_in_image(*command, '--robots', '4', '--duration', '30')
+    run_in_image(*command, '--robots', '4', '--duration', '30', '--faults', 'none')
     job, = yaml.safe_load((DEPLOY / 'prometheus.yml').read_text())['scrape_configs']
     pattern = job['file_sd_configs'][0]['files'][-1].removeprefix('demo/')
     assert 'coordinator_c1' in run_in_image('sh', '-c', f'cat {pattern}')

@@ -22,12 +22,13 @@ from robot_swarm_orch.onnx_runtime import LANE_MODEL
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).resolve().parents[2]
-ENVIRONMENT = {'PATH': '/usr/sbin:/usr/bin:/sbin:/bin'}
+ENVIRONMENT = {'PATH': '/usr/sbin:/usr/bin:/sbin:/bin', 'HOME': '/root'}
 PORTS = {'coordinator': 9400, 'robot': 9401, 'gateway': 9402}
 ROS = """\
 export AMENT_PREFIX_PATH=/opt/ros/jazzy
 export PYTHONPATH=/opt/ros/jazzy/lib/python3.11/site-packages
 export LD_LIBRARY_PATH=/opt/ros/jazzy/lib
+for folder in "$PYTHONPATH"/ros_*.libs; do LD_LIBRARY_PATH+=:$folder; done
 export PATH=$PATH:/opt/ros/jazzy/bin
 """
 
@@ -63,7 +64,7 @@ class Machine:
     def wait_until_ready(self, name):
         """Wait for the readiness probe of a unit's process."""
         def is_ready():
-            assert self.show(name, 'ActiveState') != 'failed', self.run(
+            assert self.show(name, 'Result') != 'exit-code', self.run(
                 f'journalctl --unit=swarm-{name} --lines=40')
             return ' 200 ' in self.run(
                 f'exec 3<>/dev/tcp/127.0.0.1/{PORTS[name]}; '
@@ -88,7 +89,7 @@ def machine(debian_root, wheel, tmp_path_factory):
             ['systemd-nspawn', '--boot', f'--directory={root}', '--register=no', '--keep-unit',
              '--private-network', '--link-journal=no', '--console=read-only', *(
                  f'--bind-ro={sys.prefix}/{name}:/opt/ros/jazzy/{name}'
-                 for name in ('lib', 'share'))],
+                 for name in ('bin', 'lib', 'share', 'tools'))],
             env=ENVIRONMENT, stdin=subprocess.DEVNULL) as nspawn:
         try:
             def init():
@@ -124,6 +125,17 @@ def test_debian_has_the_python_packages_that_the_package_depends_on(machine):
     names = re.findall(r'python3-[\w-]+', machine.run('dpkg-deb --field /root/*.deb Depends'))
     assert names and set(names) <= set(machine.run('apt-cache pkgnames python3-').split())
     assert machine.run(f'apt-cache show {" ".join(names)}').count('\nFilename: ') == len(names)
+
+
+def test_the_discovery_server_listens(machine):
+    machine.run('echo DISCOVERY_ADDRESS=127.0.0.1 >> /etc/fleet/fleet.env; '
+                'systemctl start swarm-discovery')
+
+    def is_listening():
+        assert machine.show('discovery', 'NRestarts') == '0', machine.run(
+            'journalctl --unit=swarm-discovery')
+        return f':{11811:04X} ' in machine.run('cat /proc/net/udp')
+    until(is_listening, 'the discovery server')
 
 
 def test_a_killed_coordinator_is_restarted(machine):
