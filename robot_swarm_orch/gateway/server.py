@@ -28,7 +28,7 @@ KEEP_ALIVE_S = 75
 START_S, PARTING_S, CLOSE_S = 10.0, 0.1, 1.5
 # A thread waits this long for the interpreter lock after each system call while another one
 # computes. With Python's 5 ms, parsing a large body would delay a stop by some tenths of a second.
-SWITCH_INTERVAL_S = 0.0002
+SWITCH_INTERVAL_S = 0.001
 
 
 def _modules():
@@ -106,6 +106,12 @@ class BoundedHeads:
         """Expect the head no more."""
         self._end_head()
         super().on_headers_complete()
+
+    def on_response_complete(self):
+        """Drop what has arrived of a rejected body; the connection may stay open for long."""
+        if self.cycle is not None and self.cycle.response_complete:
+            self.cycle.body = self.cycle.body[:0]
+        super().on_response_complete()
 
     def send_400_response(self, msg):
         """Refuse what is no HTTP, as all else is refused."""

@@ -75,8 +75,8 @@ class Vocabulary:
 
     def _missing(self, best: Row, columns: Dict[str, Column], needed: Sequence[str]) -> str:
         """Return in words what was found and what is expected."""
-        found = [f'{letter(number)} {cell[:_SHOWN_MAX]!r}' for number, cell in enumerate(best.cells)
-                 if cell][:12]
+        found = [f'{letter(number)} {cell[:_SHOWN_MAX]!r}'
+                 for number, cell in enumerate(best.cells[:COLUMNS_MAX]) if cell][:12]
         if not found:
             return 'the table is empty'
         if len(columns) < 2:

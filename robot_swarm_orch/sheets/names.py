@@ -56,8 +56,8 @@ ORDERS = Vocabulary({
     'drop parameters': 'dropparameters',
 }, {'order': _NUMBERS, 'load': _NUMBERS, 'robot': _NUMBERS, 'from': _PLACES, 'to': _PLACES,
     'mass': frozenset({'in', 'kg'}),
-    **dict.fromkeys(('deadline', 'not before', 'appointment'), frozenset({'utc', 'gmt'}))
-}, 'Order, From, To, Priority, Deadline')
+    **dict.fromkeys(('deadline', 'not before', 'appointment'), frozenset({'utc', 'gmt'}))},
+    'Order, From, To, Priority, Deadline')
 """Orders, one in each row."""
 
 STOCK = Vocabulary({

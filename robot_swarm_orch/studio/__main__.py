@@ -9,8 +9,8 @@ Answers questions on drawings of sites: a line of JSON each, on standard input a
     {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
 
-What cannot be done is answered with {"refused": why}. The process ends with its standard input, and
-when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
+What cannot be done is answered with {"refused": why}. The process ends with its standard input,
+and when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
 niceness.
 """
 

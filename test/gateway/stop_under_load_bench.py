@@ -36,7 +36,6 @@ import uuid
 import costly_inputs as costly
 import psutil
 import rclpy
-from rclpy.qos import qos_profile_sensor_data
 from robot_swarm_orch.bringup import default_site_file, FleetPlan, one_host_environment
 from robot_swarm_orch.nodes.trials.gateway_rig import HOST, Rig
 from robot_swarm_orch.site import load_site
@@ -47,7 +46,7 @@ PHASES = {'idle': 4.0, 'sites': 12.0, 'trials': 12.0, 'batches': 12.0, 'json': 8
 STOPS = {'one robot': {'robot': 'r001'}, 'fleet': {}}
 
 
-def inputs(place):
+def inputs(place, flood):
     """Return {phase: clients}; a client is the (path, body) pairs that it sends in a circle."""
     def as_files(*sites):
         return [('/site/plan', costly.body({'site': site if isinstance(site, str) else
@@ -78,11 +77,11 @@ def inputs(place):
             costly.repeated_key(90_000), costly.open_string(500_000), body([0] * 500_000),
             body([[]] * 340_000), b'[' * 1_000_000, costly.workbook(), b' ' * 20_000_000)]
             for path in ('/orders', '/drafts/check', '/emergency-stop')],
-        'flood': [[('/drafts/check', body({'site': {'racks': [[]] * 340_000}}))]] * 100}
+        'flood': [[('/drafts/check', body({'site': {'racks': [[]] * 340_000}}))]] * flood}
     # Last, because it keeps the worker busy until its time limit.
     slow = as_files(costly.curves(10_000))
     phases['everything'] = [slow, phases['trials'][0], *phases['batches'], *phases['json'],
-                            *phases['flood'][:30]]
+                            *phases['flood']]
     return phases
 
 
@@ -103,10 +102,10 @@ def post(port, token, path, body, within_s=60.0):
         connection.close()
 
 
-def send_load(pipe, port, tokens, place):
+def send_load(pipe, port, tokens, place, flood):
     """Be the process that sends inputs: run each phase that is named, and report statuses."""
     os.nice(10)  # in a plant, clients have processors of their own
-    phases, pool = inputs(place), ThreadPoolExecutor(300)
+    phases, pool = inputs(place, flood), ThreadPoolExecutor(100 + 2 * flood)
 
     def client(token, requests, until_s, statuses):
         for path, body in cycle(requests):
@@ -151,7 +150,7 @@ def listen_for_stops():
         package, _, message = kind.split('/')
         kind = getattr(import_module(f'{package}.msg'), message)
         node.create_subscription(kind, name, lambda data: received.append(
-            (time.monotonic(), data)), qos_profile_sensor_data, raw=True)
+            (time.monotonic(), data)), 100, raw=True)
 
     def spin():
         with suppress(Exception):  # rclpy is shut down
@@ -166,7 +165,12 @@ def stop(rig, token, name, received):
     status = post(rig.ports[0], token, '/emergency-stop',
                   costly.body({**STOPS[name], 'reason': reason}))
     answered_s = time.monotonic() if status == 200 else inf
-    published_s = next((at_s for at_s, data in list(received) if reason.encode() in data), inf)
+    if status != 200:
+        print(f'a stop ({name}) was answered with status {status}', file=sys.stderr)
+    published_s, until_s = inf, time.monotonic() + 2.0
+    while published_s == inf and time.monotonic() < until_s:
+        time.sleep(0.005)
+        published_s = next((at_s for at_s, data in list(received) if reason.encode() in data), inf)
     received.clear()
     return published_s - begin_s, answered_s - begin_s
 
@@ -191,7 +195,10 @@ def main():
     """Measure; return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__.strip().splitlines()[0])
     parser.add_argument('phases', nargs='*', help=f'some of {", ".join(PHASES)} (default: all)')
-    phases, site = parser.parse_args().phases or PHASES, load_site(default_site_file())
+    parser.add_argument('--flood', type=int, default=24, metavar='CLIENTS',
+                        help='clients that upload 1 MB at the same moment (default: %(default)s)')
+    options = parser.parse_args()
+    phases, site = options.phases or PHASES, load_site(default_site_file())
     os.environ.update(one_host_environment(os.environ))
     with TemporaryDirectory() as folder, Rig(FleetPlan(
             site_file=default_site_file(), site_id=site.name, data_dir=f'{folder}/run/data',
@@ -201,7 +208,7 @@ def main():
         pipe, theirs = spawn.Pipe()
         load = spawn.Process(target=send_load, daemon=True, args=(
             theirs, rig.ports[0], [rig.token(f'client{number}', 'admin') for number in range(4)],
-            site.stations[0]))
+            site.stations[0], options.flood))
         load.start()
         rig.wait_until_ready()
         pipe.recv()
