@@ -21,13 +21,14 @@ ROSDEP_KEYS = {
     'cv2': 'python3-opencv', 'matplotlib': 'python3-matplotlib', 'msgpack': 'python3-msgpack',
     'numpy': 'python3-numpy', 'prometheus_client': 'python3-prometheus-client',
     'psutil': 'python3-psutil', 'scipy': 'python3-scipy', 'tf2_ros': 'tf2_ros_py',
-    'yaml': 'python3-yaml',
+    'yaml': 'python3-yaml', 'defusedxml': 'python3-defusedxml', 'httpx': 'python3-httpx',
+    'openpyxl': 'python3-openpyxl', 'PIL': 'python3-pil',
 }
-# Used where they exist: mcap, numba, onnxruntime, openpyxl, shtab and what the gateway is made of
+# Used where they exist: mcap, numba, onnxruntime, shtab and what the gateway is made of
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
 OPTIONAL = {'action_msgs', 'aio_pika', 'bond', 'cryptography', 'fastapi', 'httptools', 'jwt',
-            'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime', 'openpyxl', 'paho',
+            'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime', 'paho',
             'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'ray', 'shtab',
             'starlette', 'uvicorn', 'websockets'}
 # How files that programs read are parsed, by the end of their names.
