@@ -93,7 +93,7 @@ class Supervised:
 
     async def stop(self, grace_s: float = 0.0) -> None:
         """Give the job some time to return [s], then cancel it and wait for its end."""
-        if self._task is None:
+        if self._task is None or self._task.done():
             return
         if grace_s:
             await asyncio.wait((self._task,), timeout=grace_s)

@@ -85,11 +85,14 @@ class Fleet(ReadGroup):
             self.done(order_id)
 
     def lead(self, voter):
-        """Move the lead to a replica."""
-        self.run(until=lambda: self.replicas[voter].state.index
-                 == self.replicas[self.leader].state.index)
-        self.replicas[self.leader].raft.transfer_leadership(voter)
-        self.run(until=lambda: self.leader == voter)
+        """Move the lead to a replica; a transfer that times out is begun again."""
+        def has_moved():
+            leader = self.replicas.get(self.leader)
+            if self.leader != voter and leader and not leader.raft.is_handing_over and (
+                    self.replicas[voter].state.index == leader.state.index):
+                leader.raft.transfer_leadership(voter)
+            return self.leader == voter
+        self.run(until=has_moved)
 
     def miss(self, *order_ids):
         """Let a replica miss some orders, catch up from a snapshot, and lead; return it."""
