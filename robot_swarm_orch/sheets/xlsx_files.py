@@ -163,7 +163,7 @@ class _Workbook:
             if len(cell) and column < COLUMNS_MAX:
                 cells[column] = self._shown(cell)
                 self._count(1, len(cells[column]))
-        self._count(len(cells) / 32, 0)
+        self._count(len(cells) / 32 + len(row) / 8, 0)  # empty cells cost less, but not nothing
         return cells
 
     def _shown(self, cell: Element) -> str:
