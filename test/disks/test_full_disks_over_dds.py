@@ -29,7 +29,8 @@ COORDINATORS = ('c1', 'c2', 'c3')
 DISK_MIB, LOW_MIB = 300, 100  # the event log leaves 256 MiB to the Raft log
 ROBOTS, OPEN_ORDERS, PATIENCE_S = 4, 8, 120.0
 EVENTS = {'order.accepted', 'order.assigned', 'order.done'}
-# Each robot has two stations next to its parking place, so that orders are short.
+# Each robot has two stations next to its parking place, and gets only orders between them:
+# trips are short, and robots never meet on the single lane that joins the cells.
 SITE = {
     'name': 'cells', 'zone_size_m': 100.0,
     'nodes': {f'{name}{cell}': [12 * cell + x, y] for cell in range(ROBOTS)
@@ -129,7 +130,7 @@ class Trial:
         number = len(self.accepted)
         cell, (pick, drop) = number % ROBOTS, ('ab', 'ba')[number // ROBOTS % 2]
         body = {'order_id': f'o{number}', 'kind': 'move', 'pick': f'station_{pick}{cell}',
-                'drop': f'station_{drop}{cell}'}
+                'drop': f'station_{drop}{cell}', 'robot': f'r{cell + 1:03d}'}
         try:
             urlopen(Request(f'http://{HOST}:{self.port}/orders', json.dumps(body).encode(),
                             {'Content-Type': 'application/json'}), timeout=10.0).close()
