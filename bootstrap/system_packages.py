@@ -45,6 +45,7 @@ SYSTEM_PACKAGES = (
     SystemPackage('libreoffice-calc', ('test/sheets',), ('localc',)),
     SystemPackage('rabbitmq-server', ('test/gateway/test_broker',), ('rabbitmq-server',)),
     SystemPackage('nats-server', ('test/gateway/test_broker',), ('nats-server',)),
+    SystemPackage('nats-server', ('test/gateway/test_broker',), ('nats-server',)),
     SystemPackage('mosquitto', ('test/vda5050', 'test/doors', 'test/gateway/test_broker'),
                   ('mosquitto',)),
     SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('promtool',)),

@@ -39,7 +39,7 @@
 - tests: test/deploy/*
   message: root
   when: not root
-  why: Packages, images and containers are installed and started by root.
+  why: Only root can install packages, start containers and change the owners of files.
 - tests: '*'
   message: no private tmpfs
   when: not root
