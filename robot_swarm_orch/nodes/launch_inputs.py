@@ -4,7 +4,6 @@
 
 import os
 from pathlib import Path
-import re
 from typing import Any, Mapping
 
 from robot_swarm_orch.config import check
@@ -12,8 +11,6 @@ from robot_swarm_orch.doors.table import read_table
 from robot_swarm_orch.nodes.robot.drivers import driver_maker
 from robot_swarm_orch.onnx_runtime import model_file
 from robot_swarm_orch.vda5050.roster import read_roster
-
-_ADDRESS = re.compile(r'(ray://)?[\w\[:][\w.:%\]-]*')
 
 
 def check_inputs(kind: str, values: Mapping[str, Any], may_inherit: bool = False) -> None:
@@ -25,10 +22,6 @@ def check_inputs(kind: str, values: Mapping[str, Any], may_inherit: bool = False
     for name, value in values.items():
         if name.endswith('_file') and value:
             _check_file(name, value)
-    for name in ('broker', 'ray'):
-        address = values.get(name)
-        check(not address or bool(_ADDRESS.fullmatch(address)),
-              f'{name} {address!r} is no host name or address')
     if values.get('data_dir'):
         _check_folder('data_dir', values['data_dir'])
     if values.get('truth_path'):

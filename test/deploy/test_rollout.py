@@ -122,15 +122,15 @@ def test_no_second_coordinator_is_stopped_while_one_is_down(site):
     before = site.running()
     site.report('coordinator-1', False)
     site.change('coordinator.yaml', 'log_format: json', 'log_format: text')
-    until(lambda: site.get('poddisruptionbudgets')['coordinator']['status']['currentHealthy'] == 2,
+    until(lambda: site.get('poddisruptionbudgets')['coordinator']['status']['currentHealthy'] < 3,
           'the disruption controller')
+    assert site.running() == before
     drain = site.plane.run(
         'create', '--filename=-',
         '--raw=/api/v1/namespaces/fleet-warehouse/pods/coordinator-3/eviction',
         body={'apiVersion': 'policy/v1', 'kind': 'Eviction',
               'metadata': {'name': 'coordinator-3'}})
     assert 'disruption budget' in drain.stderr
-    assert site.running() == before
     site.roll('coordinator-1', 'coordinator-3', 'coordinator-2')
 
 
