@@ -32,8 +32,8 @@ _ROOMS = {
                     'physics scanner',
     'nodes.messages': 'bid_wire camera_wire cdr operation_wire order_wire report_glance '
                       'robot_wire viz_wire wire wire_checks',
-    'nodes.process': 'endpoints lifecycle pacing pulse refusals',
-    'nodes.robot': 'hosted_robot lane_camera latch_keeper pose_sources robot_health zones',
+    'nodes.process': 'endpoints latch_keeper lifecycle pacing pulse refusals',
+    'nodes.robot': 'hosted_robot lane_camera pose_sources robot_health zones',
     'nodes.coordinator': 'front_desk reading_desk scribe',
     'nodes.client': 'coordinator_verbs fleet_client fleet_verbs insight_verbs '
                     'log_client lookout mcap_export order_verbs way_verbs',
@@ -47,7 +47,8 @@ _ROOMS = {
 }
 
 _TO_OTHER_PARTS = {'gateway.port': 'client.port', 'gateway.desk': 'client.desk',
-                   'nodes.gateway_radio': 'nodes.client.radio'}
+                   'nodes.gateway_radio': 'nodes.client.radio',
+                   'nodes.robot.latch_keeper': 'nodes.process.latch_keeper'}
 
 MOVED: Mapping[str, str] = MappingProxyType({
     **{'.'.join(filter(None, (PACKAGE, room.rpartition('.')[0], name))):

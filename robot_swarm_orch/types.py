@@ -488,12 +488,23 @@ class FloorNews:
 
 @dataclass(frozen=True)
 class EmergencyStop:
-    """An act on the emergency stop: a latch (`active`) or an operator's release."""
+    """
+    An emergency stop (`active`), or an operator's release.
+
+    ends: the ids of the stops that a release ends; None: it names none (`stops/stop_set.py`).
+    The receiver adds the rest. is_fleet: it came on the topic of all robots. sent_ns: when it was
+    published [Unix time of the publisher], 0 if unknown. is_replayed: it came from a publisher's
+    history or through a relay.
+    """
 
     source: str
     seq: int
     active: bool
     reason: str = ''
+    ends: Optional[Tuple[str, ...]] = None
+    is_fleet: bool = False
+    sent_ns: int = 0
+    is_replayed: bool = False
 
 
 @quick

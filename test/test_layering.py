@@ -82,10 +82,10 @@ PLAIN = {'types', 'acts', 'bids', 'orders', 'breaker', 'config', 'errors', 'code
          'metrics', 'spelling', 'text_files', 'yaml_files', 'plotting', 'compiled', 'clocks',
          'installing', 'about', 'wishes', 'work', 'refusals', 'kinds', 'figures', 'loads',
          'repeats', 'workshop', 'rollout', 'cluster', 'values', 'simtime', 'whole_files',
-         'secret_files', 'alarm_text'}
+         'secret_files', 'alarm_text', 'stops'}
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}
-PURE = ('edge', 'raft', 'coordinator', 'sim', 'viz', 'maps', 'sheets', 'vda5050')
+PURE = ('edge', 'raft', 'coordinator', 'sim', 'viz', 'maps', 'sheets', 'vda5050', 'stops')
 
 
 def imports(path):

@@ -22,12 +22,20 @@ def add_stop(verbs) -> None:
     command = verbs.add_parser(
         'estop', help=help_of('estop'),
         description='Stop the whole fleet, or some robots, at once. The stop latches: only '
-        '--release ends it. It needs no leader. It is no certified safety function.')
+        '--release ends it. Releasing the fleet leaves the stops of single robots in force, and '
+        'releasing a robot those of the fleet. It needs no leader. It is no certified safety '
+        'function.')
     add_common(command)
     command.add_argument('robot', metavar='ROBOT', nargs='*', help='these robots only')
     command.add_argument('--robot', nargs='+', default=(), dest='robots', metavar='ID',
                          help='the same')
-    command.add_argument('--release', action='store_true', help='end the stop')
+    instead = command.add_mutually_exclusive_group()
+    instead.add_argument('--release', action='store_true',
+                         help='end the stops of the fleet, or of the robots that are named')
+    instead.add_argument('--list', action='store_true', help='show the stops in force')
+    command.add_argument('--json', action='store_true', help='with --list: print JSON')
+    command.add_argument('--only', action='append', default=[], metavar='STOP',
+                         help='with --release: end only the stop with this id; may be repeated')
     command.add_argument('--reason', default='by hand', metavar='TEXT', help='for the record')
     command.set_defaults(verb=_estop)
 
@@ -74,7 +82,7 @@ def _leader(options) -> int:
 
 
 def _estop(options) -> int:
-    from robot_swarm_orch.nodes.client.fleet_verbs import send_stop
+    from robot_swarm_orch.nodes.client.stop_verbs import send_stop
     return on_fleet(send_stop, options)
 
 

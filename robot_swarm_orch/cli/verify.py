@@ -10,7 +10,7 @@ from robot_swarm_orch.sim.faults import PROFILES
 
 _HELP = """\
 Run whole fleets in virtual time under faults, one for each seed: real coordinators and robots on
-simulated networks, disks, clocks and a simulated warehouse. First only safety is asked: seven
+simulated networks, disks, clocks and a simulated warehouse. First only safety is asked: eight
 invariants are judged at every step. Then everything heals, and liveness is asked: somebody leads,
 all robots move, every accepted order ends within a bound. One seed replays exactly. A seed that
 fails is printed with its faults, the commit and the command that replays it; the exit status is

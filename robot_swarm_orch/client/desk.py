@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 import random
 import secrets
 import time
-from typing import Callable, cast, Optional, Protocol, Tuple
+from typing import Callable, cast, List, Optional, Protocol, Tuple
 
 from robot_swarm_orch.breaker import Breaker
 from robot_swarm_orch.client.port import NoConsensus
@@ -25,6 +25,7 @@ from robot_swarm_orch.client.simulation import age_scale, confirms, is_paused, P
 from robot_swarm_orch.loads import LoadSearch
 from robot_swarm_orch.refusals import code_of, coded, Refusal, words_of
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
+from robot_swarm_orch.stops.overview import HeldStop, naming, StopOverview
 from robot_swarm_orch.types import (
     AuditNote, Clearance, Order, OrderState, OrderStatus, Settlement, Stranding, Unloading)
 
@@ -37,8 +38,8 @@ ACT_AGAIN_S = 2.0
 REPORTS_S, REPORTS_FRESH_S, REPORTS_KEPT_S = 1.5, 1.0, 10.0
 # For so long after the last who wanted reports they are heard all the same [s].
 REPORTS_LINGER_S = 5.0
-# A stop is said again so often, at least so long, and at most so long [s].
-STOP_AGAIN_S, STOP_HEARING_S, STOP_PATIENCE_S = 0.1, 0.5, 2.5
+# A stop is repeated so often, checked for confirmations so often, and for at most so long [s].
+STOP_AGAIN_S, STOP_LOOK_S, STOP_PATIENCE_S = 0.1, 0.01, 2.5
 # A command to the simulator is repeated this often until it is confirmed [s].
 CONTROL_AGAIN_S = 0.05
 # Orders in one message, unless all or none are to be accepted: a leader reads so many in one go.
@@ -146,6 +147,7 @@ class Desk:
         self._reign = Reign()
         self._view, self._view_s = None, float('-inf')
         self._reports = {}   # robot -> (Report, when heard [s])
+        self._stops = StopOverview()
         self._wanted = 0
         self._wanted_since_s = self._unwanted_s = float('-inf')
         self._listeners = []
@@ -338,39 +340,68 @@ class Desk:
                          if robot in fresh or robot in known}
         return {robot: (report, now_s - heard_s) for robot, (report, heard_s) in fresh.items()}
 
+    async def stops(self) -> List[HeldStop]:
+        """Return the stops in force, once the leader and all stopped robots have listed theirs."""
+        overview, until_s = self._stops, self._timeout_s() + STOP_PATIENCE_S
+        self.want_reports(True)
+        try:
+            reports = await self.reports()
+            while self._timeout_s() < until_s and not is_paused(self.simulation()) and (
+                    any(overview.lacks_state(robot, self._clock()) for robot in reports)
+                    or self.view() and not overview.knows_coordinator(self._view.leader_id)):
+                await self._sleep(STOP_LOOK_S)
+        finally:
+            self.want_reports(False)
+        return self.last_stops()
+
+    def last_stops(self) -> List[HeldStop]:
+        """Return the stops in force as far as they are known now."""
+        return self._stops.held(self._clock())
+
+    def enrolled(self) -> Optional[Tuple[str, ...]]:
+        """Return the enrolled robots as last known, None if no coordinator has listed them."""
+        return self._view.robots if self._view else self._stops.enrolled or None
+
     async def stop(self, act, robot, patience_s=STOP_PATIENCE_S):
         """
-        Say a stop or release until all robots say that they obey; see FleetPort.
+        Publish a stop or release until all robots confirm it; see FleetPort.
 
-        Without a leader there may be robots that this gateway does not know of yet: it listens
-        for longer then, and to the end if it never heard of any.
+        Without a leader there may be robots that this client does not know of yet: it listens
+        for longer then, and to the end if no coordinator has listed the robots.
         """
+        act = replace(act, is_fleet=not robot)
+        if not act.active and act.ends is None:
+            act = naming(act, await self.stops(), robot)
         self.want_reports(True)
-        began_s, since_s, obeys = self._timeout_s(), self._clock(), {}
-        hearing_s = (patience_s if self._view is None
-                     else REPORTS_S if self.view() is None else STOP_HEARING_S)
+        began_s = send_s = self._timeout_s()
+        since_s, obeys = self._clock(), {}
         try:
             while self._timeout_s() < began_s + patience_s:
-                self._radio.send_stop(act, robot)
-                await self._sleep(STOP_AGAIN_S)
+                if self._timeout_s() >= send_s:
+                    send_s = self._timeout_s() + STOP_AGAIN_S
+                    self._radio.send_stop(act, robot)
+                await self._sleep(STOP_LOOK_S)
                 obeys = self._obeys(act, robot, since_s)
-                if obeys and all(obeys.values()) and (
-                        robot or self._timeout_s() >= began_s + hearing_s):
+                knows_all = robot or self.view() or self.enrolled() and (
+                    self._timeout_s() >= began_s + REPORTS_S)
+                if knows_all and obeys and all(obeys.values()) and not any(
+                        one.coordinators and one.stop_id in (act.ends or ())
+                        for one in self.last_stops()):
                     break
         finally:
             self.want_reports(False)
         return obeys
 
     def _obeys(self, act, robot, since_s):
-        """Return for each robot that is meant whether it says that it obeys, None if unheard."""
-        known = (robot,) if robot else (*(self._view.robots if self._view else ()),
-                                        *self._fresh_reports())
+        """Return for each robot that is meant whether it confirms an act, None if unheard."""
+        known = (robot,) if robot else (*(self.enrolled() or ()), *self._fresh_reports(),
+                                        *self._stops.robots_since(since_s))
         if is_paused(self.simulation()) and self._clock() <= since_s:
             return dict.fromkeys(known)  # no robot has run since, so every report is older
-        return {**dict.fromkeys(known), **{
-            name: report.emergency_stop == act.active
-            for name, (report, heard_s) in self._reports.items()
-            if heard_s >= since_s and robot in ('', name)}}
+        reports = {name: report for name, (report, heard_s) in self._reports.items()
+                   if heard_s >= since_s}
+        return {name: self._stops.confirms(name, act, reports.get(name), since_s, self._clock())
+                for name in known}
 
     def _fresh_reports(self):
         """Return the reports, with when each was heard, that are not too old to be told."""
@@ -483,8 +514,14 @@ class Desk:
         now_s = self._clock()
         for report in reports:
             self._reports[report.robot] = report, now_s
+            self._stops.receive_report(report, now_s)
             for listener in self._listeners:
                 listener.hear_report(report)
+
+    def hear_stop_states(self, states) -> None:
+        """Take in the stops that robots and coordinators keep."""
+        for state in states:
+            self._stops.receive(state, self._clock())
 
     def hear_answer(self, number: int, answer) -> None:
         """Take in the answer to a call; one that comes late changes nothing."""

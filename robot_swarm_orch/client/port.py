@@ -8,6 +8,7 @@ from typing import Any, Dict, List, Optional, Protocol, Sequence, Tuple
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.loads import LoadPlace
 from robot_swarm_orch.simtime.state import ClockState, Command
+from robot_swarm_orch.stops.overview import HeldStop
 from robot_swarm_orch.types import (
     EmergencyStop, FleetView, LogLine, Order, OrderEvent, OrderStatus, Report)
 
@@ -169,13 +170,22 @@ class FleetPort(Protocol):
     async def stop(self, act: EmergencyStop, robot: str,
                    patience_s: float = 2.5) -> Dict[str, Optional[bool]]:
         """
-        Stop or release a robot, or all (''); return for each whether it says that it obeys.
+        Stop or release a robot, or all (''); return for each whether it confirms that.
 
-        It is said again until all do, for `patience_s` at most.
+        The message is repeated until all do, for `patience_s` at most. A release without `ends`
+        names the stops of its scope that `stops` returns. Stops of the other scope remain.
 
-        All are those that the last leader named, and those that report; None stands for one that
-        was not heard.
+        All are the enrolled robots and those that report; None stands for one that is silent.
         """
+
+    async def stops(self) -> List[HeldStop]:
+        """Return the stops in force, once the leader and all stopped robots have listed theirs."""
+
+    def last_stops(self) -> List[HeldStop]:
+        """Return the stops in force as far as they are known now."""
+
+    def enrolled(self) -> Optional[Tuple[str, ...]]:
+        """Return the enrolled robots as last known, None if no coordinator has listed them."""
 
     async def explain(self, robot: str = '', order_id: str = '') -> dict:
         """Return why a robot, or else an order, does not get on (`insight.why.Answer`)."""

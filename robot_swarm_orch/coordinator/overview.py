@@ -23,7 +23,7 @@ def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
     out the shortest way.
     """
     keeper, state, reports = leader.keeper, leader.state, leader.reports
-    robots = sorted(name for name, number in keeper.numbers.items() if keeper.enrolled[number])
+    robots = keeper.enrolled_names()
     return FleetView(
         leader.term, leader.node_id, state.index, keeper.site_hash, leader.voters,
         tuple(robots), tuple(reports.mode_of(keeper.numbers[name]) for name in robots),

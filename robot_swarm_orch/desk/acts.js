@@ -3,6 +3,7 @@
 
 import { ask, el, field, note } from './dom.js';
 import { Refused } from './link.js';
+import { byScope, describe, releaseQuestion } from './stops.js';
 
 /**
  * What a person can do to the fleet, each by the route that all clients use. An act that could hurt
@@ -66,13 +67,27 @@ export class Acts {
     await this.act('', '/emergency-stop', robot ? { robot, reason: 'from the desk' } : { reason: 'from the desk' });
   }
 
-  /** @param {string} [robot] */
+  /** Release the stops of one robot, or of the fleet. Only the stops that the dialog showed are
+   * named, so one that comes while it is open stays in force. @param {string} [robot] */
   async release(robot) {
-    const given = await ask(
-      robot ? `Let ${robot} go on?` : 'Let all robots go on?',
-      [el('p', {}, 'They move at once. Is nobody in their way, and is what made you stop them mended?')],
-      'Release the stop', { isDanger: true });
-    if (given) await this.act('', '/emergency-stop/release', robot ? { robot } : {});
+    let listed;
+    try {
+      listed = await this.link.call('GET', '/emergency-stop');
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      note(`Nothing was released, because the stops could not be read: ${error.message}`, true);
+      return;
+    }
+    const { ending, remaining } = byScope(listed.stops, robot);
+    if (!ending.length && remaining.length) {
+      note(`${robot ?? 'The fleet as a whole'} has no stop of its own. Still in force: `
+        + remaining.map(describe).join('; '), true);
+      return;
+    }
+    const given = await ask(robot ? `Let ${robot} go on?` : 'Let all robots go on?',
+      releaseQuestion(ending, remaining), 'Release the stop', { isDanger: true });
+    if (!given) return;
+    await this.act('', '/emergency-stop/release', { ...robot && { robot }, stops: ending.map((stop) => stop.id) });
   }
 
   /** Send all robots to refuges. */

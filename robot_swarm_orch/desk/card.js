@@ -71,9 +71,9 @@ export function robotCard(desk, robot, why) {
       told.mode === 'manual' ? button('Give it back', () => acts.drive(name, false))
         : button('Drive it by hand …', () => acts.drive(name, true)),
       button('Charge', () => acts.order({ kind: 'charge', robot: name })),
-      told.emergency_stop
-        ? acts.may('admin') && button('Release its stop …', () => acts.release(name))
-        : button('Stop it', () => acts.stop(name), { className: 'danger' }),
+      // Also while it is stopped: a stop of its own keeps it stopped when the fleet is released.
+      button('Stop it', () => acts.stop(name), { className: 'danger' }),
+      told.emergency_stop && acts.may('admin') && button('Release its stop …', () => acts.release(name)),
       alarm && told.carrying && button('Its load stands elsewhere …', () => acts.strand(name)),
       !told.is_heard && acts.may('admin') && button('Clear it …', () => acts.clear(name))),
   ];

@@ -420,8 +420,8 @@ class RobotAgent:
     def _tell(self, inputs, body, acks) -> Outputs:
         """Put together what the robot does and says."""
         safety = self.safety
-        changed = (safety.reason, safety.stopped) != self._told
-        self._told = (safety.reason, safety.stopped)
+        changed = (safety.reason, safety.stopped, self.latch.by) != self._told
+        self._told = (safety.reason, safety.stopped, self.latch.by)
         if changed:
             safety = explained(safety, self._situation, self.config, self.clock, self.runner)
         report, state, vows, track = None, None, self.following.take_vows(), self.where.track

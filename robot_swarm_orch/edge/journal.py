@@ -11,6 +11,7 @@ acknowledged after its outcome is, and an emergency stop is released after LATCH
 `FileJournal` keeps one append-only file. Each record is its length, a CRC-32 and its bytes; a torn
 tail, which only a record that nobody relied on can have, is cut off at start, and damage before
 the tail is refused. A file that has grown is rewritten with only the records that still count.
+Format 2 adds record 6, the set of stops, and begins with the same line as format 1.
 """
 
 from dataclasses import dataclass, replace
@@ -24,7 +25,8 @@ from zlib import crc32
 
 from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.errors import StorageError, WireError
-from robot_swarm_orch.types import CommandKind, LoadAction, Outcome
+from robot_swarm_orch.stops.stop_set import StopRecord
+from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Outcome
 
 _HEADER = struct.Struct('<II')
 _MAGIC = b'swarm-journal-1\n'
@@ -63,14 +65,15 @@ class Finished:
 @dataclass(frozen=True)
 class Latch:
     """
-    Who holds the robot by an emergency stop (empty: nobody), and the acts on it that were heard.
+    Who holds the robot by an emergency stop (empty: nobody), and its set of stops (`record`).
 
-    `seen` has a pair for each source: its name, and the numbers of the acts that were heard of it
-    last, in that order, but for the highest one, which stands at the end.
+    Format 1 had `seen` in place of the set: for each source its name and the numbers of its last
+    acts, the highest one at the end.
     """
 
     by: str = ''
     seen: Tuple[Tuple[str, Tuple[int, ...]], ...] = ()
+    record: Optional[StopRecord] = None
 
 
 @dataclass(frozen=True)
@@ -228,8 +231,13 @@ def _frame(record):
         body = pack((3, record.seq, int(record.outcome), record.reason))
     elif isinstance(record, Group):
         body = pack((5, record.group_id))
-    else:
+    elif record.record is None:
         body = pack((4, record.by, record.seen))
+    else:
+        kept = record.record
+        body = pack((6, record.by, tuple(
+            (stop.source, stop.seq, stop.reason, stop.is_fleet, stop.sent_ns)
+            for stop in kept.stops), kept.ended, kept.numbers))
     return _HEADER.pack(len(body), crc32(body)) + body
 
 
@@ -251,6 +259,11 @@ def _record(body):
             return Latch(by, tuple((source, tuple(acts)) for source, acts in seen))
         if kind == 5:
             return Group(*map(int, values))
+        if kind == 6:
+            by, stops, ended, numbers = values
+            return Latch(by, record=StopRecord(tuple(
+                EmergencyStop(source, seq, True, reason, None, is_fleet, sent_ns)
+                for source, seq, reason, is_fleet, sent_ns in stops), ended, numbers))
     except (TypeError, ValueError) as error:
         raise WireError(f'not a journal record: {error}') from error
     raise WireError(f'unknown journal record {kind}: it is from a newer release')

@@ -10,6 +10,7 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_valida
 from robot_swarm_orch.client.at_once import Asked, VERBS
 from robot_swarm_orch.orders import CHOICES_MAX, PLACES_MAX
 from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.stops.stop_set import ID_PATTERN, STOPS_MAX
 
 ORDER_ID = r'^[A-Za-z0-9][A-Za-z0-9_.-]{0,55}$'
 ANY_ORDER_ID = r'^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$'
@@ -19,7 +20,9 @@ ACTION = r'^[A-Za-z_][A-Za-z0-9_.-]{0,63}$'
 GROUP = r'^[^\x00-\x1f\x7f/\\%]{1,64}$'
 TEXT = r'^[^\x00-\x1f\x7f]{0,128}$'
 EVENT_ID = r'^[0-9A-Za-z-]{1,40}$'
+STOP_ID = f'^{ID_PATTERN}$'
 IN_WORDS = {
+    STOP_ID: 'must be the id of a stop, as GET /emergency-stop lists them',
     ORDER_ID: 'must be at most 56 of A-Z a-z 0-9 _ . -, beginning with a letter or digit',
     ANY_ORDER_ID: 'must be at most 64 of A-Z a-z 0-9 _ . -, beginning with a letter or digit',
     ROBOT_ID: 'must be the id of a robot: at most 64 of A-Z a-z 0-9 and single _, beginning with '
@@ -183,6 +186,9 @@ class GivenStop(Given):
 
     robot: Optional[RobotId] = None
     reason: Text = ''
+    stops: Optional[List[Annotated[str, Field(pattern=STOP_ID)]]] = Field(
+        None, max_length=2 * STOPS_MAX, description='for a release: the ids of the stops to end, '
+        'from `GET /emergency-stop`; without it, all of its scope that are in force now')
 
 
 class GivenAlarmEnd(Given):

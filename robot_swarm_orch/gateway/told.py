@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 import json
-from typing import Annotated, Any, Dict, List, Optional
+from typing import Annotated, Any, Dict, List, Literal, Optional
 
 from fastapi.responses import Response
 from pydantic import BaseModel, Field
@@ -173,11 +173,30 @@ class ToldConfirmation(Problem):
     facts: Dict[str, object]
 
 
+class ToldActiveStop(BaseModel):
+    """An emergency stop that is in force."""
+
+    id: str = Field(description='what a release names')  # noqa: A003
+    scope: Literal['fleet', 'robot']
+    source: str
+    reason: str
+    time: Optional[str] = Field(description="when it was published, by its publisher's clock")
+    robots: List[str] = Field(description='the robots that keep it')
+    coordinators: List[str] = Field(description='the coordinators that keep it')
+
+
+class ToldActiveStops(BaseModel):
+    """The emergency stops in force: those of the fleet first, then the oldest first."""
+
+    stops: List[ToldActiveStop]
+
+
 class ToldStop(BaseModel):
     """Which robots say that they obey a stop or release; here all, so none is `missing`."""
 
     obey: List[str]
     missing: List[str]
+    stops: List[ToldActiveStop] = Field([], description='the stops that hold these robots now')
     text: str = Field(description='what was said to whom, and what of the asking was not read')
 
 

@@ -9,6 +9,7 @@ from robot_swarm_orch.insight.cause import (
     Cause, detail_of, for_how_long, gait, in_brackets, limiter_word, place_of)
 from robot_swarm_orch.insight.picture import Picture, some
 from robot_swarm_orch.insight.vehicle_causes import vehicle_trouble
+from robot_swarm_orch.stops.overview import affecting
 from robot_swarm_orch.types import GrantStatus, Mode, Reason, Report
 
 WIRING_REMEDY = 'start the node that is missing, or remap the topic (`-r TOPIC:=NAME`)'
@@ -25,14 +26,20 @@ def no_place(picture: Picture, robot: str) -> Tuple[str, str]:
 
 
 def _emergency(picture: Picture, report: Report) -> Cause:
-    fleet = picture.view is not None and picture.view.emergency_stop
+    """Return which stops hold a robot, and the command that ends each."""
+    held = affecting(picture.stops, [report.robot])
+    # Robots of an older release publish no stops: then only the leader's summary tells the scope.
+    scopes = ({one.stop.is_fleet for one in held}
+              or {picture.view is not None and picture.view.emergency_stop})
     safety = limiter_word(picture, report)
     by = f' by {safety.detail}' if safety is not None and safety.detail else ''
-    whom = 'of all robots' if fleet else 'of this robot'
-    only = () if fleet else ('--robot', report.robot)
+    if not by or report.safety != Reason.EMERGENCY:
+        by = f' by {held[0].stop.source or "somebody"}' if held else ''
+    whom = ' and '.join('of all robots' if fleet else 'of this robot' for fleet in sorted(scopes))
+    commands = (picture.command('estop', '--release', *('--robot', report.robot) * (not fleet))
+                for fleet in sorted(scopes))
     return Cause('emergency', report.robot, f'stands: emergency stop {whom}{by}', '',
-                 'when all is safe, release it with '
-                 + picture.command('estop', '--release', *only))
+                 'when all is safe, release it with ' + ' and '.join(commands))
 
 
 def _inactive(picture: Picture, report: Report) -> Cause:
@@ -174,6 +181,8 @@ def _lease(picture: Picture, report: Report) -> Cause:
         last = last or (f'last heard term {report.term}' if report.term else '')
         return Cause('no_leader', robot, f'{start}, {why}' + (f' ({last})' if last else ''), '',
                      remedy)
+    if any(lease.leader_id in one.coordinators for one in picture.stops):
+        return _emergency(picture, report)  # the leader renews no lease during a fleet stop
     if robot not in dict(lease.heard):
         return Cause('leader_deaf', robot, f'{start}: {lease.leader_id} leads (term {lease.term}) '
                      'but does not hear its reports', '', _LINK_REMEDY)

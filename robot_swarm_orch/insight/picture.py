@@ -10,6 +10,7 @@ from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.stops.overview import HeldStop
 from robot_swarm_orch.types import (
     BARS, FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety)
 
@@ -69,6 +70,7 @@ class Picture:
     manner. offsets_s: least arrival minus stamp of each sender's messages [s]. logs: cluster ids.
     simulation: the simulator's clock, None for a fleet in real time. members: the status of each
     coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
+    stops: the emergency stops in force.
     """
 
     site_id: str
@@ -98,6 +100,7 @@ class Picture:
     simulation: Optional[ClockState] = None
     members: Mapping[str, dict] = field(default_factory=dict)
     rejected: Mapping[str, str] = field(default_factory=dict)
+    stops: Tuple[HeldStop, ...] = ()
 
     @property
     def is_paused(self) -> bool:

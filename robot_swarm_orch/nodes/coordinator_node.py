@@ -44,6 +44,7 @@ from robot_swarm_orch.nodes.coordinator.robot_talk import (  # noqa: F401: relea
     READING_S, ROBOTS_MAX, RobotTalk, STRANGERS_MAX)
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.coordinator.settings import CoordinatorParams
+from robot_swarm_orch.nodes.coordinator.stop_keeper import StopKeeper
 from robot_swarm_orch.nodes.messages.envelopes import Envelopes
 from robot_swarm_orch.nodes.messages.operation_wire import read_alarm
 from robot_swarm_orch.nodes.params import check_ids, declare
@@ -80,7 +81,7 @@ class CoordinatorNode(Host):
         self._options = declare(self, CoordinatorParams)
         check_fleet(self._robot, self._config)
         check_ids(self.site_id, self._config.cluster_id, *self._config.voters)
-        self._replica = self._store = self._scribe = self._node = None
+        self._replica = self._store = self._scribe = self._node = self._stops = None
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal = ''
@@ -120,6 +121,8 @@ class CoordinatorNode(Host):
         self.metrics.histogram('failover_s')  # told from 0 as well, or the first one is no change
         self._node = self.open_io()
         self._open(placement)
+        self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
+                                 lambda: self._replica.state.keeper.enrolled_names())
         self.clock.poll()  # building took time
         self._leads, self._led_s = False, self.clock.now_s()
         self._presence = Presence(self.site_id, config.cluster_id, config.node_id,
@@ -188,6 +191,9 @@ class CoordinatorNode(Host):
         if self._node is not None:
             self.close_io(self._node)
             self._node = None
+        if self._stops is not None:
+            self._stops.close()
+            self._stops = None
         if self._scribe is not None:
             self._scribe.close()
             self._scribe = None
@@ -268,6 +274,7 @@ class CoordinatorNode(Host):
 
     def _tick(self) -> None:
         """Run one period of the consensus clock; ConfigError when this one has to give way."""
+        self._stops.step(self.clock.now_s(), self.clock.ros_ns)
         if not self.active:
             return
         self._pace.expect(self.pulse.due_s, self.pulse.period_s)
@@ -361,7 +368,8 @@ class CoordinatorNode(Host):
         wire.set_time(self.clock.ros_ns())
         wire.group_id = self._replica.raft.group_id
         if outputs.lease is not None:
-            self._lease_out.send(wire.lease_to_send(outputs.lease))
+            self._lease_out.send(wire.lease_to_send(
+                self._stops.restrict(outputs.lease, self.clock.now_s())))
         self._talk.tell(outputs.grants, outputs.commands)
         for status in outputs.statuses:
             self._status_out.send(wire.status_to_send(status))
@@ -446,7 +454,8 @@ class CoordinatorNode(Host):
         now_s = self.clock.now_s()
         found = self._presence.trouble(now_s) or why_foreign(self._replica.raft)
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
-                    self._waits_for_a_group(now_s), self._order_line.unheard())
+                    self._waits_for_a_group(now_s), self._order_line.unheard(),
+                    self._stops.trouble)
         doors = [f'{trouble}; robots go round it or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

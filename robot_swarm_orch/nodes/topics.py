@@ -209,9 +209,19 @@ SITE = Topic(
 EMERGENCY_STOP = Topic(
     'emergency_stop', FLEET + 'emergency_stop', f'{OURS}/msg/EmergencyStop',
     'operator -> robots', _latched(16),
-    'Latched: a robot that starts while the program of the operator still runs hears it too; '
-    'robots that heard it keep it in their journals. 16 deep, so that one source cannot push out '
-    "another's act.")
+    'Stops and releases of all robots. Coordinators subscribe too; whoever receives a stop relays '
+    "it. 16 deep, so that one source cannot push out another's message.")
+ROBOT_STOPS = Topic(
+    'robot_stops', FLEET + 'robot_stops', f'{OURS}/msg/StopState', 'robots -> everybody',
+    _best_effort(256),
+    'The stops that robots keep: three times after a change, then each second while there are '
+    'any. Relays fleet stops without a leader, and tells clients what to name in a release.',
+    heard=_best_effort(1024))
+FLEET_STOPS = Topic(
+    'fleet_stops', FLEET + 'fleet_stops', f'{OURS}/msg/StopState', 'coordinators -> everybody',
+    _latched(1),
+    'The fleet stops that a coordinator keeps, and those that were released. Latched for robots '
+    'that start later; received 32 deep, since every coordinator publishes.', heard=_latched(32))
 ALARM = Topic(
     'alarm', FLEET + 'alarm', 'std_msgs/msg/String', 'anybody -> coordinators', _reliable(16),
     'Raises an alarm, and says where; all coordinators remember it until it is in the log. No '
@@ -349,7 +359,7 @@ TOPICS: Tuple[Topic, ...] = (
     RAFT, PRESENCE, LEASE, ROBOT_REPORT, AUTHORITY, COMMAND, COMMAND_ACK, ROBOT_STATE,
     FLOOR_NEWS, MODELS, LOOK_REQUEST, LOOK_ANSWER, CALL_FOR_BIDS, BID, DEVICE_REQUEST,
     DEVICE_STATE, ORDER, ORDERS, TASK_STATUS, ORDER_NEWS, FLEET_STATUS, SITE, EMERGENCY_STOP,
-    ALARM,
+    ROBOT_STOPS, FLEET_STOPS, ALARM,
     SUBMIT_ORDER, OPERATE, GET_ORDER, LIST_ORDERS, GET_GROUP, GET_LOG, GET_REPORT, FIND_ORDERS,
     FIND_LOADS, ODOM, POSE, INITIAL_POSE, NEW_ESTIMATE, LEVEL, SCAN, IMAGE, BATTERY_STATE,
     CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL, MARKERS,

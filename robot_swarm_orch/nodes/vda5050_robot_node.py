@@ -26,6 +26,7 @@ from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.nodes.robot.stop_link import StopLink
 from robot_swarm_orch.types import Odometry, STANDSTILL
 from robot_swarm_orch.vda5050.obeying import ObeyingAgent
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, ObedienceConfig
@@ -57,7 +58,7 @@ class Vda5050RobotNode(RosBases):
 
     def _open(self, io: Node) -> None:
         """Prepare to hear the fleet's emergency stop, and to speak with the broker."""
-        self._stops_in = self.endpoints.inbox(io, topics.EMERGENCY_STOP)
+        self._stop_link = StopLink(io, self.endpoints, self.wire)
         self._pose_out = self.endpoints.outlet(io, topics.INITIAL_POSE)
 
     def _host(self, robot: str) -> HostedRobot:
@@ -75,7 +76,7 @@ class Vda5050RobotNode(RosBases):
                               agent.last_will(datetime.now(timezone.utc)), live_only=heard)
         self._broker.start()
         assert self._io is not None
-        return self._body(agent, self._io, SimpleNamespace(), self._stops_in)
+        return self._body(agent, self._io, SimpleNamespace(), self._stop_link.inbox)
 
     def _tick(self) -> None:
         """Run one control period."""
@@ -83,12 +84,11 @@ class Vda5050RobotNode(RosBases):
             self._glance.look()
             now_s, broker, robot = time.monotonic(), self._broker, self._hosted[0]
             agent: ObeyingAgent = robot.agent
-            stops = tuple(stop for stop in (self.wire.hear(self.wire.read_stop, msg)
-                                            for msg in self._stops_in.all()) if stop is not None)
             agent.hear_broker(broker.is_there)
             for _, topic, payload in broker.heard():
                 agent.hear(topic, payload)
-            robot.tick(Shared(self.active, {}, stops, None))
+            robot.tick(Shared(self.active, {}, self._stop_link.receive(), None))
+            self._stop_link.publish(now_s, self._hosted)
             if agent.moved_to is not None:
                 self._pose_out.send(write_pose(
                     Odometry(agent.moved_to, STANDSTILL, 0.0, self._config.position_error_m),

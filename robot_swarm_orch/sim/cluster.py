@@ -33,6 +33,7 @@ from robot_swarm_orch.sim.judges.panel import Judges
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
+from robot_swarm_orch.sim.stop_topics import KINDS as STOP_KINDS, StopTopics
 from robot_swarm_orch.sim.world import sized, World, WorldOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Lease, Mode, STANDSTILL
@@ -89,6 +90,7 @@ class Cluster:
         self.network = Network(seed, options.network)
         self.coordinator_network = Network(seed + 1, options.coordinator_network
                                            or options.network)
+        self.stops = StopTopics(self.network, self.world.robots)
         self.planner = planner or Planner(site, options.robot)
         self.atlas = Atlas(Chart(site, self.planner),
                            lambda changed: Planner(changed, options.robot))
@@ -172,6 +174,7 @@ class Cluster:
             leader=self._leader_of_replica, group_id=_GROUP_ID,
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
+        self.stops.start(name)
 
     def _observe(self, name, value_s):
         self.measured_s[name] = self.measured_s.get(name, 0.0) + value_s
@@ -181,6 +184,7 @@ class Cluster:
     def kill_replica(self, name: str, power: bool = False) -> None:
         """Kill a coordinator; its disk survives, less what was not synced if the power goes."""
         if self.replicas.pop(name, None) is not None:
+            self.stops.kill(name)
             self.hosts[name].lose_program(self._rng if power else None)
 
     def freeze_replica(self, name: str, until_s: float) -> None:
@@ -276,6 +280,8 @@ class Cluster:
                 robot.arrive(kind, item)
                 if to in self.seconds:
                     self.seconds[to].arrive(kind, item)
+            elif kind in STOP_KINDS:
+                self.stops.deliver(to, self.hosts[to].clock.at(now), item)
             elif to == 'client':
                 if self.client is not None:
                     self.client.hear(now, item)
@@ -339,6 +345,7 @@ class Cluster:
         if host.is_stopped(self.now_s):
             return
         started = perf_counter()
+        self.stops.tick_coordinator(self.now_s, host.clock.at(self.now_s), name)
         self._guard(name, lambda: self._go_on(host, replica))
         if replica.leads:
             self.cpu_s['leader'] += perf_counter() - started
@@ -386,7 +393,7 @@ class Cluster:
         for message in outputs.messages:
             self.coordinator_network.send(now, name, message.to, message, True)
         if outputs.lease is not None:
-            lease = outputs.lease
+            lease = self.stops.restrict(name, outputs.lease, self.hosts[name].clock.at(now))
             for robot, heard_seq in lease.heard:
                 send(now, name, robot, ('leases', Lease(
                     lease.term, lease.leader_id, lease.seq, lease.duration_s,
@@ -526,6 +533,7 @@ class Cluster:
         started = perf_counter()
         self.judges.ticked(robot, inputs, outputs)
         self.cpu_s['judges'] += perf_counter() - started
+        self.stops.tick_robot(now, name, robot.agent.latch)
         try:
             robot.agent.latch.keep(robot.journal, inputs.now_s)
         except Crash:

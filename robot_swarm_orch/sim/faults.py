@@ -76,11 +76,13 @@ PROFILES = {
     'alarms': ('alarm', 'crash_leader', 'crash_majority', 'crash_robot', 'freeze_robot',
                'cut_robots', 'hold_words', 'storm'),
     'vehicles': ('crash_robot', 'cut_robots', 'crash_leader'),  # and `vehicle_faults.py`
+    'stops': ('hold_words', 'storm', 'split', 'cut_robots', 'crash_robot', 'crash_robot_at_write',
+              'crash_leader', 'crash_majority'),
 }
 """The kinds of fault that a profile is about."""
 
 
-ASKED_FOR = frozenset(('alarms',))
+ASKED_FOR = frozenset(('alarms', 'stops'))
 """Profiles that no seed draws, so that a seed means what it meant before there were any."""
 
 

@@ -27,6 +27,7 @@ from robot_swarm_orch.sim.judges.linearizability import order_violations
 from robot_swarm_orch.sim.judges.strict_panel import StrictJudges
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.shelves import with_shelves
+from robot_swarm_orch.sim.stop_operators import StopOperators
 from robot_swarm_orch.sim.vehicle_faults import FaultyVehicles
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
@@ -42,6 +43,8 @@ _LASERS_EVERY = 8   # one seed in so many has robots with lasers
 _FIVE_EVERY = 4     # one seed in so many has five coordinators
 _SIZES_EVERY = 4    # one seed in so many has robots of two sizes
 _BACKWARDS_EVERY = 4  # one seed in so many has robots that can drive backwards
+_STOPS_EVERY = 5    # one seed in so many has emergency stops, besides those of these profiles
+_WITH_STOPS = ('stops', 'vehicles')
 _SMALL = 'r00[1-4]'
 _SETTLE_S = 2.0     # what a person needs to look at a load in doubt [s]
 # Traffic makes a leg longer than a robot alone would need, and a wave of orders is not carried
@@ -81,6 +84,7 @@ class Outcome:
     orders_failed: int = 0
     orders_cancelled: int = 0
     calls: int = 0
+    stop_acts: int = 0
     refused_stale: int = 0
     held_back: int = 0
     leader_found_s: float = 0.0
@@ -166,8 +170,18 @@ class Run:
             self.cluster.log = self.injector.done
         self.bounds = self.ground.bounds(trial.robots, orders + trial.robots, options.coordinator,
                                          self.customers.rows)
+        self.operators = self._stop_operators()
         self._doubts = {}
         self._start = None
+
+    def _stop_operators(self):
+        """Return who stops and releases robots while the faults last; None in most seeds."""
+        seed, cluster, schedule = self.trial.seed, self.cluster, self.schedule
+        is_drawn = random.Random(f'with stops {seed}').randrange(_STOPS_EVERY) == 0
+        if schedule.profile not in _WITH_STOPS and (self.trial.faults.profile or not is_drawn):
+            return None
+        return StopOperators(seed, cluster.stops, cluster.judges.stop, cluster.world.robots,
+                             (self.trial.faults.start_s, schedule.heal_s))
 
     def _coordinator(self, rng):
         """Return the coordinators' settings; some groups are of five, some vote in a hurry."""
@@ -208,6 +222,8 @@ class Run:
         """Let one step pass: faults, customers, a person, then the fleet."""
         cluster, now = self.cluster, self.cluster.now_s
         self.injector.step()
+        if self.operators is not None:
+            self.operators.step(now)
         if cluster.steps % 5 == 0:
             for number, order in self.customers.calls(now):
                 cluster.call(number, order)
@@ -332,6 +348,7 @@ class Run:
         outcome.orders_cancelled = len(customers.ended(OrderState.CANCELLED))
         outcome.orders_failed = len(customers.ended(OrderState.FAILED))
         outcome.calls = len(customers.history)
+        outcome.stop_acts = self.operators.count if self.operators else 0
         outcome.refused_stale = judges.command.refused_stale
         outcome.held_back = cluster.network.held_back + cluster.coordinator_network.held_back
         outcome.rest_s = judges.rest.longest_s
@@ -347,5 +364,5 @@ def run_trial(trial: Trial) -> Outcome:
 def summary_fields() -> Tuple[str, ...]:
     """Return the counted fields of an Outcome, in the order in which a summary shows them."""
     return ('virtual_s', 'faults', 'leader_changes', 'orders_done', 'orders_failed',
-            'orders_cancelled', 'calls', 'refused_stale', 'held_back', 'leader_found_s',
-            'orders_ended_s', 'rest_s')
+            'orders_cancelled', 'calls', 'stop_acts', 'refused_stale', 'held_back',
+            'leader_found_s', 'orders_ended_s', 'rest_s')

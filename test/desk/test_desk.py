@@ -63,6 +63,22 @@ def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     served.until(lambda: not any(robot.agent.latch.by for robot in robots))
 
 
+def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, served):
+    open_desk(page, served)
+    robots = served.fleet.cluster.robots
+    name = served.fleet.cluster.world.robots[0]
+    page.get_by_role('button', name='Stop all').click()
+    expect(page.get_by_role('button', name='Release the stop').first).to_be_visible()
+    find(page, name)
+    page.get_by_role('button', name='Stop it').click()
+    expect(page.locator('#note')).to_contain_text(f'emergency stop of {name}')
+    page.locator('#stop').click()
+    expect(page.get_by_role('dialog').get_by_role('list')).to_contain_text(
+        ['all robots: stopped by', f'{name}: stopped by'])
+    page.get_by_role('dialog').get_by_role('button', name='Release the stop').click()
+    served.until(lambda: [one for one, robot in robots.items() if robot.agent.latch.by] == [name])
+
+
 def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, served):
     open_desk(page, served)
     name = served.fleet.cluster.world.robots[0]

@@ -9,7 +9,7 @@ from hypothesis import given, strategies as st
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.journal import FileJournal, Latch, MemoryJournal
+from robot_swarm_orch.edge.journal import FileJournal, MemoryJournal
 from robot_swarm_orch.edge.stop_latch import StopLatch
 from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Mode, Reason
@@ -151,8 +151,8 @@ def test_however_many_sources_act_what_is_kept_stays_small():
     acts = [act for number in range(200) for act in (stop(2 * number, f's{number % 50}'),
                                                      release(2 * number + 1, f's{number % 50}'))]
     latch, journal = heard(*acts * 2)
-    assert latch.by == '' and len(journal.load().latch.seen) == 32
-    assert max(len(acts) for _, acts in journal.load().latch.seen) <= 16
+    record = journal.load().latch.record
+    assert latch.by == '' and len(record.numbers) == 32 and len(record.ended) <= 256
 
 
 ACTS = st.builds(EmergencyStop, st.sampled_from(('a', 'b')), st.integers(1, 8), st.booleans())
@@ -291,7 +291,7 @@ def test_the_journal_keeps_the_latch_beside_commands_and_old_journals_still_load
     rig.next_mail['stops'] = [stop(7, 'panel')]
     rig.tick()
     state = rig.journal.load()
-    assert state.latch == Latch('panel', (('panel', (7,)),)) and state.accepted.seq == 1
+    assert state.latch.record.stops == (stop(7, 'panel'),) and state.accepted.seq == 1
     old = tmp_path / 'old.journal'
     journal = FileJournal(old)
     journal.write(state.accepted)

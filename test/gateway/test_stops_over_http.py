@@ -178,3 +178,25 @@ def test_a_body_where_none_is_read_is_refused_and_does_nothing(rig, path, status
     found, told = raw_stop(rig, body, (b'content-type', b'application/json'), path=path)
     assert (found, [act for act in acts if not isinstance(act, AuditNote)]) == (status, []), told
     assert raw_stop(rig, b'{}', (b'content-type', b'application/json'), path=path)[0] == 200
+
+
+def test_releasing_the_fleet_leaves_a_robot_that_was_stopped_on_its_own_and_says_so(rig):
+    _, second = rig.robots
+    rig.call('POST', '/emergency-stop', json={'robot': second, 'reason': 'repair'})
+    rig.call('POST', '/emergency-stop')
+    told = rig.call('POST', '/emergency-stop/release', 'admin').json()
+    assert stopped(rig) == [second] and f'Still in force: stop of {second}' in told['text']
+    assert [(one['scope'], one['robots'], one['reason']) for one in told['stops']] == [
+        ('robot', [second], 'repair')]
+    assert rig.call('GET', '/emergency-stop', 'viewer').json() == {'stops': told['stops']}
+
+
+def test_a_release_that_names_the_stops_it_saw_leaves_one_that_came_since(rig):
+    seen = rig.call('POST', '/emergency-stop', json={'reason': 'oil'}).json()['stops']
+    rig.call('POST', '/emergency-stop', json={'reason': 'smoke'})
+    names = [one['id'] for one in seen]
+    wrong = rig.call('POST', '/emergency-stop/release', 'admin',
+                     json={'stops': names, 'robot': rig.robots[0]})
+    assert (wrong.status_code, problem_of(wrong)) == (422, 'invalid')
+    told = rig.call('POST', '/emergency-stop/release', 'admin', json={'stops': names}).json()
+    assert [one['reason'] for one in told['stops']] == ['smoke'] and stopped(rig) == rig.robots

@@ -63,6 +63,7 @@ class VirtualFleet:
     def attach(self, desk) -> None:
         """Hand what is heard to a desk, from now on."""
         self.desk = desk
+        self.cluster.stops.subscribe(lambda state: desk.hear_stop_states([state]))
         self.cluster.run(2.5)
 
     def kill_all(self) -> None:
@@ -109,9 +110,7 @@ class VirtualFleet:
 
     def send_stop(self, act, robot) -> None:
         """Say an act on the emergency stop to robots, and let them report."""
-        for name in self.cluster.robots:
-            if robot in ('', name):
-                self.cluster.network.send(self.clock(), 'operator', name, ('stops', act), True)
+        self.cluster.stops.publish(self.clock(), act, robot)
         self.cluster.run(0.4)
         self.want_reports(True)
 

@@ -10,6 +10,7 @@ from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.stops.overview import StopOverview
 from robot_swarm_orch.types import EmergencyStop, Order, OrderKind
 
 # A one-way ring of 6 by 4 m with a shelf, a desk and two parking pockets.
@@ -32,6 +33,8 @@ class Staged(Cluster):
         self.heard = {'view': (None, -1e9), 'lease': (None, -1e9)}
         self.told, self.grants, self.statuses, self.heard_s = {}, {}, {}, {}
         self.speakers = {}
+        self.overview = StopOverview()
+        self.stops.subscribe(lambda state: self.overview.receive(state, self.now_s))
 
     def _carry_out(self, name, outputs):
         for kind in self.heard:
@@ -65,7 +68,8 @@ class Staged(Cluster):
             waits_from_json(waits_to_json(waits)), silent,
             frozenset(name for name, at in self.speakers.items() if now - at < 3.0),
             frozenset(self.stores), site=self.site,
-            doors=self.replicas[leader].doors()[0] if leader else {})
+            doors=self.replicas[leader].doors()[0] if leader else {},
+            stops=tuple(self.overview.held(now)))
 
     def why(self, robot: str) -> str:
         """Return the sentence about a robot."""
@@ -84,9 +88,7 @@ class Staged(Cluster):
 
     def stop_all(self, number, active):
         """Act on the emergency stop of the whole fleet."""
-        stop = EmergencyStop('kim', number, active, 'fire drill')
-        for robot in self.robots.values():
-            robot.stops.append(stop)
+        self.stops.publish(self.now_s, EmergencyStop('kim', number, active, 'fire drill'))
 
     def operate(self, act):
         """Carry out a person's act and return why it was refused, '' if it was not."""

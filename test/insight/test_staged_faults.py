@@ -94,6 +94,25 @@ def test_an_emergency_stop_of_one_robot_is_not_called_one_of_all(fleet):
         'release it with `swarm estop --release --robot r002 --site ring`')
 
 
+def test_a_robot_with_stops_of_both_scopes_names_both_releases(fleet):
+    fleet.stops.publish(fleet.now_s, EmergencyStop('sam', 1, True, 'repair'), 'r002')
+    fleet.run(0.5)
+    fleet.stop_all(1, True)
+    fleet.run(2.0)
+    assert fleet.why('r002') == (
+        'r002 stands: emergency stop of this robot and of all robots by sam (repair), kim (fire '
+        'drill); when all is safe, release it with `swarm estop --release --robot r002 --site '
+        'ring` and `swarm estop --release --site ring`')
+
+
+def test_a_fleet_stop_whose_release_the_coordinators_missed_is_no_network_fault(fleet):
+    fleet.stop_all(1, True)
+    fleet.run(1.0)
+    fleet.stops.publish(fleet.now_s, EmergencyStop('kim', 2, False), receivers=fleet.robots)
+    fleet.run(3.0)
+    assert 'emergency stop of all robots by kim' in fleet.why('r002')
+
+
 def test_a_lost_pose(fleet):
     truth = fleet.world.odometry
     fleet.world.odometry = lambda robot: replace(truth(robot), pose_error_m=0.31)

@@ -34,6 +34,7 @@ from robot_swarm_orch.nodes.params import EdgeParams
 from robot_swarm_orch.nodes.robot.fleet_ears import FleetEars
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
+from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.telemetry.event_log import EventLog
 from sensor_msgs.msg import BatteryState, LaserScan
 from std_msgs.msg import Header
@@ -48,7 +49,7 @@ class Box:
     """A subscription or a publisher that a test fills and empties."""
 
     def __init__(self):
-        self.queue = []
+        self.queue, self.parts = [], (self,)
 
     def all(self):
         """Return what has come since."""
@@ -173,6 +174,8 @@ class InputRig(Rig):
         self.say('call_for_bids', self.wire.write_call(CallForBids(1, 1, ('r1',), (29,))))
         self.say('floor_news', self.wire.write_floor_news(
             t.FloorNews('r2', round(1e3 * now_s), (t.Sighting(5, 'box', 1.0),))))
+        for key in ('robot_stops', 'fleet_stops'):
+            self.say(key, self.wire.write_stop_state(StopState(('r2',), ())))
         self.say('robot_state', self.wire.write_state(t.Peer(
             'r2', 9, 1, t.Mode.AUTOMATIC, t.Pose(self.base.x, 9.0, 0.0), t.STANDSTILL, 0.7, (),
             now_s)))

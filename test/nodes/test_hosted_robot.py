@@ -35,7 +35,10 @@ class Inbox:
     """Gives out what a test puts in."""
 
     def __init__(self):
-        self.queue = []
+        self.queue, self.parts = [], (self,)
+
+    def all_told(self):
+        return [(msg, {}) for msg in self.all()]
 
     def all(self):
         queue, self.queue = self.queue, []
@@ -272,7 +275,7 @@ def test_a_halted_robot_still_writes_an_emergency_stop_down():
         rig.tick()
     rig.put('robot_stop', rig.wire.write_stop(t.EmergencyStop('panel', 1, True)))
     rig.tick(stops=(t.EmergencyStop('hall', 3, True),))
-    assert latch.by == 'panel' == journal.load().latch.by
+    assert latch.by == 'hall, panel' == journal.load().latch.by
     assert ticks == [1, 3]  # each time after the speed was sent
 
 

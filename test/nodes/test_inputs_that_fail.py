@@ -217,6 +217,8 @@ CASES = {
     'site': (silent, [FOREIGN, changed(payload=[1, 2, 3])], {}),
     'emergency_stop': (NOBODY, [stop(), stop(site_id='south', reason='x' * 999),
                                 Act(wrong_release)], {}),
+    'robot_stops': (silent, [FOREIGN, changed(holders=['r' * 999])], {}),
+    'fleet_stops': (silent, [FOREIGN, changed(ended=['all'])], {}),
     'robot_stop': (NOBODY, [stop(), stop(seq=2 ** 64 - 1), Act(wrong_release)],
                    {}),
     'odom': (silent, ODOMETRIES, TF),

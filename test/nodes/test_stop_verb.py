@@ -11,8 +11,13 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import parser  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402,I100
-from robot_swarm_orch.nodes.client.fleet_verbs import send_stop  # noqa: E402
+from robot_swarm_orch.nodes.client.stop_verbs import send_stop  # noqa: E402
 from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
+from robot_swarm_orch.stops.overview import HeldStop  # noqa: E402
+from robot_swarm_orch.types import EmergencyStop  # noqa: E402
+
+FLEET = HeldStop(EmergencyStop('kim', 1, True, 'drill', is_fleet=True), ('r001', 'r002'))
+OWN = HeldStop(EmergencyStop('sam', 2, True, 'repair'), ('r002',))
 
 
 class Client:
@@ -20,7 +25,8 @@ class Client:
 
     site_id, node, is_paused = 'ring', None, False
 
-    def __init__(self):
+    def __init__(self, held=()):
+        self.held = list(held)
         self.port, self.said, self._listener = self, [], None
         self.clock = SteadyClock()
         self.radio = SimpleNamespace(listeners=lambda robot: 1)
@@ -31,8 +37,20 @@ class Client:
     def want_reports(self, wanted):
         pass
 
-    def wait(self, for_s):
-        for robot in ('r001', 'r002', 'r003'):
+    def view(self):
+        return SimpleNamespace(robots=self.enrolled(), silent=())
+
+    def enrolled(self):
+        return 'r001', 'r002', 'r003', 'r009'
+
+    async def stops(self):
+        return self.held
+
+    def last_stops(self):
+        return self.held
+
+    def wait(self, for_s, until=None):
+        for robot in ('r001', 'r002', 'r003') if self._listener else ():
             self._listener.hear_report(SimpleNamespace(robot=robot))
 
     def run(self, asked):
@@ -43,15 +61,16 @@ class Client:
 
     async def stop(self, act, robot, patience_s):
         self.said.append((robot, act.active))
+        self.held = [one for one in self.held if one.stop_id not in (act.ends or ())]
         self.wait(patience_s)
         await asyncio.sleep(0.001)
         obeys = {'r001': True, 'r002': True, 'r003': False, 'r009': None}
         return {robot: obeys.get(robot)} if robot else obeys
 
 
-def stop(*words):
+def stop(*words, held=()):
     """Return (exit status, who was told) of a command line."""
-    client = Client()
+    client = Client(held)
     options = parser().parse_args(['estop', '--timeout', '0.05', *words])
     return send_stop(client, options), list(dict.fromkeys(robot for robot, _ in client.said))
 
@@ -63,7 +82,7 @@ def stop(*words):
     ('1', 0, ['r001'], 'stopped: r001'),
     ('r001 r009', 1, ['r001', 'r009'], 'r009 is not heard'),
     ('r001 r003', 1, ['r001', 'r003'], 'but not r003'),
-    ('', 1, [''], 'stopped: all robots of ring; 2 of 3 robots')])
+    ('', 1, [''], 'ring; 2 of 4 robots confirm that they are stopped, but not r003; r009 is')])
 def test_all_that_are_named_are_told_at_once_and_who_does_not_obey_is_named(
         words, status, told, says, capsys):
     found = stop(*words.split())
@@ -75,3 +94,19 @@ def test_all_that_are_named_are_told_at_once_and_who_does_not_obey_is_named(
 def test_a_release_of_what_is_no_robot_releases_nobody():
     with pytest.raises(ConfigError, match='is no robot id'):
         stop('r001', '???', '--release')
+
+
+@pytest.mark.parametrize('words, status, says, not_said', [
+    ('--release r002', 0, 'still in force: stop of all robots by kim (drill)', 'repair'),
+    ('--release r001', 1, 'nothing was released: r001 had no stop of its own', 'repair'),
+    ('--release', 1, 'by sam (repair); to end it: swarm estop --release r002', 'drill'),
+    ('--list r001', 0, f'{FLEET.stop_id}  stop of all robots by kim (drill)', 'repair')])
+def test_the_stops_that_remain_are_listed(words, status, says, not_said, capsys):
+    assert stop(*words.split(), held=(FLEET, OWN))[0] == status
+    said = capsys.readouterr().out
+    assert says in said and not_said not in said
+
+
+def test_a_release_of_a_stop_of_another_scope_is_rejected():
+    with pytest.raises(ConfigError, match='no stop of all robots'):
+        stop('--release', '--only', OWN.stop_id, held=(FLEET, OWN))

@@ -19,6 +19,7 @@ from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire  # noqa: 
 from robot_swarm_orch.orders import OrderFacts, OrderKind  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, Vote  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
+from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from wire_values import NODE_COUNT, SITE, VALUES  # noqa: E402
@@ -92,6 +93,7 @@ EXAMPLES = {
     'order_event': t.OrderEvent(7, 1.5, t.OrderState.DONE),
     'log_line': t.LogLine(7, 0, 1.5, 1, 'OrderPlaced', 'order o1 was accepted'),
     'stop': t.EmergencyStop('panel', 1, False),
+    'stop_state': StopState(('r1',), (t.EmergencyStop('panel', 1, True),)),
     'operation': t.Enrolment('r1', 3),
     'floor_news': t.FloorNews('r001', 7, (t.Sighting(3, 'pallet', 2.0),), True),
     'device_request': t.DeviceRequest('gate', t.OPEN, 7, 'c1'),
@@ -160,7 +162,9 @@ WRONG = {
     'log_line': [
         ('index', BIG), ('term', BIG), ('kind', LONG), ('text', LONG), ('order_id', 'a b'),
         ('robot_id', '1'), ('who', LONG), ('json', 'x' * (1 << 21))],
-    'stop': [('site_id', 'south'), ('site_id', ''), ('source', LONG), ('seq', BIG),
+    'stop_state': [('site_id', 'south'), ('holders', [LONG]), ('ended', ['fleet-1'])],
+    'stop': [('ends', ['all']),
+             ('site_id', 'south'), ('site_id', ''), ('source', LONG), ('seq', BIG),
              ('reason', LONG)],
     'call': [
         ('term', BIG), ('robots', ['a b']), ('goals', [NODE_COUNT]), ('goals', [1] * 5000),
@@ -211,6 +215,7 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
     known = written | set(own) | {'RaftMessage', 'Detection', 'Detections', 'TaskLeg',
                                   'OrderBatch', 'OrderTerms', 'OrderWork', 'OrderFacts',
                                   'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
+    known.add('ActiveStop')  # part of StopState
     # See test_frames.py and test_simulation_wire.py.
     known |= {'Frame', 'SimulationAck', 'SimulationControl', 'SimulationTime'}
     assert {name for name in dir(messages) if name[0].isupper()} <= known

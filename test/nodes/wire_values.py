@@ -8,6 +8,8 @@ from hypothesis import strategies as st
 from robot_swarm_orch import types as t
 from robot_swarm_orch.bids import Bid, CallForBids
 from robot_swarm_orch.spelling import as_name
+from robot_swarm_orch.stops.relay import StopState
+from robot_swarm_orch.stops.stop_set import ID_PATTERN
 
 NODE_COUNT = 1000
 SITE = 'north'
@@ -43,6 +45,7 @@ parameters = st.dictionaries(ids, st.one_of(
     st.text(st.characters(blacklist_categories=('Cs', 'Cc')), max_size=256),
     st.floats(allow_nan=False, allow_infinity=False)), max_size=16).map(
         lambda given: tuple(given.items()))
+stop_ids = st.lists(st.from_regex(ID_PATTERN, fullmatch=True), max_size=3).map(tuple)
 VALUES = {
     'call': st.builds(
         CallForBids, numbers, numbers, st.lists(robots, max_size=9).map(tuple),
@@ -108,7 +111,11 @@ VALUES = {
     'log_line': st.builds(
         t.LogLine, numbers, words16, times, numbers, texts, texts, st.one_of(st.just(''), ids),
         st.one_of(st.just(''), robots), texts, texts),
-    'stop': st.builds(t.EmergencyStop, texts, numbers, st.booleans(), texts),
+    'stop': st.builds(t.EmergencyStop, texts, numbers, st.booleans(), texts) | st.builds(
+        t.EmergencyStop, texts, numbers, st.just(False), texts, stop_ids),
+    'stop_state': st.builds(StopState, st.tuples(robots), st.tuples(st.builds(
+        t.EmergencyStop, texts, numbers, st.just(True), texts, st.none(), st.booleans(), numbers)),
+        st.just(False), stop_ids, st.tuples(robots)),
     'operation': st.one_of(
         st.builds(t.Enrolment, robots, node, texts), st.builds(t.Clearance, robots, nodes, texts),
         st.builds(t.Settlement, robots, st.booleans(), texts),

@@ -120,6 +120,10 @@ class Keeper:
         """Return whether a node could be given to anybody."""
         return not (node in self.owner or node in self.blocked or node in self.shut_nodes)
 
+    def enrolled_names(self) -> list:
+        """Return the names of the enrolled robots, sorted."""
+        return sorted(name for name, number in self.numbers.items() if self.enrolled[number])
+
     def nodes_of(self, number):
         """Return all nodes that a robot owns, ascending."""
         return tuple(sorted(self.owned[number]))

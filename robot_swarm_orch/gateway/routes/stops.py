@@ -9,7 +9,7 @@ so; a body that names a robot stops that one alone. A release is read as strictl
 
 from dataclasses import dataclass
 import re
-from typing import Annotated, Optional
+from typing import Annotated, Iterable, List, Optional
 
 from fastapi import Body, FastAPI, Request
 from robot_swarm_orch.client.simulation import is_paused, PAUSED
@@ -20,10 +20,13 @@ from robot_swarm_orch.gateway.given import GivenStop, ROBOT_ID
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.gateway.told import answer, moment, ToldNotObeyed, ToldStop
+from robot_swarm_orch.gateway.told import (
+    answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
+from robot_swarm_orch.stops.overview import affecting, HeldStop
+from robot_swarm_orch.stops.stop_set import is_fleet_id
 from robot_swarm_orch.types import EmergencyStop
 
-_OPERATOR, _ADMIN = ROLES[1:]
+_VIEWER, _OPERATOR, _ADMIN = ROLES
 _CONTROL = re.compile('[\x00-\x1f\x7f\ud800-\udfff]')
 _REASON_MAX, _NAMES_MAX = 128, 10
 _BODY = {'requestBody': {'required': False, 'content': {'application/json': {
@@ -62,6 +65,12 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     about = {'response_model': ToldStop, 'tags': ['acts'], 'responses': {503: {
         'model': ToldNotObeyed, 'description': 'Not all robots obey, or none is heard'}}}
 
+    @app.get(STOP_PATH, response_model=ToldActiveStops, tags=['acts'],
+             openapi_extra=needs(_VIEWER))
+    async def list_emergency_stops():
+        """List the stops in force, as robots and coordinators publish them; it needs no leader."""
+        return answer(ToldActiveStops(stops=_told(gate.port.last_stops())))
+
     @app.post(STOP_PATH, **about, openapi_extra=needs(
         _OPERATOR, **{'x-unlimited': True}, **_BODY))
     async def emergency_stop(request: Request):
@@ -79,20 +88,34 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     @app.post(f'{STOP_PATH}/release', **about, openapi_extra=needs(_ADMIN))
     async def release_emergency_stop(request: Request,
                                      given: Annotated[Optional[GivenStop], Body()] = None):
-        """End an emergency stop: a person has looked that nobody is in danger."""
+        """
+        End stops of a robot, or of the fleet, after a person has checked that nobody is in danger.
+
+        Stops of the other scope, and those that are not named, remain: the answer lists them.
+        """
         given = given or GivenStop()
+        robot, ends = given.robot or '', None if given.stops is None else tuple(given.stops)
+        for name in ends or ():
+            if is_fleet_id(name) == bool(robot):
+                raise Problem('invalid', f'{name} is a stop of ' + (
+                    'the fleet: release it without `robot`' if robot
+                    else 'one robot: name that in `robot`'))
         gate.use_once(request.state.caller)
-        return answer(await _say(gate, names, request.state.caller,
-                                 Asked(given.robot or '', given.reason), False))
+        return answer(await _say(gate, names, request.state.caller, Asked(robot, given.reason),
+                                 False, ends))
 
 
-async def _say(gate, names, caller, asked, is_active) -> ToldStop:
+def _told(held: Iterable[HeldStop]) -> List[ToldActiveStop]:
+    return [ToldActiveStop(**one.to_plain()) for one in held]
+
+
+async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
     """Say a stop or its release until robots obey; note what came of it; raise Problem."""
     if asked.robot and names.view() is not None:  # it needs no leader to stop a robot
         names.check_robot(asked.robot)
     obeys = await gate.port.stop(EmergencyStop(
         caller.subject, int(gate.wall_clock() * 1e9), is_active,
-        asked.reason or 'over the gateway'), asked.robot)
+        asked.reason or 'over the gateway', ends), asked.robot)
     obey = sorted(robot for robot, does in obeys.items() if does)
     missing = sorted(set(obeys) - set(obey))
     whom = asked.robot or 'all robots'
@@ -115,7 +138,10 @@ async def _say(gate, names, caller, asked, is_active) -> ToldStop:
             f'{_listed(some)} {verb}' for some, verb in (
                 (silent, 'not heard'), (heard, 'heard, but not obeying')) if some)
             + ': go and look, and ask again', 1.0, obey=obey, missing=missing)
-    return ToldStop(obey=obey, missing=missing, text=about)
+    held = affecting(gate.port.last_stops(), [asked.robot])
+    if held and not is_active:
+        about += f'. Still in force: {_listed([str(one) for one in held])}'
+    return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about)
 
 
 def _listed(robots):

@@ -30,7 +30,9 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id, seco
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.ends import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
+from robot_swarm_orch.nodes.process.stop_topics import received_states
 from robot_swarm_orch.site.versions import site_of
+from robot_swarm_orch.stops.overview import StopOverview
 from robot_swarm_orch.trust.rejections import why_robot_is_rejected
 from robot_swarm_orch.types import Order, OrderKind
 
@@ -65,7 +67,8 @@ class Lookout:
         fleet = {key: self._inbox(topic) for key, topic in (
             ('reports', topics.ROBOT_REPORT), ('leases', topics.LEASE),
             ('views', topics.FLEET_STATUS), ('statuses', topics.TASK_STATUS),
-            ('health', topics.DIAGNOSTICS), ('sites', topics.SITE))}
+            ('health', topics.DIAGNOSTICS), ('sites', topics.SITE),
+            ('robot_stops', topics.ROBOT_STOPS), ('fleet_stops', topics.FLEET_STOPS))}
         self._in = SimpleNamespace(**fleet)
         self._presence_in = self._inbox(topics.PRESENCE) if presence else None
         self._safety_in, self._grants_in = {}, {}
@@ -75,7 +78,7 @@ class Lookout:
         self._processes, self._leaders, self._logs = {}, [], set()
         self._alive, self._voters = set(), set()
         self._view = self._lease = None
-        self._reign = Reign()
+        self._reign, self._stops = Reign(), StopOverview()
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
         self._orders_out, self._guard = None, guard
@@ -197,6 +200,8 @@ class Lookout:
                 known = self._statuses.get(status.order_id)
                 if known is None or status.seq >= known.seq:
                     self._statuses[status.order_id] = status
+        for state in received_states(self._in.robot_stops, self._in.fleet_stops, self.wire):
+            self._stops.receive(state, now_s)
         for msg in self._in.health.all():
             self._hear_health(msg, time.monotonic())  # diagnostics come in real time
         for msg in self._presence_in.all() if self._presence_in is not None else ():
@@ -306,7 +311,8 @@ class Lookout:
             {robot: lacks for robot, (lacks, heard_s) in self._lacks.items()
              if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation,
             {name: word for name, (word, heard_s) in self._members.items()
-             if now_s - heard_s < _PROCESS_GONE_S}, self._rejected())
+             if now_s - heard_s < _PROCESS_GONE_S}, self._rejected(),
+            tuple(self._stops.held(fleet_s)))
 
     def _rejected(self) -> dict:
         """Return why robots and the leader reject each other, by robot."""

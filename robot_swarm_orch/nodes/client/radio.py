@@ -29,6 +29,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.pulse import Bell, Ears
+from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.orders import OrderSearch
 from robot_swarm_orch.simtime.state import Control
 
@@ -64,6 +65,7 @@ class Radio:
         self._orders_out = endpoints.outlet(node, topics.ORDER)
         self._batches_out = endpoints.outlet(node, topics.ORDERS)
         self._stop_out = {'': endpoints.outlet(node, topics.EMERGENCY_STOP)}
+        self._stop_states = StopStates(node, endpoints, wire)
         self._statuses_in = endpoints.inbox(node, topics.TASK_STATUS)
         self._news_in = endpoints.inbox(node, topics.ORDER_NEWS) if wants_news else None
         self._views_in = endpoints.inbox(node, topics.FLEET_STATUS)
@@ -88,12 +90,13 @@ class Radio:
         self._explainer = Explainer(
             lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard, clock=self._clock))
         self._queue, self._bell, self._is_rung = deque(), Bell(context), False
+        self._stops = deque(maxlen=QUEUE_MAX)
         self._desk: Optional[Desk] = None
         self._loop: Optional[asyncio.AbstractEventLoop] = None
         self.active = False
         self.ears = Ears(context, (
-            self._statuses_in, self._views_in, *(self._news_in,) * wants_news), callers=callers,
-            bell=self._bell)
+            self._statuses_in, self._views_in, *self._stop_states.inboxes,
+            *(self._news_in,) * wants_news), callers=callers, bell=self._bell)
 
     # -- the desk's thread ----------------------------------------------------------------------
 
@@ -114,8 +117,9 @@ class Radio:
         self._put(self._say_call, number, question)
 
     def send_stop(self, act, robot) -> None:
-        """Say an act on the emergency stop once."""
-        self._put(self._say_stop, act, robot)
+        """Publish a stop or release once, ahead of all that is queued."""
+        self._stops.append((act, robot))
+        self._put(lambda: None)
 
     def send_control(self, control: Control) -> None:
         """Publish a command to the simulator once."""
@@ -145,9 +149,11 @@ class Radio:
         self._wire.set_time(self._now_ns())
         for _ in range(len(self._queue)):
             say, what = self._queue.popleft()
+            self._publish_stops()
             if self.active:
                 say(*what)
         hear = self._wire.hear
+        self._hand('hear_stop_states', self._stop_states.receive())
         self._hand('hear_statuses', self._read_all(self._wire.read_status_bytes,
                                                    self._statuses_in.all_raw()))
         for news in self._news_in.all() if self._news_in else ():
@@ -221,6 +227,12 @@ class Radio:
 
     def _say_orders(self, orders, all_or_none):
         self._batches_out.send(self._wire.write_batch(orders, all_or_none))
+
+    def _publish_stops(self) -> None:
+        while self._stops:
+            act, robot = self._stops.popleft()
+            if self.active:
+                self._say_stop(act, robot)
 
     def _say_stop(self, act, robot):
         if robot not in self._stop_out:

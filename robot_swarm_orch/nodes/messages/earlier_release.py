@@ -15,7 +15,8 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.trust.seals import without_seal
 
 GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 40, 'TaskCommand': 32,
-         'FleetStatus': 72, 'LoadCommand': 16, 'RobotReport': 16, 'RobotState': 8}
+         'FleetStatus': 72, 'LoadCommand': 16, 'RobotReport': 16, 'RobotState': 8,
+         'EmergencyStop': 8}
 """Messages with fields that an earlier release lacks, and how many bytes may be missing."""
 
 

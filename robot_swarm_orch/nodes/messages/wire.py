@@ -19,8 +19,8 @@ from builtin_interfaces.msg import Time
 from robot_swarm_orch import codec
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
-    CommandAck, EmergencyStop as StopMsg, FleetLease, MovementAuthority, RaftMessage, RobotReport,
-    RobotState, TaskCommand, Vow as VowMsg)
+    CommandAck, FleetLease, MovementAuthority, RaftMessage, RobotReport, RobotState, TaskCommand,
+    Vow as VowMsg)
 from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
 from robot_swarm_orch.nodes.messages.earlier_release import message_of, read_message
@@ -32,22 +32,24 @@ from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
 from robot_swarm_orch.nodes.messages.order_wire import OrderWire
 from robot_swarm_orch.nodes.messages.report_glance import sound
+from robot_swarm_orch.nodes.messages.stop_wire import StopWire
 from robot_swarm_orch.nodes.messages.view_wire import ViewWire
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    an_id, count, COUNT_MAX, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG,
-    member, MODES, or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name,
-    seconds_of, short_text, TEXT_MAX, time_msg, told, within, YAW_RAD)
+    an_id, count, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG, member, MODES,
+    or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name, seconds_of, short_text,
+    time_msg, told, within, YAW_RAD)
 from robot_swarm_orch.nodes.messages.work_wire import read_parameters, write_parameters
 from robot_swarm_orch.raft import decode, encode, MalformedMessage
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
-    Ack, Command, CommandKind, Counters, EmergencyStop, Grant, GrantStatus, Lease, Motion,
-    Outcome, Peer, Pose, Report, Vow)
+    Ack, Command, CommandKind, Counters, Grant, GrantStatus, Lease, Motion, Outcome, Peer, Pose,
+    Report, Vow)
 from std_msgs.msg import Header
 
 
-class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, ViewWire):
+class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, StopWire,
+           ViewWire):
     """
     Reads and writes the messages of one site.
 
@@ -352,27 +354,6 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, V
             short_text(msg, 'trace_id', msg.trace_id), count(msg, 'term', msg.term),
             count(msg, 'seq', msg.seq), count(msg, 'ack_seq', msg.ack_seq),
             member(msg, 'outcome', Outcome, msg.outcome), short_text(msg, 'reason', msg.reason))
-
-    # -- stops ----------------------------------------------------------------------------------
-
-    def write_stop(self, value: EmergencyStop) -> StopMsg:
-        """Return the message of an act on the emergency stop."""
-        return StopMsg(header=self._header, site_id=self.site_id, source=value.source,
-                       seq=value.seq, active=value.active, reason=told(value.reason))
-
-    def read_stop(self, msg: StopMsg) -> EmergencyStop:
-        """
-        Return an act on the emergency stop.
-
-        A release must be flawless. A stop counts whatever else its sender got wrong: the topic
-        says whom it is for, and a number that is none is left out.
-        """
-        if msg.active:
-            number = msg.seq if msg.seq < COUNT_MAX else 0
-            return EmergencyStop(msg.source[:TEXT_MAX], number, True, msg.reason[:TEXT_MAX])
-        self._site(msg)
-        return EmergencyStop(short_text(msg, 'source', msg.source), count(msg, 'seq', msg.seq),
-                             False, short_text(msg, 'reason', msg.reason))
 
     # -- consensus ------------------------------------------------------------------------------
 

@@ -18,11 +18,11 @@ from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
 from robot_swarm_orch.insight.machine import hides_others
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.glance import Glance
+from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJournal
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
-from robot_swarm_orch.nodes.robot.latch_keeper import LatchKeeper, SharedJournal
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
 from robot_swarm_orch.nodes.robot.settings import STRICTER, stricter
 from robot_swarm_orch.simtime.state import run_folder

@@ -13,6 +13,7 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.robot.stop_link import StopLink
 from robot_swarm_orch.types import EmergencyStop, Lease
 
 
@@ -46,7 +47,8 @@ class FleetEars:
         self.leaders = Leaders()
         self._newest_lease: Dict[int, Tuple[int, int]] = {}
         self._leases_in = endpoints.inbox(node, topics.LEASE)
-        self.stops_in = endpoints.inbox(node, topics.EMERGENCY_STOP)
+        self.stop_link = StopLink(node, endpoints, wire)
+        self.stops_in = self.stop_link.inbox
         self._view_in = endpoints.inbox(node, topics.FLEET_STATUS)
         self._calls_in = endpoints.inbox(node, topics.CALL_FOR_BIDS)
         self._site_in = endpoints.inbox(node, topics.SITE)
@@ -71,8 +73,7 @@ class FleetEars:
                 if peer.roster and self._company is not None:
                     self._company.hear(peer)
         peers.forget(now_s)
-        stops = tuple(stop for stop in (hear(wire.read_stop, msg)
-                                        for msg in self.stops_in.all()) if stop is not None)
+        stops = self.stop_link.receive()
         msg = self._view_in.newest()
         view = None if msg is None else hear(wire.read_view, msg)
         if view is not None and view.term < self._newest_lease.get(view.group_id, (0, 0))[0]:

@@ -18,6 +18,7 @@ from robot_swarm_orch.nodes.messages.robot_wire import write_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.ends import Inbox
+from robot_swarm_orch.nodes.process.stop_topics import received_stops
 from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
@@ -171,9 +172,7 @@ class FleetRobot:
 
     def _stops(self, shared: Shared) -> Tuple[EmergencyStop, ...]:
         """Return the new acts on the emergency stop: of the fleet, then of this robot."""
-        read, hear = self._wire.read_stop, self._wire.hear
-        own = (hear(read, msg) for msg in self._stops_in.all())
-        return shared.stops + tuple(stop for stop in own if stop is not None)
+        return shared.stops + received_stops(self._stops_in, self._wire, False)
 
     def troubles(self, now_s: float) -> List[Tuple[int, str]]:
         """Return (level, sentence) of what is wrong with this robot and needs a person."""

@@ -150,6 +150,7 @@ class RobotHost(BodyHost):
                 tick_together(due[first:first + at_once], shared, self._halted)
             if frames is not None:
                 frames.flush()
+            self._ears.stop_link.publish(now_s, self._hosted)
             places = [robot.place for robot in self._hosted if robot.place]
             if self._company is not None:
                 for agent in (robot.agent for robot in self._hosted):

@@ -5,7 +5,8 @@
 from robot_swarm_orch.sim.judges.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.judges.door_checks import DoorJudge, LiftJudge
-from robot_swarm_orch.types import incarnation_of
+from robot_swarm_orch.sim.judges.stop_checks import StopJudge
+from robot_swarm_orch.types import incarnation_of, STANDSTILL
 
 _INSIDE_EVERY = 5  # the inside judge looks at every so manieth report
 
@@ -30,6 +31,7 @@ class Judges:
         self.prefix = PrefixJudge()
         self.door = DoorJudge(cluster.world.radii_m)
         self.lift = LiftJudge(cluster.world.radii_m)
+        self.stop = StopJudge()
         self.failures = []
 
     def violations(self) -> list:
@@ -67,6 +69,11 @@ class Judges:
 
     def ticked(self, robot, inputs, outputs) -> None:
         """Look at a robot that has just ticked; `outputs` is None if its program died of it."""
+        if outputs is not None and self.stop.has_stops:
+            self.stop.feed(
+                self.cluster.now_s, robot.name, robot.journal, robot.agent,
+                (stop.reason for stop in inputs.stops if stop.active),
+                (stop.reason for stop in robot.agent.latch.stops), outputs.motion != STANDSTILL)
         if outputs is None or outputs.report is None or not incarnation_of(outputs.report.seq):
             return
         report, cluster = outputs.report, self.cluster

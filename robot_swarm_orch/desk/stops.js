@@ -1,0 +1,34 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+import { el } from './dom.js';
+
+/**
+ * The emergency stops of GET /emergency-stop, as the release dialog shows them.
+ *
+ * @typedef {{id: string, scope: 'fleet' | 'robot', source: string, reason: string,
+ *   time: string | null, robots: string[]}} Stop
+ */
+
+/** The stops that releasing a robot (without one: the fleet) ends, and those that still hold it then.
+ * @param {Stop[]} stops @param {string} [robot] */
+export function byScope(stops, robot) {
+  const fleet = stops.filter((stop) => stop.scope === 'fleet');
+  const own = stops.filter((stop) => stop.scope === 'robot' && (!robot || stop.robots.includes(robot)));
+  return robot ? { ending: own, remaining: fleet } : { ending: fleet, remaining: own };
+}
+
+/** @param {Stop} stop */
+export function describe({ scope, robots, source, reason, time }) {
+  return `${scope === 'fleet' ? 'all robots' : robots.join(', ')}: stopped by ${source || 'somebody'}`
+    + `${time ? ` at ${new Date(time).toLocaleTimeString()}` : ''}${reason ? ` (${reason})` : ''}`;
+}
+
+/** @param {Stop[]} ending @param {Stop[]} remaining */
+export function releaseQuestion(ending, remaining) {
+  const list = (/** @type {string} */ title, /** @type {Stop[]} */ stops) => (stops.length
+    ? [el('p', {}, title), el('ul', {}, ...stops.map((stop) => el('li', {}, describe(stop))))] : []);
+  return [
+    ...list('This ends:', ending), ...list('These stay in force:', remaining),
+    el('p', {}, 'Robots without another stop move at once. Is nobody in their way, and is the cause fixed?')];
+}

@@ -1,0 +1,81 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Emergency stops, releases and stop states: messages to plain values and back."""
+
+import re
+from typing import Any, Iterable, Tuple
+
+from robot_swarm_orch.msg import ActiveStop, EmergencyStop as StopMsg, StopState as StateMsg
+from robot_swarm_orch.nodes.messages.wire_checks import (
+    count, COUNT_MAX, refuse, short_text, TEXT_MAX, told)
+from robot_swarm_orch.stops.relay import StopState
+from robot_swarm_orch.stops.stop_set import ID_PATTERN, stop_id
+from robot_swarm_orch.types import EmergencyStop
+
+_IDS_MAX = 1024
+_NAMES_MAX = 10_000
+_is_id = re.compile(ID_PATTERN).fullmatch
+
+
+class StopWire:
+    """The part of `wire.Wire` that reads and writes emergency stops."""
+
+    site_id: str
+    _header: Any
+    _site: Any
+
+    def write_stop(self, value: EmergencyStop) -> StopMsg:
+        """Return the message of a stop or release."""
+        return StopMsg(header=self._header, site_id=self.site_id, source=value.source,
+                       seq=value.seq, active=value.active, reason=told(value.reason),
+                       selective=value.ends is not None, ends=list(value.ends or ()))
+
+    def read_stop(self, msg: StopMsg) -> EmergencyStop:
+        """
+        Return a stop or release.
+
+        A release must be flawless. A stop counts whatever else its sender got wrong: the topic
+        says whom it is for, and a number that is none is left out.
+        """
+        if msg.active:
+            number = msg.seq if msg.seq < COUNT_MAX else 0
+            return EmergencyStop(msg.source[:TEXT_MAX], number, True, msg.reason[:TEXT_MAX])
+        self._site(msg)
+        return EmergencyStop(short_text(msg, 'source', msg.source), count(msg, 'seq', msg.seq),
+                             False, short_text(msg, 'reason', msg.reason),
+                             _ids(msg, 'ends', msg.ends) if msg.selective or msg.ends else None)
+
+    def write_stop_state(self, value: StopState) -> StateMsg:
+        """Return the message of the stops that robots or a coordinator keep."""
+        return StateMsg(
+            header=self._header, site_id=self.site_id, holders=list(value.holders),
+            stops=[ActiveStop(id=stop_id(stop), fleet=stop.is_fleet, source=stop.source,
+                              seq=stop.seq, reason=stop.reason, sent_ns=stop.sent_ns)
+                   for stop in value.stops],
+            ended=list(value.ended), enrolled=list(value.enrolled))
+
+    def read_stop_state(self, msg: StateMsg, is_coordinator: bool = False,
+                        sent_ns: int = 0) -> StopState:
+        """Return the stops that robots or a coordinator keep; the topic says which."""
+        self._site(msg)
+        if len(msg.stops) > _IDS_MAX:
+            refuse(msg, 'stops', f'{len(msg.stops)} stops; {_IDS_MAX} at most')
+        stops = tuple(EmergencyStop(one.source[:TEXT_MAX], one.seq, True, one.reason[:TEXT_MAX],
+                                    None, one.fleet, one.sent_ns) for one in msg.stops)
+        return StopState(_names(msg, 'holders', msg.holders), stops, is_coordinator,
+                         _ids(msg, 'ended', msg.ended), _names(msg, 'enrolled', msg.enrolled),
+                         sent_ns)
+
+
+def _ids(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
+    ids = tuple(values)
+    if len(ids) > _IDS_MAX or not all(map(_is_id, ids)):
+        refuse(msg, field, f'not up to {_IDS_MAX} ids of stops, as `swarm estop --list` shows')
+    return ids
+
+
+def _names(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
+    names = tuple(short_text(msg, field, name) for name in values)
+    if len(names) > _NAMES_MAX:
+        refuse(msg, field, f'{len(names)} names; {_NAMES_MAX} at most')
+    return names

@@ -1,0 +1,37 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The fleet's emergency stops for the robots of one process: received, relayed and reported."""
+
+from typing import Any, Iterable, Tuple
+
+from rclpy.node import Node
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.stop_topics import received_stops, StopStates
+from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
+from robot_swarm_orch.types import EmergencyStop
+
+
+class StopLink:
+    """The stop topics that all robots of a process share; `inbox` is that of operators."""
+
+    def __init__(self, node: Node, endpoints: Endpoints, wire: Wire):
+        """Open the topics on a node."""
+        self._wire = wire
+        self._outlet = endpoints.outlet(node, topics.ROBOT_STOPS)
+        self._states = StopStates(node, endpoints, wire)
+        self.inbox = endpoints.inbox(node, topics.EMERGENCY_STOP)
+        self._announcer = StopAnnouncer()
+
+    def receive(self) -> Tuple[EmergencyStop, ...]:
+        """Return the fleet's stops and releases that arrived since the last tick."""
+        return received_stops(self.inbox, self._wire, True) + tuple(dict.fromkeys(
+            act for state in self._states.receive() for act in relayed(state)))
+
+    def publish(self, now_s: float, robots: Iterable[Any]) -> None:
+        """Publish the stops of hosted robots if that is due; call it after they have ticked."""
+        stopped = {robot.robot: robot.agent.latch.stops for robot in robots
+                   if robot.agent.latch.stops}
+        for state in self._announcer.due(now_s, stopped):
+            self._outlet.send(self._wire.write_stop_state(state))

@@ -1,0 +1,138 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a client knows of the stops in a fleet, and who has confirmed a stop or a release."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timezone
+from math import inf
+from typing import Any, Dict, Iterable, List, Optional, Tuple
+
+from robot_swarm_orch.stops.relay import FRESH_S, PERIOD_S, Stops, StopState
+from robot_swarm_orch.stops.stop_set import stop_id
+from robot_swarm_orch.types import EmergencyStop, Report
+
+# A robot that reports a stop for this long without publishing its stops runs an older release [s].
+_OLDER_RELEASE_S = 2.0 * PERIOD_S
+
+
+@dataclass(frozen=True)
+class HeldStop:
+    """A stop in force, and who keeps it."""
+
+    stop: EmergencyStop
+    robots: Tuple[str, ...] = ()
+    coordinators: Tuple[str, ...] = ()
+
+    @property
+    def stop_id(self) -> str:
+        """Return the id by which a release names it."""
+        return stop_id(self.stop)
+
+    def is_of(self, robot: str) -> bool:
+        """Return whether its scope is a robot, or the fleet ('')."""
+        return not self.stop.is_fleet and robot in self.robots if robot else self.stop.is_fleet
+
+    def to_plain(self) -> Dict[str, Any]:
+        """Return it as JSON can carry it."""
+        stop = self.stop
+        time = datetime.fromtimestamp(1e-9 * stop.sent_ns, timezone.utc)
+        return {'id': self.stop_id, 'scope': 'fleet' if stop.is_fleet else 'robot',
+                'source': stop.source, 'reason': stop.reason,
+                'time': f'{time:%Y-%m-%dT%H:%M:%S}Z' if stop.sent_ns else None,
+                'robots': list(self.robots), 'coordinators': list(self.coordinators)}
+
+    def __str__(self) -> str:
+        """Return scope, source and reason, for people."""
+        stop = self.stop
+        return (f'stop of {"all robots" if stop.is_fleet else ", ".join(self.robots)} by '
+                f'{stop.source or "somebody"}' + (f' ({stop.reason})' if stop.reason else ''))
+
+
+def naming(release: EmergencyStop, held: Iterable[HeldStop], robot: str) -> EmergencyStop:
+    """Return a release that names the stops of one scope: of a robot, or of the fleet ('')."""
+    return replace(release, ends=tuple(one.stop_id for one in held if one.is_of(robot)))
+
+
+def affecting(held: Iterable[HeldStop], robots: Iterable[str]) -> List[HeldStop]:
+    """Return the stops that keep any of some robots stopped; '' stands for all robots."""
+    meant = set(robots)
+    return [one for one in held
+            if one.stop.is_fleet or '' in meant or not meant.isdisjoint(one.robots)]
+
+
+class StopOverview:
+    """The newest state of each robot and coordinator; times are on the client's clock [s]."""
+
+    def __init__(self) -> None:
+        """Start without any."""
+        self.enrolled: Tuple[str, ...] = ()  # as a coordinator listed them with its last stop
+        self._robots: Dict[str, Tuple[Stops, float]] = {}
+        self._coordinators: Dict[str, Tuple[Stops, float]] = {}
+        self._unexplained_s: Dict[str, float] = {}  # since when it reports a stop without a state
+
+    def receive(self, state: StopState, now_s: float) -> None:
+        """Take in a state."""
+        for holder in state.holders:
+            if state.is_coordinator:
+                self._coordinators[holder] = state.stops, now_s
+            else:
+                self._robots[holder] = state.stops, now_s
+                self._unexplained_s.pop(holder, None)
+        if state.is_coordinator and state.stops:
+            self.enrolled = state.enrolled
+
+    def receive_report(self, report: Report, now_s: float) -> None:
+        """Take in whether a robot is stopped, which robots of every release report."""
+        if not report.emergency_stop:
+            self._unexplained_s.pop(report.robot, None)
+        elif self._stops_of(report.robot, now_s - FRESH_S) is None:
+            self._unexplained_s.setdefault(report.robot, now_s)
+
+    def held(self, now_s: float) -> List[HeldStop]:
+        """Return the stops in force: those of the fleet first, then the oldest first."""
+        found: Dict[str, Tuple[EmergencyStop, List[str], List[str]]] = {}
+        for is_coordinator, holders in enumerate((self._robots, self._coordinators)):
+            for holder, (stops, received_s) in sorted(holders.items()):
+                for stop in stops if now_s - received_s <= FRESH_S else ():
+                    _, robots, coordinators = found.setdefault(stop_id(stop), (stop, [], []))
+                    (coordinators if is_coordinator else robots).append(holder)
+        return sorted((HeldStop(stop, tuple(robots), tuple(coordinators))
+                       for stop, robots, coordinators in found.values()),
+                      key=lambda one: (not one.stop.is_fleet, one.stop.sent_ns))
+
+    def knows_coordinator(self, name: str) -> bool:
+        """Return whether a coordinator's state was ever received."""
+        return name in self._coordinators
+
+    def lacks_state(self, robot: str, now_s: float) -> bool:
+        """Return whether a robot reports a stop, and its state is still to be expected."""
+        return now_s - self._unexplained_s.get(robot, -inf) < _OLDER_RELEASE_S
+
+    def robots_since(self, since_s: float) -> List[str]:
+        """Return the robots whose state was received since some time."""
+        return [robot for robot, (_, received_s) in self._robots.items() if received_s >= since_s]
+
+    def confirms(self, robot: str, act: EmergencyStop, report: Optional[Report], since_s: float,
+                 now_s: float) -> Optional[bool]:
+        """
+        Return whether a robot confirms an act that was first sent at `since_s`; None: no news.
+
+        report: its newest one since then, if any. That a robot is stopped confirms no stop, since
+        it may be another one, whose release would then let the robot go.
+        """
+        stops = self._stops_of(robot, since_s)
+        names = {stop_id(stop) for stop in stops or ()}
+        if act.active and stops is not None:
+            return stop_id(act) in names
+        if stops is not None and names.isdisjoint(act.ends or ()):
+            return True
+        if report is None:
+            return None if stops is None else False
+        if act.active:
+            return robot in self._unexplained_s and not self.lacks_state(robot, now_s)
+        return not report.emergency_stop
+
+    def _stops_of(self, robot: str, since_s: float) -> Optional[Stops]:
+        """Return a robot's stops, None if none of its states was received since some time."""
+        stops, received_s = self._robots.get(robot, ((), -inf))
+        return stops if received_s >= since_s else None
