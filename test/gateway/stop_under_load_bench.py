@@ -26,6 +26,7 @@ from math import inf
 import multiprocessing
 import os
 from pathlib import Path
+import signal
 from statistics import median
 import sys
 from tempfile import TemporaryDirectory
@@ -93,6 +94,8 @@ def post(port, token, path, body, within_s=60.0):
         connection.request('POST', path, body, {
             'Authorization': f'Bearer {token}', 'Content-Type': 'application/json'})
         answer = connection.getresponse()
+        if answer.status == 503 and path == '/emergency-stop':
+            print(answer.read(400).decode(errors='replace'), file=sys.stderr)
         while answer.read1() and time.monotonic() < until_s:
             pass
         return answer.status
@@ -178,6 +181,7 @@ def stop(rig, token, name, received):
 def measure(rig, pipe, phase, memory_mb, received):
     """Run a phase and print its line; return the longest of each time [s], and the memory."""
     token, took_s = rig.token('supervisor'), {name: [] for name in ('published', *STOPS)}
+    rig.supervisor.check()
     memory_mb.clear()
     pipe.send(phase)
     for name in cycle(['fleet', *['one robot'] * 8]):
@@ -199,6 +203,7 @@ def main():
                         help='clients that upload 1 MB at the same moment (default: %(default)s)')
     options = parser.parse_args()
     phases, site = options.phases or PHASES, load_site(default_site_file())
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the fleet is stopped
     os.environ.update(one_host_environment(os.environ))
     with TemporaryDirectory() as folder, Rig(FleetPlan(
             site_file=default_site_file(), site_id=site.name, data_dir=f'{folder}/run/data',
