@@ -37,6 +37,7 @@ import uuid
 import costly_inputs as costly
 import psutil
 import rclpy
+from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.bringup import default_site_file, FleetPlan, one_host_environment
 from robot_swarm_orch.nodes.trials.gateway_rig import HOST, Rig
 from robot_swarm_orch.site import load_site
@@ -142,7 +143,7 @@ def watch_memory(pid, samples, ended):
 
 def listen_for_stops():
     """Subscribe to the topics of stops; return a list that gets (time [s], raw message)."""
-    rclpy.init()
+    rclpy.init(signal_handler_options=SignalHandlerOptions.NO)
     node, received = rclpy.create_node('stop_bench'), []
     until_s, topics = time.monotonic() + 60.0, []
     while len(topics) < 2 and time.monotonic() < until_s:
@@ -215,6 +216,7 @@ def main():
             theirs, rig.ports[0], [rig.token(f'client{number}', 'admin') for number in range(4)],
             site.stations[0], options.flood))
         load.start()
+        theirs.close()  # or the end of that process would go unnoticed
         rig.wait_until_ready()
         pipe.recv()
         received, until_s = listen_for_stops(), time.monotonic() + 60.0
