@@ -43,7 +43,7 @@
     # How a camera sits, and what a model that is not this package's own means.
     camera_classes: []  # names of what the model tells apart, in its order, or a text file (.txt) with one a line; empty: as its metadata say
     camera_ignores: ['robot']  # classes that block no lane, such as robots of the fleet; of a model that tells classes alone, all but those that do
-    camera_head: ''  # what its outputs are: boxes, objectness, final or classes; empty: by their shape
+    camera_head: ''  # what its outputs are: boxes, objectness, final, detr, detr_final or classes; empty: by its metadata, else by their shape
     camera_scale: 'unit'  # what pixels become for models that take fractions: unit (0 to 1), signed (-1 to 1), imagenet (less the mean, by the deviation), or none (0 to 255)
     camera_input_px: 0  # side of the pictures for a model that takes any; 0: as its metadata say [px]; 0 to 4096
     camera_sure: 0.35  # a thing counts from this confidence on; 0.01 to 0.99

@@ -45,6 +45,10 @@
     odom_drift: 0.05  # error that odometry gathers per metre driven since the last pose; 0.0 to 1.0
     localisation_error_m: 0.05  # error of a map pose that says none itself: over TF, or with an empty covariance [m]; 0.0 to 10.0
     driver: 'cmd_vel'  # what moves the robot: cmd_vel, nav2, or a driver of your own as package.module:Class; docs/my_robot.md
+    nav2_controller_id: ''  # with driver nav2: one of Nav2's controller_plugins; empty: its only one
+    nav2_goal_checker_id: ''  # with driver nav2: one of Nav2's goal_checker_plugins; empty: its only one
+    nav2_progress_checker_id: ''  # with driver nav2: one of Nav2's progress_checker_plugins; empty: its only one
+    nav2_path_handler_id: ''  # with driver nav2: one of Nav2's path_handler_plugins; empty: its only one
     cmd_vel_stamped: true  # cmd_vel is a TwistStamped; false: a Twist
     other_drivers: []  # names of nodes that may publish on cmd_vel or odom as well, such as a joystick's; for anybody else the robot stands
     tick_phase: -1.0  # part of a control period at which to tick, so that processes of one machine take turns; negative: random; -1.0 to 1.0
@@ -57,7 +61,7 @@
     # How a camera sits, and what a model that is not this package's own means.
     camera_classes: []  # names of what the model tells apart, in its order, or a text file (.txt) with one a line; empty: as its metadata say
     camera_ignores: ['robot']  # classes that block no lane, such as robots of the fleet; of a model that tells classes alone, all but those that do
-    camera_head: ''  # what its outputs are: boxes, objectness, final or classes; empty: by their shape
+    camera_head: ''  # what its outputs are: boxes, objectness, final, detr, detr_final or classes; empty: by its metadata, else by their shape
     camera_scale: 'unit'  # what pixels become for models that take fractions: unit (0 to 1), signed (-1 to 1), imagenet (less the mean, by the deviation), or none (0 to 255)
     camera_input_px: 0  # side of the pictures for a model that takes any; 0: as its metadata say [px]; 0 to 4096
     camera_sure: 0.35  # a thing counts from this confidence on; 0.01 to 0.99

@@ -68,8 +68,17 @@ topics:
   /fleet/ring/emergency_stop:
     type: robot_swarm_orch/msg/EmergencyStop
     subscriptions:
+      /coordinator_c1: reliable, volatile
       /edge: reliable, volatile
       /r101/edge: reliable, volatile
+  /fleet/ring/fleet_stops:
+    type: robot_swarm_orch/msg/StopState
+    publishers:
+      /coordinator_c1: reliable, transient local
+    subscriptions:
+      /coordinator_c1: reliable, transient local
+      /edge: reliable, transient local
+      /r101/edge: reliable, transient local
   /fleet/ring/floor_news:
     type: robot_swarm_orch/msg/FloorNews
     publishers:
@@ -148,6 +157,15 @@ topics:
       /r101/edge: best effort, volatile
     subscriptions:
       /coordinator_c1: best effort, volatile
+  /fleet/ring/robot_stops:
+    type: robot_swarm_orch/msg/StopState
+    publishers:
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
+    subscriptions:
+      /coordinator_c1: best effort, volatile
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
   /fleet/ring/simulation/time:
     type: robot_swarm_orch/msg/SimulationTime
     subscriptions:
@@ -399,6 +417,22 @@ parameters:
     qos_overrides./fleet/ring/device_state.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/device_state.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/emergency_stop.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/emergency_stop.subscription.durability: string, default 'transient_local',
+      read-only
+    qos_overrides./fleet/ring/emergency_stop.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/emergency_stop.subscription.reliability: string, default 'reliable',
+      read-only
+    qos_overrides./fleet/ring/fleet_stops.publisher.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/fleet_stops.publisher.durability: string, default 'transient_local',
+      read-only
+    qos_overrides./fleet/ring/fleet_stops.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/fleet_stops.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.depth: integer, default 32, read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.durability: string, default 'transient_local',
+      read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/floor_news.publisher.depth: integer, default 256, read-only
     qos_overrides./fleet/ring/floor_news.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/floor_news.publisher.history: string, default 'keep_last', read-only
@@ -449,6 +483,11 @@ parameters:
     qos_overrides./fleet/ring/robot_report.subscription.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_report.subscription.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.depth: integer, default 1024, read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.reliability: string, default 'best_effort',
       read-only
     qos_overrides./fleet/ring/site.publisher.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.publisher.durability: string, default 'transient_local', read-only
@@ -602,6 +641,10 @@ parameters:
     map_frame: string, default 'map', read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
+    nav2_controller_id: string, default '', read-only
+    nav2_goal_checker_id: string, default '', read-only
+    nav2_path_handler_id: string, default '', read-only
+    nav2_progress_checker_id: string, default '', read-only
     nice: integer, (given by the test), 0 to 19, read-only
     odom_drift: double, default 0.05, 0.0 to 1.0, read-only
     odom_frame: string, default 'odom', read-only
@@ -640,6 +683,11 @@ parameters:
     qos_overrides./fleet/ring/emergency_stop.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/emergency_stop.subscription.reliability: string, default 'reliable',
       read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.depth: integer, default 32, read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.durability: string, default 'transient_local',
+      read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/floor_news.publisher.depth: integer, default 256, read-only
     qos_overrides./fleet/ring/floor_news.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/floor_news.publisher.history: string, default 'keep_last', read-only
@@ -668,6 +716,15 @@ parameters:
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_report.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.depth: integer, default 1024, read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/site.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
@@ -826,6 +883,10 @@ parameters:
     map_frame: string, default 'map', read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
+    nav2_controller_id: string, default '', read-only
+    nav2_goal_checker_id: string, default '', read-only
+    nav2_path_handler_id: string, default '', read-only
+    nav2_progress_checker_id: string, default '', read-only
     nice: integer, default 0, 0 to 19, read-only
     odom_drift: double, default 0.05, 0.0 to 1.0, read-only
     odom_frame: string, default 'odom', read-only
@@ -864,6 +925,11 @@ parameters:
     qos_overrides./fleet/ring/emergency_stop.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/emergency_stop.subscription.reliability: string, default 'reliable',
       read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.depth: integer, default 32, read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.durability: string, default 'transient_local',
+      read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/fleet_stops.subscription.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/floor_news.publisher.depth: integer, default 256, read-only
     qos_overrides./fleet/ring/floor_news.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/floor_news.publisher.history: string, default 'keep_last', read-only
@@ -892,6 +958,15 @@ parameters:
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_report.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.depth: integer, default 1024, read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_stops.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/site.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
@@ -1168,6 +1243,13 @@ parameters:
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
 types:
+  robot_swarm_orch/msg/ActiveStop:
+  - string id
+  - bool fleet
+  - string source
+  - uint64 seq
+  - string reason
+  - uint64 sent_ns
   robot_swarm_orch/msg/Bid:
   - std_msgs/Header header
   - string site_id
@@ -1251,6 +1333,8 @@ types:
   - string reason
   - string key_id
   - uint8[] signature
+  - bool selective
+  - string[] ends
   robot_swarm_orch/msg/FleetLease:
   - std_msgs/Header header
   - string site_id
@@ -1568,6 +1652,13 @@ types:
   - float64 real_time_factor
   - bool paused
   - uint64 request_id
+  robot_swarm_orch/msg/StopState:
+  - std_msgs/Header header
+  - string site_id
+  - string[] holders
+  - ActiveStop[] stops
+  - string[] ended
+  - string[] enrolled
   robot_swarm_orch/msg/TaskCommand:
   - std_msgs/Header header
   - string site_id
