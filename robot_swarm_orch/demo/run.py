@@ -15,7 +15,7 @@ import shutil
 import signal
 import sys
 import time
-from typing import Callable, Optional
+from typing import Callable, List, Optional
 
 import psutil
 from robot_swarm_orch.bringup import (
@@ -279,13 +279,20 @@ class Demo:
                 self._injector.wish(kind, now_s)
 
     def _wait_until_ready(self) -> None:
-        """Wait until all robots are enrolled and under way."""
+        """Wait until all robots are under way, and all coordinators have joined their group."""
         observation = self.evidence.observation
         until_s = self._unpaused_s() + self._start_timeout_s()
-        while observation.missing() or not observation.leader:
+        while observation.missing() or not observation.leader or self._not_joined():
             self._turn()
             if self._unpaused_s() > until_s:
                 raise StartFailed(self._what_is_missing())
+
+    def _not_joined(self) -> List[str]:
+        """Return the coordinators without a committed entry; a fault could cost the quorum."""
+        metrics = self.evidence.observation.metrics
+        joined = {name for name in metrics if metrics[name].counters.get('consensus_commit_index')}
+        return [spec.name for spec in self._specs
+                if spec.executable == 'coordinator_node' and spec.name not in joined]
 
     def _start_timeout_s(self) -> float:
         """Return how long the start may take [s, real]; longer for a large or slow simulation."""
@@ -299,6 +306,7 @@ class Demo:
         observation = self.evidence.observation
         missing = observation.missing()
         words = [] if observation.leader else ['no coordinator leads']
+        words += [f'{name} has not joined its group' for name in self._not_joined()]
         if missing:
             silent = sum(robot not in observation.reports for robot in missing)
             words.append(f'{len(missing)} of {self.options.robots} robots are not under way '
