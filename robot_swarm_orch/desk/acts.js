@@ -84,7 +84,7 @@ export class Acts {
         + remaining.map(describe).join('; '), true);
       return;
     }
-    const given = await ask(robot ? `Let ${robot} go on?` : 'Let all robots go on?',
+    const given = await ask(`Release ${robot ?? 'the fleet'}?`,
       releaseQuestion(ending, remaining), 'Release the stop', { isDanger: true });
     if (!given) return;
     await this.act('', '/emergency-stop/release', { ...robot && { robot }, stops: ending.map((stop) => stop.id) });

@@ -3,7 +3,7 @@
 """Checks of a fleet by what is heard of it: who is there, and how it does."""
 
 from statistics import median
-from typing import Callable, Dict, List, Mapping
+from typing import Callable, Dict, List, Mapping, Tuple
 
 from robot_swarm_orch.clocks import ALIKE, SIMULATED_S
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
@@ -179,13 +179,14 @@ def _by_kind(picture: Picture, is_wanted: Callable[[str], bool]) -> List[Finding
     """Return a finding for each kind of cause that needs a person, with the robots it is about."""
     if picture.lease is None:
         return []
-    by_kind: Dict[str, List[Cause]] = {}
+    by_kind: Dict[Tuple[str, str], List[Cause]] = {}
     for robot in picture.robots():
         cause = cause_of(picture, robot)
         if cause.remedy and is_wanted(cause.kind):
-            by_kind.setdefault(cause.kind, []).append(cause)
+            stops = cause.text if cause.kind == 'emergency' else ''  # these differ by robot
+            by_kind.setdefault((cause.kind, stops), []).append(cause)
     found = []
-    for kind, causes in sorted(by_kind.items()):
+    for (kind, _), causes in sorted(by_kind.items()):
         first = causes[0]
         more = f' (and {listed(cause.who for cause in causes[1:])})' if causes[1:] else ''
         level = Level.ERROR if kind in _GRAVE else Level.WARN

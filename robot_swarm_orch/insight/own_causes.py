@@ -34,7 +34,8 @@ def _emergency(picture: Picture, report: Report) -> Cause:
     safety = limiter_word(picture, report)
     by = f' by {safety.detail}' if safety is not None and safety.detail else ''
     if not by or report.safety != Reason.EMERGENCY:
-        by = f' by {held[0].stop.source or "somebody"}' if held else ''
+        sources = dict.fromkeys(one.stop.source or 'somebody' for one in held)
+        by = f' by {", ".join(sources)}' if sources else ''
     whom = ' and '.join('of all robots' if fleet else 'of this robot' for fleet in sorted(scopes))
     commands = (picture.command('estop', '--release', *('--robot', report.robot) * (not fleet))
                 for fleet in sorted(scopes))

@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a client knows of the stops in a fleet, and who has confirmed a stop or a release."""
 
+from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from math import inf
 from typing import Any, Dict, Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.stops.relay import FRESH_S, PERIOD_S, Stops, StopState
-from robot_swarm_orch.stops.stop_set import stop_id
+from robot_swarm_orch.stops.stop_set import OVERFLOW, stop_id, STOPS_MAX
 from robot_swarm_orch.types import EmergencyStop, Report
 
 # A robot that reports a stop for this long without publishing its stops runs an older release [s].
@@ -58,6 +59,12 @@ def affecting(held: Iterable[HeldStop], robots: Iterable[str]) -> List[HeldStop]
     meant = set(robots)
     return [one for one in held
             if one.stop.is_fleet or '' in meant or not meant.isdisjoint(one.robots)]
+
+
+def summary(held: Iterable[HeldStop]) -> List[str]:
+    """Return a line for each stop, and one for all repeats of a stop."""
+    return [text + (f', {count} times: does its source still publish it?' if count > 2 else '')
+            for text, count in Counter(map(str, held)).items()]
 
 
 class StopOverview:
@@ -123,7 +130,8 @@ class StopOverview:
         stops = self._stops_of(robot, since_s)
         names = {stop_id(stop) for stop in stops or ()}
         if act.active and stops is not None:
-            return stop_id(act) in names
+            return stop_id(act) in names or len(stops) > STOPS_MAX and any(
+                stop.source == OVERFLOW and stop.is_fleet == act.is_fleet for stop in stops)
         if stops is not None and names.isdisjoint(act.ends or ()):
             return True
         if report is None:

@@ -11,7 +11,8 @@ A stop's id follows from its scope, source, reason and `seq`, or its publication
     it. It counts once, only if its `seq` is above all others of its source, and never when it
     comes from a publisher's history.
 -   Either kind ends only stops of its own scope: of the fleet, or of this robot.
--   A stop that is published again after its release is a new stop.
+-   A stop that is published again after its release is a new stop, as from a panel whose
+    numbers start anew.
 
 The set is bounded without letting a robot go. Of stops that differ only in their number, as from
 a panel that publishes while its button is pressed, the highest `REPEATS_MAX` stand for all.
@@ -22,7 +23,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from hashlib import blake2b
 import json
-from typing import Any, Dict, Iterable, Optional, Tuple
+from typing import Any, Dict, Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.types import EmergencyStop
 
@@ -112,27 +113,41 @@ class StopSet:
     def _add(self, act: EmergencyStop) -> bool:
         stop = EmergencyStop(act.source[:_SOURCE_MAX], act.seq, True, act.reason[:_REASON_MAX],
                              is_fleet=act.is_fleet, sent_ns=act.sent_ns)
-        if not act.is_replayed and 0 < self._ended.get(stop_id(stop), 0) < stop.sent_ns:
-            stop = replace(stop, seq=0)
+        if act.sent_ns and not act.is_replayed:
+            if self._is_from_restarted_source(stop):
+                stop = replace(stop, seq=0)
+        elif stop.seq and _id(stop.is_fleet, stop.source, stop.seq) in self._ended:
+            return False
         if self._knows(stop):
             return False
         self._note_number(stop)
         if len(self.stops) >= STOPS_MAX:
-            stop = replace(stop, source=OVERFLOW, reason=f'more than {STOPS_MAX} stops',
-                           seq=int(stop_id(stop)[-12:], 16))
+            stop = replace(stop, source=OVERFLOW, seq=0, reason=f'more than {STOPS_MAX} stops')
             if self._knows(stop):
                 return False
         self.stops[stop_id(stop)] = stop
-        repeats = [other for other in self.stops.values() if _kind(other) == _kind(stop)]
+        repeats = self._repeats_of(stop)
         if len(repeats) > REPEATS_MAX:
-            self._end([stop_id(min(repeats, key=_number))], 0)
+            self._end([stop_id(min(repeats, key=_number))],
+                      max(other.sent_ns for other in repeats))
         return True
+
+    def _is_from_restarted_source(self, stop: EmergencyStop) -> bool:
+        """Return whether a stop was published after its number had ended, or had been passed."""
+        name = stop_id(stop)
+        if name in self._ended:
+            return 0 < self._ended[name] < stop.sent_ns
+        repeats = self._repeats_of(stop)
+        return name not in self.stops and len(repeats) >= REPEATS_MAX and all(
+            _number(stop) < _number(other) and other.sent_ns < stop.sent_ns for other in repeats)
+
+    def _repeats_of(self, stop: EmergencyStop) -> List[EmergencyStop]:
+        return [other for other in self.stops.values() if _kind(other) == _kind(stop)]
 
     def _knows(self, stop: EmergencyStop) -> bool:
         """Return whether a stop is in force or over; one without number or time is never over."""
         name = stop_id(stop)
-        return name in self.stops or bool(_number(stop)) and (
-            name in self._ended or _id(stop.is_fleet, stop.source, stop.seq) in self._ended)
+        return name in self.stops or bool(_number(stop)) and name in self._ended
 
     def _end(self, names: Iterable[str], sent_ns: int) -> bool:
         new = [name for name in names if name in self.stops or name not in self._ended]

@@ -108,5 +108,5 @@ def test_the_stops_that_remain_are_listed(words, status, says, not_said, capsys)
 
 
 def test_a_release_of_a_stop_of_another_scope_is_rejected():
-    with pytest.raises(ConfigError, match='no stop of all robots'):
+    with pytest.raises(ConfigError, match='nothing was released: add r002'):
         stop('--release', '--only', OWN.stop_id, held=(FLEET, OWN))

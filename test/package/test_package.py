@@ -18,6 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MANIFEST = ElementTree.parse(ROOT / 'package.xml').getroot()
 # rosdep keys of the modules whose key is not simply their own name.
 ROSDEP_KEYS = {
+    'PIL': 'python3-pil',
     'cv2': 'python3-opencv', 'matplotlib': 'python3-matplotlib', 'msgpack': 'python3-msgpack',
     'numpy': 'python3-numpy', 'prometheus_client': 'python3-prometheus-client',
     'psutil': 'python3-psutil', 'scipy': 'python3-scipy', 'tf2_ros': 'tf2_ros_py',
@@ -28,7 +29,7 @@ ROSDEP_KEYS = {
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
 OPTIONAL = {'action_msgs', 'aio_pika', 'bond', 'cryptography', 'fastapi', 'httptools', 'jwt',
-            'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime', 'paho',
+            'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime', 'paho', 'pamqp',
             'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'ray', 'shtab',
             'starlette', 'uvicorn', 'websockets'}
 # How files that programs read are parsed, by the end of their names.

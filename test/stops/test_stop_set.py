@@ -83,6 +83,17 @@ def test_a_panel_that_uses_its_number_again_stops_again():
     assert sources(FLEET, release(FLEET), again, release(FLEET)) == ['shift leader']
 
 
+@pytest.mark.parametrize('is_released', [True, False])
+@pytest.mark.parametrize('seq', [1, 10, 20])
+def test_a_panel_that_restarts_after_a_long_press_stops_again(seq, is_released):
+    stops = after(*(stop('plc', number, sent_ns=NOW_NS + number) for number in range(2, 22)))
+    prepared = release(*stops.stops.values(), sent_ns=NOW_NS + 50)
+    again = stop('plc', seq, sent_ns=NOW_NS + 99)
+    for act in (prepared, again) if is_released else (again, prepared):
+        stops.apply(act)
+    assert bool(stops.stops) == (is_released or seq < 18)  # else it repeats one that is in force
+
+
 def test_one_number_with_two_reasons_is_two_stops():
     oil, smoke = stop('panel', reason='oil'), stop('panel', reason='smoke')
     assert list(after(oil, smoke, release(oil)).stops.values()) == [smoke]
@@ -108,7 +119,7 @@ def test_a_pressed_button_keeps_the_set_small_and_cannot_be_released():
 
 
 def test_stops_beyond_the_limit_still_hold_the_robot():
-    many = [stop(f'source {number}') for number in range(300)]
+    many = [stop(f'source {number}', sent_ns=NOW_NS + number) for number in range(300)]
     stops = after(*many)
     assert len(stops.stops) <= STOPS_MAX + REPEATS_MAX
     stops.apply(release(*many[:STOPS_MAX]))

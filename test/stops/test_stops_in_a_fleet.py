@@ -103,6 +103,15 @@ def test_a_robot_that_is_stopped_for_another_reason_does_not_confirm_a_stop(clus
     assert overview.confirms('r001', own, report, 0.5, 1.1)
 
 
+def test_a_stop_beyond_the_limit_is_confirmed():
+    latch, overview = StopLatch(), StopOverview()
+    for number in range(1, 100):
+        act = replace(STOP, reason=f'reason {number}', sent_ns=number)
+        latch.hear(act)
+        overview.receive(StopState(('r001',), latch.stops), 1.0)
+        assert overview.confirms('r001', act, None, 0.5, 1.0)
+
+
 def test_a_robot_of_an_older_release_confirms_by_its_reports_alone(cluster):
     overview = StopOverview()
     report = replace(cluster.robots['r001'].report, emergency_stop=True)
@@ -127,6 +136,7 @@ def test_a_stop_in_a_journal_of_format_1_becomes_the_robots_own(tmp_path):
     latch = StopLatch(journal.load().latch)
     assert not latch.hear(EmergencyStop('hall', 1, True, is_fleet=True, is_replayed=True))
     latch.hear(EmergencyStop('admin', 1, False, is_fleet=True))
+    assert StopLatch(journal.load().latch).hear(EmergencyStop('hall', 1, True, sent_ns=5))
     latch.keep(journal, 0.0)
     journal.close()
     journal = FileJournal(tmp_path / 'r1.journal')

@@ -22,7 +22,7 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.gateway.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
-from robot_swarm_orch.stops.overview import affecting, HeldStop
+from robot_swarm_orch.stops.overview import affecting, HeldStop, summary
 from robot_swarm_orch.stops.stop_set import is_fleet_id
 from robot_swarm_orch.types import EmergencyStop
 
@@ -113,6 +113,7 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
     """Say a stop or its release until robots obey; note what came of it; raise Problem."""
     if asked.robot and names.view() is not None:  # it needs no leader to stop a robot
         names.check_robot(asked.robot)
+    before = affecting(gate.port.last_stops(), [asked.robot])
     obeys = await gate.port.stop(EmergencyStop(
         caller.subject, int(gate.wall_clock() * 1e9), is_active,
         asked.reason or 'over the gateway', ends), asked.robot)
@@ -129,8 +130,10 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
         raise Problem('not-heard', f'{about}. It was sent, but robots cannot confirm it now. '
                       f'{PAUSED}', 1.0, obey=obey, missing=missing)
     if not any(does is not None for does in obeys.values()):
-        raise Problem('not-heard', f'{about}. It was said for a while, but no robot is heard: '
-                      'stop them by their own buttons', 1.0, obey=obey, missing=missing)
+        raise Problem('not-heard', f'{about}. It was sent for a while, but '
+                      + (f'{asked.robot} is not heard: ' if asked.robot else 'no robot is heard: ')
+                      + ('stop them by their own buttons' if is_active else 'release again when '
+                         'that has changed'), 1.0, obey=obey, missing=missing)
     if missing:
         silent = [robot for robot in missing if obeys[robot] is None]
         heard = [robot for robot in missing if robot not in silent]
@@ -140,7 +143,9 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
             + ': go and look, and ask again', 1.0, obey=obey, missing=missing)
     held = affecting(gate.port.last_stops(), [asked.robot])
     if held and not is_active:
-        about += f'. Still in force: {_listed([str(one) for one in held])}'
+        if {one.stop_id for one in before} <= {one.stop_id for one in held}:
+            about += '. Nothing was released'
+        about += f'. Still in force: {_listed(summary(held))}'
     return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about)
 
 

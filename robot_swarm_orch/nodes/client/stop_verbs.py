@@ -6,6 +6,7 @@ from argparse import Namespace
 import asyncio
 from datetime import datetime
 import json
+import sys
 from typing import Dict, List, Optional, Sequence, Set
 
 from robot_swarm_orch.client.port import FleetPort, Listener
@@ -16,7 +17,7 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on
 from robot_swarm_orch.nodes.client.probing import key_problem, online
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.spelling import meant
-from robot_swarm_orch.stops.overview import affecting, HeldStop, naming
+from robot_swarm_orch.stops.overview import affecting, HeldStop, naming, summary
 from robot_swarm_orch.types import EmergencyStop, FleetView, OrderStatus, Report
 
 # Mistyped names are looked up among the robots that have reported, after each such round [s].
@@ -103,8 +104,11 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
         status = 1
     else:
         status = _print_result(client, names, confirmed, 'released')
-    for one in remaining:
-        print(f'still in force: {_described(one)}; to end it: swarm estop --release'
+        if not (status or held):
+            print('no robot had listed a stop')
+    latest = {str(one): one for one in remaining}
+    for text, one in zip(summary(remaining), latest.values()):
+        print(f'still in force: {text}; to end it: swarm estop --release'
               + ''.join(f' {robot}' for robot in one.robots if not one.stop.is_fleet))
     if not names and any(one.ends for one in acts.values()) and port.view() is None:
         print('no coordinator leads: if the robots stay stopped once one does, release again')
@@ -131,6 +135,11 @@ def _current(client: FleetClient, options: Namespace, names: List[str]) -> List[
 def _chosen(held: List[HeldStop], only: Sequence[str], names: List[str]) -> List[HeldStop]:
     """Return the stops that `--only` names, or all without it; ConfigError for an unknown id."""
     known = {one.stop_id: one for one in held if any(map(one.is_of, names or ['']))}
+    for one in held:
+        if one.stop_id in only and one.stop_id not in known:
+            raise ConfigError(
+                f'--only {one.stop_id} is a {one}, so nothing was released: ' + (
+                    'name no robot' if one.stop.is_fleet else f'add {one.robots[0]}'))
     for name in only:
         if name not in known:
             raise ConfigError(
@@ -144,6 +153,8 @@ def _list(client: FleetClient, options: Namespace, names: List[str]) -> int:
     if not held and client.port.view() is None and not client.run(client.port.reports()):
         raise NoAnswer(f'no robot or leader of site {client.site_id} was heard, so its stops are '
                        f'unknown. {client.what_to_check()}')
+    if client.is_paused:
+        print(f'swarm: the stops of single robots may be missing. {PAUSED}', file=sys.stderr)
     if options.json:
         print(json.dumps([one.to_plain() for one in held], indent=2))
     else:
