@@ -49,7 +49,7 @@
     origins: []  # web pages that may call from a browser, as https://wms.example; others are refused
     hosts: []  # names and addresses by which clients may call; empty: any with keys_file, those of this machine without
     body_max_bytes: 1048576  # longest body of a request; 256 to 16777216
-    worker_memory_mb: 210  # memory of the worker processes that check site files and drafts, together; a file that needs more is rejected [MB]; 150 to 65536
+    worker_memory_mb: 185  # memory of the worker processes that check site files and drafts, together; a file that needs more is rejected [MB]; 150 to 65536
     worker_s: 30.0  # time that a worker may take to check one site file or draft [s]; 0.1 to 3600.0
     body_s: 5.0  # time for a body to arrive [s]; 0.05 to 600.0
     header_s: 5.0  # time for the head of a request to arrive [s]; 0.05 to 600.0

@@ -48,7 +48,7 @@ class GatewayConfig:
         'this machine without')
     body_max_bytes: int = param(1_048_576, 'longest body of a request', 256, 16_777_216)
     worker_memory_mb: int = param(
-        210, 'memory of the worker processes that check site files and drafts, together; a file '
+        185, 'memory of the worker processes that check site files and drafts, together; a file '
         'that needs more is rejected [MB]', 150, 65_536)
     worker_s: float = param(
         30.0, 'time that a worker may take to check one site file or draft [s]', 0.1, 3600.0)

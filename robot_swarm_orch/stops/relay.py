@@ -10,8 +10,9 @@ cannot release it. Robots publish nothing while they have no stops.
 
 from dataclasses import dataclass, replace
 from math import inf
-from typing import Dict, List, Mapping, Tuple
+from typing import Dict, List, Mapping, Set, Tuple
 
+from robot_swarm_orch.stops.stop_set import kind_of
 from robot_swarm_orch.types import EmergencyStop
 
 Stops = Tuple[EmergencyStop, ...]
@@ -25,7 +26,7 @@ FRESH_S = 3.5 * PERIOD_S
 # A changed state is published so many times in a row, since any one message may be lost.
 _COPIES = 3
 # A panel that repeats its stop changes the state in every tick. A large fleet must not flood the
-# network then, so messages beyond a burst are limited to a rate [1/s].
+# network then, so changes that are only repeats are limited to a burst and then a rate [1/s].
 _BURST, _RATE = 8.0 * _COPIES, 2.0
 
 
@@ -53,6 +54,11 @@ def relayed(state: StopState) -> Stops:
     return acts
 
 
+def _kinds(stops: Mapping[str, Stops]) -> Set[Tuple[str, bool, str, str]]:
+    """Return which stops robots have, without telling repeats apart."""
+    return {(robot, *kind_of(stop)) for robot, held in stops.items() for stop in held}
+
+
 class StopAnnouncer:
     """Decides when the robots of one process publish their stops."""
 
@@ -69,6 +75,8 @@ class StopAnnouncer:
             return []
         current = {**dict.fromkeys(self._stops, ()), **stopped}
         if current != self._stops:
+            if _kinds(current) != _kinds(self._stops):
+                self._budget = _BURST
             self._stops, self._copies = current, _COPIES
         since_s = now_s - self._sent_s
         budget = min(_BURST, self._budget + _RATE * since_s)

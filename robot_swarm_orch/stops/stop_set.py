@@ -59,7 +59,7 @@ def _number(stop: EmergencyStop) -> int:
     return stop.seq or stop.sent_ns
 
 
-def _kind(stop: EmergencyStop) -> Tuple[bool, str, str]:
+def kind_of(stop: EmergencyStop) -> Tuple[bool, str, str]:
     """Return what repeats of a stop have in common."""
     return stop.is_fleet, stop.source, stop.reason
 
@@ -142,7 +142,7 @@ class StopSet:
             _number(stop) < _number(other) and other.sent_ns < stop.sent_ns for other in repeats)
 
     def _repeats_of(self, stop: EmergencyStop) -> List[EmergencyStop]:
-        return [other for other in self.stops.values() if _kind(other) == _kind(stop)]
+        return [other for other in self.stops.values() if kind_of(other) == kind_of(stop)]
 
     def _knows(self, stop: EmergencyStop) -> bool:
         """Return whether a stop is in force or over; one without number or time is never over."""

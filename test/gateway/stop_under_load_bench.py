@@ -6,8 +6,8 @@ Measures how long /emergency-stop takes, and the gateway's memory, under the cos
     eval "$(./swarm env)"; python test/gateway/stop_under_load_bench.py
 
 It starts a coordinator, two simulated robots and a gateway with default limits, as processes on
-this machine. Another process sends the inputs, phase by phase. This one keeps stopping one robot
-and the whole fleet in turn, and sums the resident memory of the gateway and its workers.
+this machine. Another process sends the inputs, phase by phase. This one keeps stopping and releasing
+one robot and the whole fleet in turn, and sums the memory of the gateway and its workers (RSS).
 
 Three times are taken from the start of a request: until a DDS subscriber has the stop, which is
 the gateway's share, and until the HTTP answer for one robot and for the fleet, which waits for the
@@ -190,6 +190,8 @@ def measure(rig, pipe, phase, memory_mb, received):
             break
         for key, time_s in zip(('published', name), stop(rig, token, name, received)):
             took_s[key].append(time_s)
+        post(rig.ports[0], rig.token('supervisor', 'admin'), '/emergency-stop/release',
+             costly.body(STOPS[name]))
     print(f'{phase:11}{len(took_s["published"]):5}' + ''.join(
         f'{median(times):9.3f} /{max(times):6.3f}' for times in took_s.values()
     ) + f'{max(memory_mb):6.0f}   {pipe.recv()}', flush=True)

@@ -89,6 +89,8 @@ def test_a_pressed_button_does_not_flood_the_network():
     announcer, ticks = StopAnnouncer(), 600
     sent = [announcer.due(0.1 * tick, {'r1': (replace(STOP, seq=tick),)}) for tick in range(ticks)]
     assert sent[0] and sum(map(len, sent)) < ticks / 3
+    other = replace(STOP, source='gateway')
+    assert announcer.due(0.1 * ticks, {'r1': (STOP, other)}), 'a new stop does not wait'
     quiet = [announcer.due(100.0 + 0.1 * tick, {}) for tick in range(100)]
     assert quiet[0] == [StopState(('r1',), ())] and not any(quiet[3:])
 
