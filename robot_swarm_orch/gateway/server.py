@@ -228,7 +228,8 @@ class WebServer:
         sys.setswitchinterval(SWITCH_INTERVAL_S)
         self._thread.start()
         self._ready.wait(START_S)
-        if self._failure is not None:
+        # A failure after the start is for the caller's supervision, however soon it came.
+        if self._failure is not None and not getattr(self._server, 'started', False):
             raise self._failure
 
     def stop(self) -> None:

@@ -213,10 +213,10 @@ EMERGENCY_STOP = Topic(
     "it. 16 deep, so that one source cannot push out another's message.")
 ROBOT_STOPS = Topic(
     'robot_stops', FLEET + 'robot_stops', f'{OURS}/msg/StopState', 'robots -> everybody',
-    _best_effort(256),
+    _reliable(16),
     'The stops that robots keep: three times after a change, then each second while there are '
-    'any. Relays fleet stops without a leader, and tells clients what to name in a release.',
-    heard=_best_effort(1024))
+    'any. Relays fleet stops without a leader, and tells clients what to name in a release. '
+    'Received best effort, since it is repeated.', heard=_best_effort(1024))
 FLEET_STOPS = Topic(
     'fleet_stops', FLEET + 'fleet_stops', f'{OURS}/msg/StopState', 'coordinators -> everybody',
     _latched(1),

@@ -73,9 +73,7 @@ class LiveFleet(VirtualFleet):
 
     def send_stop(self, act, robot):
         """Say an act on the emergency stop to robots."""
-        for name in self.cluster.robots:
-            if robot in ('', name):
-                self.cluster.network.send(self.clock(), 'operator', name, ('stops', act), True)
+        self.cluster.stops.publish(self.clock(), act, robot)
 
     def send_control(self, control):
         """Pass a command to the simulator."""

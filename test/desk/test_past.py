@@ -53,7 +53,7 @@ def test_every_moment_of_twenty_minutes_is_found_by_the_slider(page):
 def test_the_slider_reaches_no_further_than_the_gateway_remembers(page):
     with ServedFleet(2) as served:
         open_desk(page, served)
-        page.wait_for_function('() => Number(desk.past.slider.min) < 0')
+        page.wait_for_function('() => Number(desk.past.slider.min) < -5')  # or replay ends at once
         # Frames come between two drawings, and the slider follows with the next: so draw, then ask
         assert page.evaluate(
             '() => { const { past } = desk; past.step(past.shownAt);'

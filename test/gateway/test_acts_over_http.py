@@ -203,12 +203,15 @@ def test_an_emergency_stop_needs_no_leader_and_says_who_obeys(rig):
     rig.fleet.cluster.run(1.0)
     one = rig.call('POST', '/emergency-stop/release', 'admin', json={'robot': first})
     assert (one.json()['obey'], one.json()['missing']) == ([first], [])
+    assert 'Nothing was released. Still in force: stop of all robots' in one.json()['text']
+    everybody = rig.call('POST', '/emergency-stop/release', 'admin')
+    assert (everybody.json()['obey'], everybody.json()['missing']) == ([first], [second])
     assert not rig.fleet.cluster.robots[first].report.emergency_stop
 
 
 def test_nobody_who_obeys_is_no_success(tmp_path):
     rig = GatewayRig(tmp_path, VirtualFleet(robots=1))
-    rig.fleet.want_reports = lambda wanted: None
+    rig.fleet.want_reports = rig.desk.hear_stop_states = lambda _: None
     answer = rig.call('POST', '/emergency-stop')
     assert (answer.status_code, problem_of(answer)) == (503, 'not-heard')
     rig.close()

@@ -209,9 +209,11 @@ def test_an_emergency_stop_of_one_robot_reaches_it_and_no_other(served):
     _, (one, other), client = served
     stopped = client.call(one, 'POST', '/emergency-stop', json={'robot': 'r001'})
     assert (stopped.status_code, stopped.json()['obey']) == (200, ['r001']), stopped.text
-    robots = client.call(other, 'GET', '/robots').json()['robots']
-    assert {told['robot']: told['emergency_stop'] for told in robots} == {
-        'r001': True, 'r002': False}
+    assert [told['robots'] for told in stopped.json()['stops'] if told['scope'] == 'robot'] == [
+        ['r001']]
+    client.until(other, '/robots', lambda answer: {
+        told['robot']: told['emergency_stop'] for told in answer.json()['robots']} == {
+        'r001': True, 'r002': False})
     released = client.call(other, 'POST', '/emergency-stop/release', 'admin',
                            json={'robot': 'r001'})
     assert (released.status_code, released.json()['obey']) == (200, ['r001']), released.text

@@ -160,8 +160,8 @@ topics:
   /fleet/ring/robot_stops:
     type: robot_swarm_orch/msg/StopState
     publishers:
-      /edge: best effort, volatile
-      /r101/edge: best effort, volatile
+      /edge: reliable, volatile
+      /r101/edge: reliable, volatile
     subscriptions:
       /coordinator_c1: best effort, volatile
       /edge: best effort, volatile
@@ -716,10 +716,10 @@ parameters:
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_report.publisher.reliability: string, default 'best_effort', read-only
-    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 16, read-only
     qos_overrides./fleet/ring/robot_stops.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_stops.publisher.history: string, default 'keep_last', read-only
-    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.depth: integer, default 1024, read-only
     qos_overrides./fleet/ring/robot_stops.subscription.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
@@ -958,10 +958,10 @@ parameters:
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_report.publisher.reliability: string, default 'best_effort', read-only
-    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.depth: integer, default 16, read-only
     qos_overrides./fleet/ring/robot_stops.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_stops.publisher.history: string, default 'keep_last', read-only
-    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides./fleet/ring/robot_stops.publisher.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.depth: integer, default 1024, read-only
     qos_overrides./fleet/ring/robot_stops.subscription.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
