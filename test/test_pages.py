@@ -21,7 +21,8 @@ SOURCES = [path for folder in ('robot_swarm_orch', 'launch', 'config', 'deploy',
            for path in sorted((ROOT / folder).rglob('*'))
            if path.suffix in ('.py', '.yaml', '.yml', '.msg', '.srv', '.rviz')
            and path != Path(__file__)]
-OTHERS_OPTIONS = {'--build-arg', '--user', '--break-system-packages', '--show-args'}
+OTHERS_OPTIONS = {'--build-arg', '--user', '--break-system-packages', '--show-args',
+                  '--times', '--keep-alive'}
 
 _FENCE = re.compile(r'(?ms)^```.*?^```')
 _LINK = re.compile(r'\]\(([^)\s]+)\)')

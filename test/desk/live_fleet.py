@@ -43,6 +43,7 @@ class LiveFleet(VirtualFleet):
     def attach(self, desk):
         """Hand what is heard to a desk."""
         self.desk = desk
+        self.cluster.stops.subscribe(lambda state: desk.hear_stop_states([state]))
 
     async def sleep(self, for_s):
         """Wait as this fleet's time goes."""
