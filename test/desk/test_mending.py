@@ -237,7 +237,7 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     expect(desk.locator('#note')).to_have_text('Settled')  # its next pick is in doubt too
 
 
-def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served):
+def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, monkeypatch):
     cluster = served.fleet.cluster
     served.until(lambda: is_at_rest(robot(served, DEAD).report))
     at = HALL.node_names[robot(served, DEAD).report.held[0]]
@@ -260,9 +260,16 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served):
     dialog.get_by_label('Place or node').fill(at)
     dialog.get_by_role('button', name='Enrol it').click()
     reads(desk, 'waits for its first order')
+    # The fleet runs on while the page is clicked, and the robot may soon wait behind another one.
+    reported, stepped = set(), cluster.judges.stepped
+
+    def note_report():
+        stepped()
+        report = robot(served, DEAD).report
+        reported.add((report.mode, report.safety))
+    monkeypatch.setattr(cluster.judges, 'stepped', note_report)
     press(desk, f'Let {DEAD} drive')
-    served.until(lambda: robot(served, DEAD).report.mode == Mode.AUTOMATIC
-                 and robot(served, DEAD).report.safety == Reason.NONE)
+    served.until(lambda: (Mode.AUTOMATIC, Reason.NONE) in reported)
 
 
 def test_two_fleets_under_one_name_are_told_and_stopped(desk, served):
