@@ -6,8 +6,8 @@ Measures how long /emergency-stop takes, and the gateway's memory, under the cos
     eval "$(./swarm env)"; python test/gateway/stop_under_load_bench.py
 
 It starts a coordinator, two simulated robots and a gateway with default limits, as processes on
-this machine. Another process sends the inputs, phase by phase. This one keeps stopping and releasing
-one robot and the whole fleet in turn, and sums the memory of the gateway and its workers (RSS).
+this machine. Another process sends the inputs, phase by phase. This one stops and releases one
+robot and the whole fleet in turn, and sums the resident memory of the gateway and its workers.
 
 Three times are taken from the start of a request: until a DDS subscriber has the stop, which is
 the gateway's share, and until the HTTP answer for one robot and for the fleet, which waits for the

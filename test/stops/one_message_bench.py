@@ -88,6 +88,7 @@ def main():
     for name, default in (('robots', 20), ('trials', 20), ('busy', 2)):
         parser.add_argument(f'--{name}', type=int, default=default)
     options, loops = parser.parse_args(), []
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the fleet is stopped
     with tempfile.TemporaryDirectory() as folder, running(StopFleet(
             Path(folder), options.robots, ('c1', 'c2', 'c3'), drawing=SITE)) as fleet:
         watcher = Watcher(fleet)
