@@ -84,7 +84,7 @@ class Radio(Protocol):
         """Call the leader with an act or a question; `hear_answer` gets the number back."""
 
     def send_stop(self, act, robot: str) -> None:
-        """Say an act on the emergency stop once."""
+        """Publish a stop or release once; `hear_stop_states` gets the confirmations."""
 
     def want_reports(self, wanted: bool) -> None:
         """Begin or end to hear robots' reports."""

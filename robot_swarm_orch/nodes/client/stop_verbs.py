@@ -51,6 +51,7 @@ def send_stop(client: FleetClient, options: Namespace) -> int:
     Raises NoAnswer when nobody even subscribes.
     """
     names = list(dict.fromkeys((*options.robot, *options.robots)))
+    # Callers of release 0.1 pass options without `only` and `list`.
     if getattr(options, 'only', ()) and not options.release:
         raise ConfigError('--only chooses the stops that --release ends: add --release')
     if getattr(options, 'list', False):
