@@ -25,9 +25,9 @@ def shared_files(folder, pattern):
 
 setup(
     name=NAME,
-    version='0.1.0',  # as in package.xml; catkin_prepare_release writes both
+    version='0.2.0',  # as in package.xml; catkin_prepare_release writes both
     packages=find_packages(str(ROOT), include=[NAME, f'{NAME}.*']),
-    package_data={NAME: ['models/*', 'desk/*.*', 'desk/editor/*']},
+    package_data={NAME: ['py.typed', 'models/*', 'desk/*.*', 'desk/editor/*']},
     data_files=[
         ('share/ament_index/resource_index/packages', [f'resource/{NAME}']),
         (f'share/{NAME}', ['package.xml']),
@@ -53,7 +53,7 @@ setup(
     zip_safe=False,
     maintainer='robot_swarm_orch contributors',
     maintainer_email='maintainers@robot-swarm-orch.invalid',
-    description='Fleets of mobile robots that elect their own head over DDS.',
+    description='Fault-tolerant fleet management for mobile robots on ROS 2.',
     license='Apache-2.0',
     entry_points={
         'console_scripts': [
@@ -63,7 +63,7 @@ setup(
             f'gateway_node = {NAME}.nodes.gateway_node:main',
             f'perception_node = {NAME}.nodes.perception_node:main',
             f'sim_node = {NAME}.nodes.sim_node:main',
-            f'swarm = {NAME}.start:main',
+            f'swarm = {NAME}.cli.start:main',
             f'vda5050_node = {NAME}.nodes.vda5050_node:main',
             f'vda5050_robot_node = {NAME}.nodes.vda5050_robot_node:main',
             f'viz_node = {NAME}.nodes.viz_node:main',

@@ -36,15 +36,15 @@ class SystemPackage:
 
 
 SYSTEM_PACKAGES = (
-    SystemPackage('chromium', ('test/desk',),
+    SystemPackage('chromium', ('test/desk', 'test/docs/test_site.py'),
                   (os.environ.get('CHROMIUM') or 'chromium', 'google-chrome')),
     SystemPackage('npm', ('test/desk', 'test/vda5050', 'test/gateway/test_generated_clients.py',
-                          'test/gateway/test_examples.py', 'test/site/test_curves.py'), ('npm',)),
+                          'test/gateway/test_examples.py', 'test/site/test_curves.py',
+                          'test/docs/test_site.py'), ('npm',)),
     SystemPackage('libosmesa6', ('test/perception', 'test/nodes/test_camera',
                                  'test/sim/test_bodies.py'), library='OSMesa'),
     SystemPackage('libreoffice-calc', ('test/sheets',), ('localc',)),
     SystemPackage('rabbitmq-server', ('test/gateway/test_broker',), ('rabbitmq-server',)),
-    SystemPackage('nats-server', ('test/gateway/test_broker',), ('nats-server',)),
     SystemPackage('nats-server', ('test/gateway/test_broker',), ('nats-server',)),
     SystemPackage('mosquitto', ('test/vda5050', 'test/doors', 'test/gateway/test_broker'),
                   ('mosquitto',)),

@@ -14,12 +14,13 @@ from importlib.util import find_spec
 import os
 from pathlib import Path
 import shutil
+import sys
 from typing import Dict, Iterable, List, Optional, Tuple
 
 from bootstrap.steps import run_steps, SetupError, Step
 from bootstrap.system_packages import find_program
 
-PIP, NPM, CONDA = 'pip', 'npm', 'micromamba'
+PIP, NPM, CONDA, SCRIPT = 'pip', 'npm', 'micromamba', 'bash'
 # Without a network, give up in seconds instead of minutes.
 IMPATIENT = {'PIP_RETRIES': '1', 'npm_config_fetch_retries': '1',
              'npm_config_fetch_timeout': '60000', 'npm_config_prefer_offline': 'true'}
@@ -43,13 +44,17 @@ class Tool:
 
 
 TOOLS = (
-    Tool('playwright', PIP, 150, ('test/desk',), ('requirements/browser.txt',)),
+    Tool('playwright', PIP, 150, ('test/desk', 'test/docs/test_site.py'),
+         ('requirements/browser.txt',)),
     Tool('desk', NPM, 50, ('test/desk',), ('.ci/desk', 'test/desk/tools/*')),
     Tool('clients', NPM, 150,
          ('test/gateway/test_generated_clients.py', 'test/gateway/test_examples.py'),
          ('.ci/clients', 'test/gateway/clients/package*.json', 'test/gateway/clients/*.txt')),
     Tool('vda5050', NPM, 10, ('test/vda5050',),
          ('.ci/vda5050', 'test/vda5050/bought/package*.json')),
+    Tool('docs', SCRIPT, 120, ('test/docs/test_site.py',), ('.ci/docs', 'requirements/docs.txt')),
+    Tool('mermaid', NPM, 10, ('test/docs/test_site.py',),
+         ('.ci/mermaid', 'docs/extensions/diagrams.py')),
     Tool('ray', PIP, 250,
          ('test/core/test_cluster.py', 'test/nodes/test_offload_over_dds.py',
           'test/sim/test_verify.py'), ('requirements/ray.txt',)),
@@ -97,9 +102,10 @@ class Toolbox:
             raise SetupError(f'{tool.name} needs {2 * tool.size_mb} MB of free disk')
         environment = {key: value for key, value in os.environ.items()
                        if not key.startswith(('PYTHON', 'VIRTUAL_ENV', '_ROS_WHEELS'))}
+        environment['SWARM_PYTHON'] = sys.executable
         self._stamp(tool).unlink(missing_ok=True)
         try:
-            run_steps([Step(f'test tool {tool.name} ({tool.size_mb} MB)', self._command(tool),
+            run_steps([Step(f'tool {tool.name} ({tool.size_mb} MB)', self._command(tool),
                             self.folder / f'{tool.name}.log', {**IMPATIENT, **environment},
                             shown_lines=3)])
         except SetupError:

@@ -10,13 +10,13 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
-    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)
     frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
     diagnostics: true  # speak on /diagnostics once a second; may be set while the node runs
-    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/security.md); empty: whoever reaches the network is believed
+    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/how_to/authentication.md); empty: whoever reaches the network is believed
     crash_dir: ''  # folder for reports of crashes; empty: crashes/ in data_dir, or none without that
     crash_dsn: ''  # address (DSN) of Sentry, or of who takes its envelopes, that gets them; empty: none
     # From where on a figure is a warning or an error in /diagnostics.
@@ -39,7 +39,7 @@
     enrol_count: 0  # robots that the first leader enrols at their starting places (simulation); 0 to 100000
     seed: -1  # seed of the random timeouts; -1: from the system; -1 to 4611686018427387904
     chronicle_age_s: 86400.0  # how long the event log beside the log keeps what happened, in time that the fleet was led [s]; 60.0 to 100000000.0
-    chronicle_mib: 4096  # how large the event log may grow [MiB]; docs/durability.md; 16 to 1073741824
+    chronicle_mib: 4096  # how large the event log may grow [MiB]; docs/concepts/consensus.md; 16 to 1073741824
     # How a coordinator elects, leases, decides and forgets.
     node_id: 'c1'  # id of this coordinator, one of `voters` unless it joins
     voters: ['c1', 'c2', 'c3']  # ids of the founding coordinators; later the log says who votes

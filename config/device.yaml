@@ -1,4 +1,4 @@
-# All parameters of the node that speaks for real doors; docs/devices.md, with their defaults.
+# All parameters of the node that speaks for real doors; docs/how_to/devices.md, with their defaults.
 # In a file for other nodes too, those below `device:` count for this kind alone.
 # Written by `python3 -m robot_swarm_orch.nodes.params config`.
 /**:
@@ -10,13 +10,13 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
-    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)
     frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
     diagnostics: true  # speak on /diagnostics once a second; may be set while the node runs
-    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/security.md); empty: whoever reaches the network is believed
+    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/how_to/authentication.md); empty: whoever reaches the network is believed
     crash_dir: ''  # folder for reports of crashes; empty: crashes/ in data_dir, or none without that
     crash_dsn: ''  # address (DSN) of Sentry, or of who takes its envelopes, that gets them; empty: none
     # From where on a figure is a warning or an error in /diagnostics.
@@ -35,5 +35,5 @@
     leaderless_warn_s: 1.0  # time without a known leader: a warning from here [s]; 0.0 to 600.0
     leaderless_error_s: 5.0  # the same: an error from here [s]; 0.0 to 600.0
     # Which doors a device node speaks for.
-    doors_file: ''  # table of doors: how each is asked and answers; docs/devices.md
+    doors_file: ''  # table of doors: how each is asked and answers; docs/how_to/devices.md
     look_s: 0.1  # how often it looks at them [s]; 0.02 to 1.0

@@ -1,4 +1,4 @@
-# All parameters of the gateway node, the fleet over HTTP; docs/gateway.md, with their defaults.
+# All parameters of the gateway node, the fleet over HTTP; docs/how_to/integrate.md, with their defaults.
 # In a file for other nodes too, those below `gateway:` count for this kind alone.
 # Written by `python3 -m robot_swarm_orch.nodes.params config`.
 /**:
@@ -10,13 +10,13 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
-    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)
     frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
     diagnostics: true  # speak on /diagnostics once a second; may be set while the node runs
-    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/security.md); empty: whoever reaches the network is believed
+    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/how_to/authentication.md); empty: whoever reaches the network is believed
     crash_dir: ''  # folder for reports of crashes; empty: crashes/ in data_dir, or none without that
     crash_dsn: ''  # address (DSN) of Sentry, or of who takes its envelopes, that gets them; empty: none
     # From where on a figure is a warning or an error in /diagnostics.
@@ -74,6 +74,6 @@
     desk: true  # serve the page at /desk/ from which people see and run the fleet
     history_s: 600.0  # how far the page can look back, and how long recording goes on after the last viewer has left [s]; 0: nothing is recorded; 0.0 to 86400.0
     record_always: true  # record the history and the heat map without viewers too; false saves CPU time, and is the default in simulated fleets
-    webhooks_file: ''  # who is sent events of orders by HTTP (docs/gateway.md); empty: nobody
+    webhooks_file: ''  # who is sent events of orders by HTTP (docs/how_to/integrate.md); empty: nobody
     webhooks_dir: ''  # folder that keeps how far each of them is, for when the gateway is started again
     demo_dir: ''  # folder through which the desk harms the fleet of `swarm demo`, which sets it; empty: this is no demo

@@ -1,4 +1,4 @@
-# All parameters of the node of a robot that obeys a master control by VDA 5050; docs/vda5050.md, with their defaults.
+# All parameters of the node of a robot that obeys a master control by VDA 5050; docs/how_to/vda5050.md, with their defaults.
 # In a file for other nodes too, those below `vda5050_robot:` count for this kind alone.
 # Written by `python3 -m robot_swarm_orch.nodes.params config`.
 /**:
@@ -10,13 +10,13 @@
     executor: 'single'  # rclpy's executor: single, multi or events
     nice: 0  # niceness of all threads: the higher, the more others go first; 0 to 19
     in_batches: false  # for simulations, cheaper but some milliseconds later: threads that wake wait for a core, and the robots of a process tick several at a time
-    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/simulation.md)
+    simulation_time: false  # for simulated fleets only: ticks, leases and timers follow the simulator's clock instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)
     frame_groups: []  # for simulated fleets only: the robots that share a process and exchange frames, as one text of ids with spaces for each process; empty: no frames
     metrics_port: 0  # port of the Prometheus endpoint of this process; 0: none; 0 to 65535
     metrics_address: '127.0.0.1'  # address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere
     log_format: 'text'  # text: warnings and errors, as ROS writes them; json: every event, a line each; may be set while the node runs
     diagnostics: true  # speak on /diagnostics once a second; may be set while the node runs
-    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/security.md); empty: whoever reaches the network is believed
+    fleet_keys: ''  # folder with the roster of the fleet and the key of this node: words are signed, and others do not count (docs/how_to/authentication.md); empty: whoever reaches the network is believed
     crash_dir: ''  # folder for reports of crashes; empty: crashes/ in data_dir, or none without that
     crash_dsn: ''  # address (DSN) of Sentry, or of who takes its envelopes, that gets them; empty: none
     # From where on a figure is a warning or an error in /diagnostics.
@@ -64,7 +64,7 @@
     base_frame: 'base_link'  # frame of the base; hosted robots: <robot>/<frame>
     odom_drift: 0.05  # error that odometry gathers per metre driven since the last pose; 0.0 to 1.0
     localisation_error_m: 0.05  # error of a map pose that says none itself: over TF, or with an empty covariance [m]; 0.0 to 10.0
-    driver: 'cmd_vel'  # what moves the robot: cmd_vel, nav2, or a driver of your own as package.module:Class; docs/my_robot.md
+    driver: 'cmd_vel'  # what moves the robot: cmd_vel, nav2, or a driver of your own as package.module:Class; docs/reference/robot_requirements.md
     nav2_controller_id: ''  # with driver nav2: one of Nav2's controller_plugins; empty: its only one
     nav2_goal_checker_id: ''  # with driver nav2: one of Nav2's goal_checker_plugins; empty: its only one
     nav2_progress_checker_id: ''  # with driver nav2: one of Nav2's progress_checker_plugins; empty: its only one

@@ -2,9 +2,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# One image for every kind of process of a fleet, and for `swarm`; docs/deployment.md. From the root
+# One image for every kind of process of a fleet, and for `swarm`; docs/how_to/deploy.md. From the root
 # of the sources:
-#   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.1.0 .
+#   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.2.0 .
 #
 # A tag may point to other bytes tomorrow. To build the same image again, name the digest, too:
 #   --build-arg PYTHON=python:3.12-slim-bookworm@sha256:...

@@ -1,4 +1,4 @@
-# Alert rules for a fleet of robot_swarm_orch; docs/observability.md says what to do about each.
+# Alert rules for a fleet of robot_swarm_orch; docs/how_to/monitor.md says what to do about each.
 groups:
   - name: fleet
     rules:

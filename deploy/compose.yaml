@@ -7,7 +7,7 @@ name: robot-swarm-demo
 
 services:
   fleet:
-    image: robot_swarm_orch:0.1.0
+    image: robot_swarm_orch:0.2.0
     pull_policy: build           # no registry has an image of this name
     build:
       context: ..

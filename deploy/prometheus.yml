@@ -1,5 +1,5 @@
 # Prometheus for a fleet of robot_swarm_orch. Copy it, and say where your processes are.
-# One endpoint a process: parameter `metrics_port` of every node, see docs/observability.md.
+# One endpoint a process: parameter `metrics_port` of every node, see docs/how_to/monitor.md.
 global:
   scrape_interval: 5s          # leases and elections are a matter of a second
   evaluation_interval: 5s      # of the rules below

@@ -1,4 +1,4 @@
-# Nav2's controller server for a robot whose edge node has `driver: nav2` (docs/my_robot.md): it
+# Nav2's controller server for a robot whose edge node has `driver: nav2` (docs/reference/robot_requirements.md): it
 # keeps to straight lines, turns on the spot, and stops within a few centimetres. For Jazzy.
 /**/controller_server:
   ros__parameters:

@@ -22,7 +22,7 @@ ARGUMENTS = {
     'driver': ('cmd_vel', 'what drives the robot: cmd_vel, the edge node itself; nav2, whose '
                'controller server follows what it is given; or package.module:Class'),
     'obeys': ('', 'MQTT broker of another master control: the robot obeys that by VDA 5050, '
-              'and no coordinators; docs/vda5050.md'),
+              'and no coordinators; docs/how_to/vda5050.md'),
     'data_dir': DATA_DIR,
 }
 

@@ -7,7 +7,7 @@ from robot_swarm_orch.nodes.launch_actions import (
     common_of, count_of, DATA_DIR, data_dir_of, described, files_of)
 
 ARGUMENTS = {
-    'vehicles_file': ('', 'file that says which vehicles there are; docs/vda5050.md shows one'),
+    'vehicles_file': ('', 'file that says which vehicles there are; docs/how_to/vda5050.md shows one'),
     'broker': ('127.0.0.1', 'name or address of the MQTT broker'),
     'broker_port': ('0', 'its port; 0: the usual one'),
     'data_dir': DATA_DIR,

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Consensus-backed orchestration of mobile robot fleets on ROS 2."""
 
-from robot_swarm_orch.interrupts import end_quietly
+from robot_swarm_orch.util.interrupts import end_quietly
 
 end_quietly()  # before any slow import
 

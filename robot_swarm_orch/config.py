@@ -13,7 +13,7 @@ from math import isfinite
 from typing import Any, Collection, Dict
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 DEFAULT_SITE = 'warehouse'
 """Id of the site that commands are about which name none: the demo's."""

@@ -1,10 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Modules that moved into a room of their own: programs written against release 0.1 still find them.
+Keeps the import paths and class names of earlier releases working.
 
-Python asks the finder only for what it found nowhere else. The old name gives the very module that
-the new one gives, with a DeprecationWarning, and can be run with `python -m`, too.
+An old path gives the same module object as the new one, with a DeprecationWarning, and can be run
+with `python -m`. A module that is imported by an old path also has its classes' old names.
 """
 
 from importlib import import_module
@@ -12,55 +12,322 @@ from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
 import sys
 from types import CodeType, MappingProxyType, ModuleType
-from typing import Any, cast, Mapping, Optional, Sequence
+from typing import Dict, Iterator, Mapping, Optional, Sequence, Tuple
 import warnings
 
 PACKAGE = 'robot_swarm_orch'
-_ROOMS = {
-    'coordinator.state': 'bars commands ended events fleet_state frozen keeper legs order_acts '
-                         'operating order_book pauses records saga saga_diagram slots',
-    'coordinator.right_of_way': 'advice areas pushing traffic units untangling wish',
-    'coordinator.assignment': 'allocation backlog bid_book charging drop_places energy '
-                              'handing_over least_cost market parking preemption strategies '
-                              'tasking',
-    'coordinator.event_log': 'chronicle chronicle_file chronicle_writer notes replay wording',
-    'edge.free_zones': 'avoidance company fence free_floor free_gate free_ways neighbours orca',
-    'edge.routes': 'advice planning route_search way_finder',
-    'sim.judges': 'battery_checks checks linearizability load_checks log_checks panel '
-                  'strict_panel word_checks zone_checks',
-    'sim.hardware': 'bodies cameras lane_samples mujoco_bodies mujoco_model obstacles payload '
-                    'physics scanner',
-    'nodes.messages': 'bid_wire camera_wire cdr operation_wire order_wire report_glance '
-                      'robot_wire viz_wire wire wire_checks',
-    'nodes.process': 'endpoints latch_keeper lifecycle pacing pulse refusals',
-    'nodes.robot': 'hosted_robot lane_camera pose_sources robot_health zones',
-    'nodes.coordinator': 'front_desk reading_desk scribe',
-    'nodes.client': 'coordinator_verbs fleet_client fleet_verbs insight_verbs '
-                    'log_client lookout mcap_export order_verbs way_verbs',
-    'nodes.trials': 'consensus_bench demo_client gateway_bench gateway_kill_bench '
-                    'gateway_moving_bench gateway_rig late_words overload_bench perception_bench '
-                    'shard_bench swarm_group',
-    'nodes.simulation': 'camera_feed truth_file',
-    'gateway.door': 'gate keys limits shield strict_json tokens',
-    'gateway.routes': 'acts openapi orders sights stops streams',
-    '.bringup': 'shards supervisor tether',
+_PACKAGES = {
+    'bench': 'evaluation.bench',
+    'demo': 'evaluation.demo',
+    'doors': 'devices',
+    'edge.sight': 'perception.onboard',
+    'gateway.door': 'gateway.middleware',
+    'nodes.doors': 'devices',
+    'nodes.trials': 'evaluation.trials',
+    'sim.judges': 'sim.checkers',
+    'studio': 'site_editor',
+    'trust': 'security',
+}
+# (old package, new package): the modules that moved, as `name` or `old_name=new_name`.
+_MODULES = {
+    ('', 'bringup'): 'shards supervisor tether',
+    ('', 'cli'): 'start',
+    ('', 'cli.administer'): 'backup',
+    ('', 'domain'):
+        'acts=operator_commands bids figures=report_fields kinds=node_kinds loads orders '
+        'refusals=error_codes repeats=recurrence wishes=fault_requests work=action_parameters',
+    ('', 'perception'): 'onnx_runtime rollout=model_rollout',
+    ('', 'security'): 'signatures=file_signatures',
+    ('', 'util'):
+        'breaker clocks=clock_skew cluster=ray_pool codec compiled installing=missing_packages '
+        'metrics plotting spelling text_files values=fast_dataclass workshop=background_jobs '
+        'yaml_files',
+    ('bench', 'evaluation.bench'): 'figures group=subjects slowed text',
+    ('bench', 'evaluation.bench.driving'):
+        'allocation avoidance contacts free_zone ledger pibt_run route rvo_scene site_change '
+        'tracks traffic traffic_peers traffic_plots traffic_report traffic_run',
+    ('bench', 'evaluation.bench.services'):
+        'audience bridge brokers consensus desk=web_ui etcd gateway gateway_kill gateway_moving '
+        'letterbox=webhook_receivers listeners orders_memory overload recorded_fleet '
+        'seals=authentication snapshot_pause vda5050 year=report_storage',
+    ('cli', 'cli.administer'): 'coordinators gateway keys models shards',
+    ('cli', 'cli.monitor'): 'insight log replay report',
+    ('cli', 'cli.operate'):
+        'acts alarm at_once=bulk_commands files=order_import fleet loads orders',
+    ('cli', 'cli.simulate'): 'bench bench_driving bench_services demo gazebo verify',
+    ('cli', 'cli.sites'): 'map_editor maps site',
+    ('client', 'client'):
+        'at_once=bulk_commands reign=current_leader repeating=retries rows=order_sequences '
+        'words=bulk_summaries',
+    ('coordinator', 'coordinator'):
+        'asking=device_polling changing=site_changes commanding=robot_commands '
+        'group_acts=order_group_commands panels=fire_panels parts=context',
+    ('coordinator', 'coordinator.assignment'):
+        'allocation backlog bid_book charging drop_places energy handing_over least_cost market '
+        'parking preemption strategies tasking',
+    ('coordinator', 'coordinator.event_log'):
+        'chronicle chronicle_file chronicle_writer notes replay wording',
+    ('coordinator', 'coordinator.replication'): 'disk_watch group presence restore snapshots',
+    ('coordinator', 'coordinator.right_of_way'):
+        'advice areas pushing traffic units untangling wish=reservation_request',
+    ('coordinator', 'coordinator.state'):
+        'bars commands ended=ended_orders events fleet_state frozen keeper legs operating '
+        'order_acts order_book pauses records saga saga_diagram slots',
+    ('coordinator.assignment', 'coordinator.assignment'): 'later=scheduled_orders',
+    ('coordinator.event_log', 'coordinator.event_log'):
+        'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
+    ('coordinator.right_of_way', 'coordinator.right_of_way'):
+        'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
+        'reach=reachability rings=deadlock_prevention street_loads=congestion survey=next_units '
+        'ways=planned_routes wish=reservation_request',
+    ('coordinator.state', 'coordinator.state'):
+        'ended=ended_orders memory=id_retention robot_acts=robot_events ties=order_dependencies '
+        'versions=site_versions',
+    ('demo', 'evaluation.demo'):
+        'capacity chaos evidence fault_judges faults history keys main namespaces observation '
+        'operator options orders page plot progress report run staging text timeline truth',
+    ('doors', 'devices'): 'panels=fire_panels settings table=device_table',
+    ('edge', 'domain'): 'kinematics',
+    ('edge', 'edge'):
+        'allegiance=cluster_binding atlas=site_versions people=people_slowdown seams=plugins',
+    ('edge', 'edge.control'):
+        'gear=driving_direction guide=driver_limits motion path_guide=controller_path',
+    ('edge', 'edge.free_zones'):
+        'avoidance company fence free_floor free_gate free_ways neighbours orca',
+    ('edge', 'edge.monitors'): 'beams=laser_faults pose_gate still_odometry=frozen_odometry',
+    ('edge', 'edge.reservation'):
+        'authority doorways following=moving_block holding=reserved_nodes lease '
+        'vows=clearance_guarantees',
+    ('edge', 'edge.routes'): 'advice way_finder',
+    ('edge', 'edge.track'):
+        'base=track_geometry corners levels locating=nearest_node roadmap '
+        'round_track=rounded_track whereabouts=roadmap_position',
+    ('edge', 'perception.onboard'): 'perception',
+    ('edge', 'routing'): 'bends=corner_curves floor_news=obstacle_reports planning route_search',
+    ('edge', 'stops'): 'stop_latch',
+    ('edge.routes', 'routing'):
+        'forecast look_ahead meetings=encounter_costs planning route_search',
+    ('edge.sight', 'perception.onboard'):
+        'crop detector effort=cpu_budget frames=frozen_images ground=ground_projection '
+        'heads=output_decoding labels ladder=model_fallback lane_guard letterbox offload_rules '
+        'options second_look=offload_client successor=model_swap',
+    ('gateway', 'client'): 'desk port',
+    ('gateway', 'gateway'):
+        'drawing_board=editor_server film=frame_producer floor=site_map hand_in=order_submission '
+        'heat=wait_heatmap recall=fleet_history sheet=static_content studio=site_workers',
+    ('gateway', 'gateway.middleware'): 'gate keys limits shield strict_json tokens',
+    ('gateway', 'gateway.routes'): 'acts openapi orders sights stops streams',
+    ('gateway', 'gateway.schemas'):
+        'given given_orders=order_requests told told_loads=load_responses '
+        'told_orders=order_responses',
+    ('gateway.door', 'gateway.middleware'): 'gate keys limits shield strict_json tokens',
+    ('gateway.routes', 'gateway.routes'):
+        'at_once=bulk_commands demo=fault_injection drafts=site_editor groups=order_groups '
+        'page=web_ui',
+    ('gateway.webhooks', 'gateway.sinks'): 'amqp_sink mqtt_sink nats_sink otlp_sink',
+    ('gateway.webhooks', 'gateway.webhooks'):
+        'couriers=delivery letters=event_messages place_file=position_file reporter=telemetry '
+        'sender=http_client',
+    ('insight', 'insight'): 'advice=remedies own_causes=robot_causes way_causes=route_causes',
+    ('maps', 'maps'):
+        'lanes=lane_extraction mending=graph_repair strangers=unsupported_formats '
+        'unheld=dropped_attributes',
+    ('nodes', 'cli.verbs'):
+        'coordinator_verbs fleet_verbs insight_verbs log_client mcap_export order_verbs '
+        'way_verbs',
+    ('nodes', 'evaluation.trials'):
+        'consensus_bench demo_client gateway_bench gateway_kill_bench gateway_moving_bench '
+        'gateway_rig late_words overload_bench perception_bench shard_bench swarm_group',
+    ('nodes', 'nodes'): 'judging=launch_checks',
+    ('nodes', 'nodes.client'): 'fleet_client gateway_radio=radio lookout',
+    ('nodes', 'nodes.coordinator'): 'front_desk reading_desk scribe',
+    ('nodes', 'nodes.messages'):
+        'bid_wire camera_wire operation_wire order_wire robot_wire viz_wire wire wire_checks',
+    ('nodes', 'nodes.messages.packed'): 'cdr report_glance',
+    ('nodes', 'nodes.process'): 'endpoints latch_keeper lifecycle pacing pulse refusals',
+    ('nodes', 'nodes.robot'): 'hosted_robot lane_camera pose_sources robot_health zones',
+    ('nodes', 'nodes.simulation'): 'camera_feed truth_file',
+    ('nodes.client', 'cli.verbs'):
+        'chaos_verbs coordinator_verbs fleet_verbs group_verbs insight_verbs load_verbs '
+        'log_client mcap_export model_verbs order_verbs part_verbs=bulk_verbs report_client '
+        'site_verbs way_verbs',
+    ('nodes.client', 'nodes.client'): 'explainer=wait_reasons',
+    ('nodes.coordinator', 'nodes.coordinator'):
+        'floor_watch=obstacle_cache group_desk=order_group_service kept_site=stored_site '
+        'load_desk=load_service order_door=order_topics report_desk=report_service '
+        'robot_talk=robot_topics',
+    ('nodes.doors', 'devices'): 'link=driver modbus=modbus_driver mqtt=mqtt_driver',
+    ('nodes.messages', 'nodes.messages'):
+        'floor_wire=obstacle_wire look_wire=offload_wire view_wire=fleet_status_wire '
+        'work_wire=action_parameter_wire',
+    ('nodes.messages', 'nodes.messages.packed'):
+        'cdr envelopes=raft_bytes flat order_bytes report_glance',
+    ('nodes.process', 'nodes.process'):
+        'aftermath=crash_reports ends=polled_endpoints glance=ready_subscriptions '
+        'seal_rules=authentication_rules sealing=signed_endpoints',
+    ('nodes.robot', 'nodes.process'): 'latch_keeper',
+    ('nodes.robot', 'nodes.robot'):
+        'drivers=plugin_loader fleet_ears=fleet_subscriptions model_keeper=model_manager '
+        'rivals=competing_publishers wiring=connection_checks',
+    ('nodes.trials', 'evaluation.trials'):
+        'bridge_bench consensus_bench demo_client gateway_bench gateway_kill_bench '
+        'gateway_moving_bench gateway_rig late_words offload_bench offload_rig overload_bench '
+        'perception_bench shard_bench swarm_group vda5050_bench',
+    ('nodes.vda5050', 'devices'): 'broker=mqtt_client',
+    ('perception', 'perception'): 'loading=model_loading',
+    ('perception', 'perception.offload'):
+        'crew=workers eye=inference placing=scheduler ray_crew=ray_workers settings',
+    ('sim', 'sim'): 'bought=third_party_vehicles tryout=site_trial',
+    ('sim', 'sim.checkers'):
+        'battery_checks checks linearizability load_checks log_checks panel strict_panel '
+        'word_checks zone_checks',
+    ('sim', 'sim.hardware'):
+        'bodies cameras lane_samples mujoco_bodies mujoco_model obstacles payload physics '
+        'scanner',
+    ('sim', 'sim.verification'): 'customers faults injector links site_edits trial verify',
+    ('sim.hardware', 'sim.hardware'):
+        'floor_judge=detector_evaluation panels=fire_panels stage=scene_shapes '
+        'streets=scene_placement',
+    ('sim.judges', 'sim.checkers'):
+        'battery_checks checks door_checks linearizability load_checks log_checks panel '
+        'strict_panel turn_checks=sequence_checks word_checks zone_checks',
+    ('site', 'site'): 'escape=escape_routes parts=named_areas rooms=two_way_areas',
+    ('studio', 'site_editor'): '__main__',
+    ('trust', 'security'):
+        'authority=key_authority key_files keys ring=keyring roster seals=message_authentication',
+    ('vda5050', 'vda5050'):
+        'acts=instant_actions ears=state_tracker errand=active_order handling=load_actions '
+        'hands=payload_client letters=message_writer obeying=vehicle_agent reading=json_fields '
+        'released=released_base robot_words=state_messages',
+}
+# By the module's new path.
+_CLASSES = {
+    'client.current_leader': 'Reign=CurrentLeader',
+    'coordinator.assignment.scheduled_orders': 'Later=ScheduledOrders',
+    'coordinator.context': 'Parts=Context',
+    'coordinator.device_polling': 'Asking=DevicePolling',
+    'coordinator.event_log.hourly_aggregation': 'HourFold=HourlySums',
+    'coordinator.event_log.order_search': 'NamedOrders=OrderFinder',
+    'coordinator.event_log.report_store': 'Hours=ReportStore HoursWriter=ReportWriter',
+    'coordinator.fire_panels': 'Panels=FirePanels',
+    'coordinator.order_group_commands': 'GroupActs=GroupCommands',
+    'coordinator.right_of_way.congestion': 'StreetLoads=Congestion',
+    'coordinator.right_of_way.deadlock_prevention': 'Rings=WaitCycles',
+    'coordinator.right_of_way.grant_rule': 'Hindrances=GrantRule',
+    'coordinator.right_of_way.manual_mode': 'ByHand=ManualMode',
+    'coordinator.right_of_way.next_holders': 'Heirs=NextHolders',
+    'coordinator.right_of_way.next_units': 'Survey=NextUnits',
+    'coordinator.right_of_way.planned_routes': 'WayBook=PlannedRoutes',
+    'coordinator.right_of_way.reachability': 'Reach=Reachability',
+    'coordinator.right_of_way.reservation_request': 'Wish=ReservationRequest',
+    'coordinator.right_of_way.restrictions': 'Limits=Restrictions',
+    'coordinator.robot_commands': 'Commanding=RobotCommands',
+    'coordinator.site_changes': 'Changing=SiteChanges',
+    'coordinator.state.id_retention': 'OrderMemory=IdRetention',
+    'coordinator.state.order_dependencies': 'Ties=Dependencies',
+    'devices.device_table': 'Table=DeviceTable Said=DeviceSignal',
+    'devices.driver': 'Link=Driver',
+    'devices.modbus_driver': 'ModbusLink=ModbusDriver',
+    'devices.mqtt_client': 'Broker=MqttClient Heard=Received',
+    'devices.mqtt_driver': 'MqttLink=MqttDriver',
+    'domain.fault_requests': 'Wishes=FaultRequests',
+    'domain.node_kinds': 'Kind=NodeKind',
+    'edge.cluster_binding': 'Allegiance=ClusterBinding',
+    'edge.control.controller_path': 'PathGuide=ControllerPath Words=PathUpdate',
+    'edge.control.driver_limits': 'Guide=DriverLimits',
+    'edge.control.driving_direction': 'Gear=DrivingDirection',
+    'edge.monitors.frozen_odometry': 'StillOdometry=FrozenOdometry',
+    'edge.monitors.laser_faults': 'FrostWatch=FrozenScanMonitor',
+    'edge.people_slowdown': 'PeopleWatch=PeopleSlowdown',
+    'edge.reservation.clearance_guarantees': 'Vows=ClearanceGuarantees',
+    'edge.reservation.moving_block': 'Following=MovingBlock',
+    'edge.reservation.reserved_nodes': 'Holding=ReservedNodes',
+    'edge.site_versions': 'Chart=SiteVersion Charts=VersionCache Atlas=SiteVersions',
+    'edge.track.roadmap_position': 'Whereabouts=RoadmapPosition',
+    'evaluation.bench.services.webhook_receivers': 'Letterbox=WebhookReceivers',
+    'gateway.editor_server': 'DrawingBoard=EditorServer',
+    'gateway.frame_producer': 'Film=FrameProducer',
+    'gateway.site_workers': 'Studio=SiteWorkers',
+    'gateway.static_content': 'Sheet=StaticContent',
+    'gateway.wait_heatmap': 'Heat=Heatmap',
+    'gateway.webhooks.delivery': 'Courier=Delivery Couriers=Deliveries Standing=DeliveryStatus',
+    'gateway.webhooks.event_messages': 'Letter=EventMessage',
+    'gateway.webhooks.http_client': 'Sender=HttpClient',
+    'gateway.webhooks.position_file': 'Place=Position PlaceFile=PositionFile',
+    'maps.dropped_attributes': 'Unheld=DroppedAttributes',
+    'nodes.coordinator.load_service': 'LoadDesk=LoadService',
+    'nodes.coordinator.obstacle_cache': 'FloorWatch=ObstacleCache',
+    'nodes.coordinator.order_topics': 'OrderDoor=OrderTopics',
+    'nodes.coordinator.report_service': 'ReportDesk=ReportService',
+    'nodes.coordinator.robot_topics': 'RobotTalk=RobotTopics',
+    'nodes.coordinator.stored_site': 'KeptSite=StoredSite',
+    'nodes.process.crash_reports': 'Aftermath=CrashReports',
+    'nodes.process.ready_subscriptions': 'Glance=ReadySubscriptions',
+    'nodes.process.signed_endpoints':
+        'SealedOutlet=SignedOutlet SealedInbox=SignedInbox SealedCaller=SignedCaller '
+        'SealedDesk=SignedServer',
+    'nodes.robot.competing_publishers': 'Rivals=CompetingPublishers',
+    'nodes.robot.connection_checks': 'Wiring=ConnectionChecks',
+    'nodes.robot.fleet_subscriptions': 'FleetEars=FleetSubscriptions',
+    'nodes.robot.model_manager': 'ModelKeeper=ModelManager',
+    'perception.offload.inference': 'Eye=Inference Look=InferenceJob',
+    'perception.offload.ray_workers': 'RayCrew=RayWorkers',
+    'perception.offload.scheduler': 'Placing=Scheduler',
+    'perception.offload.workers': 'Crew=Workers OwnWork=LocalWorker',
+    'perception.onboard.cpu_budget': 'Effort=CpuBudget',
+    'perception.onboard.frozen_images': 'Frost=FrozenImages',
+    'perception.onboard.model_fallback': 'Ladder=ModelFallback',
+    'perception.onboard.model_swap': 'Successor=ModelSwap Terms=SwapCriteria',
+    'perception.onboard.offload_client': 'SecondLook=OffloadClient Question=OffloadRequest',
+    'perception.onboard.output_decoding': 'Head=OutputDecoder',
+    'routing.encounter_costs': 'Meetings=EncounterCosts',
+    'routing.obstacle_reports': 'Board=ObstacleBoard Notebook=OwnObstacles',
+    'security.key_authority': 'Authority=KeyAuthority',
+    'security.keyring': 'Ring=Keyring',
+    'security.message_authentication': 'Sealer=Signer Opener=Verifier',
+    'sim.checkers.door_checks': 'DoorJudge=DoorChecker LiftJudge=LiftChecker',
+    'sim.checkers.sequence_checks': 'TurnJudge=SequenceChecker',
+    'sim.third_party_vehicles': 'Bought=ThirdParty',
+    'util.background_jobs': 'Workshop=BackgroundJobs',
+    'vda5050.active_order': 'Errand=ActiveOrder',
+    'vda5050.instant_actions': 'Acts=InstantActions',
+    'vda5050.load_actions': 'Handling=LoadActions',
+    'vda5050.message_writer': 'Letter=MqttMessage Scribe=MessageWriter',
+    'vda5050.payload_client': 'Hands=PayloadClient',
+    'vda5050.state_tracker': 'Ears=StateTracker',
+    'vda5050.vehicle_agent': 'ObeyingAgent=VehicleAgent',
 }
 
-_TO_OTHER_PARTS = {'gateway.port': 'client.port', 'gateway.desk': 'client.desk',
-                   'nodes.gateway_radio': 'nodes.client.radio',
-                   'nodes.robot.latch_keeper': 'nodes.process.latch_keeper'}
+
+def _pairs(names: str) -> Iterator[Tuple[str, str]]:
+    """Yield the old and the new name of each entry of a table row."""
+    for entry in names.split():
+        old, _, new = entry.partition('=')
+        yield old, new or old
+
+
+def _path(*parts: str) -> str:
+    return '.'.join(filter(None, (PACKAGE, *parts)))
+
 
 MOVED: Mapping[str, str] = MappingProxyType({
-    **{'.'.join(filter(None, (PACKAGE, room.rpartition('.')[0], name))):
-       f'{PACKAGE}.{room.lstrip(".")}.{name}'
-       for room, names in _ROOMS.items() for name in names.split()},
-    **{f'{PACKAGE}.{old}': f'{PACKAGE}.{new}' for old, new in _TO_OTHER_PARTS.items()}})
-"""Where each module of an earlier release is now, by its old name."""
+    **{_path(old): _path(new) for old, new in _PACKAGES.items()},
+    **{_path(source, old): _path(target, new)
+       for (source, target), names in _MODULES.items() for old, new in _pairs(names)}})
+"""Where each module of an earlier release is now, by its old path."""
+
+
+def keep_old_class_names(namespace: Dict[str, object]) -> None:
+    """Give the renamed classes among a module's globals their old names too."""
+    for module, names in _CLASSES.items():
+        for old, new in _pairs(names):
+            if getattr(namespace.get(new), '__module__', None) == _path(module):
+                namespace.setdefault(old, namespace[new])
 
 
 class Forwarder:
     """
-    Finds and loads the modules of MOVED by their old names.
+    Finds and loads the modules of MOVED by their old paths.
 
     Without a base class: importlib.abc would add a tenth to the start of Python.
     """
@@ -68,13 +335,17 @@ class Forwarder:
     def find_spec(self, fullname: str, path: Optional[Sequence[str]] = None,
                   target: Optional[ModuleType] = None) -> Optional[ModuleSpec]:
         """Return how to load a module that moved; None for any other."""
-        return ModuleSpec(fullname, cast(Any, self)) if fullname in MOVED else None
+        if fullname not in MOVED:
+            return None
+        return ModuleSpec(fullname, self,  # type: ignore[arg-type]
+                          is_package=fullname.removeprefix(f'{PACKAGE}.') in _PACKAGES)
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
-        """Return the module itself, no copy: its classes and settings are one."""
+        """Return the module itself, no copy: both paths share its classes and settings."""
         name = MOVED[spec.name]
         warnings.warn(f'{spec.name} is now {name}', DeprecationWarning, stacklevel=2)
         module = import_module(name)
+        keep_old_class_names(vars(module))
         spec.loader_state = module.__spec__
         return module
 
@@ -82,15 +353,30 @@ class Forwarder:
         """Give the module back its own spec, in whose place the import system put ours."""
         spec = module.__spec__
         module.__spec__ = spec.loader_state if spec is not None else None
+        if hasattr(module, '__path__') and spec is not None:
+            _forward_attributes(module)
 
     def get_code(self, fullname: str) -> Optional[CodeType]:
         """Return a module's code, for `python -m`."""
         spec = find_spec(MOVED[fullname])
-        loader: Any = spec.loader if spec is not None else None
-        return loader.get_code(MOVED[fullname]) if loader is not None else None
+        get_code = getattr(spec and spec.loader, 'get_code', None)
+        return get_code(MOVED[fullname]) if get_code is not None else None
+
+
+def _forward_attributes(package: ModuleType) -> None:
+    """Make `from old_package import old_module` work: Python asks the new package for it."""
+    old_packages = [old for old in MOVED if MOVED[old] == package.__name__]
+
+    def old_module(name: str) -> ModuleType:
+        for old in old_packages:
+            if f'{old}.{name}' in MOVED:
+                return import_module(f'{old}.{name}')
+        raise AttributeError(f'module {package.__name__!r} has no attribute {name!r}')
+    vars(package)['__getattr__'] = old_module
 
 
 def forward() -> None:
-    """Let old names be found from now on."""
+    """Let old paths be found from now on."""
+    # First: behind Python's own finder, a module of a moved package would be loaded twice.
     if not any(isinstance(finder, Forwarder) for finder in sys.meta_path):
-        sys.meta_path.append(Forwarder())
+        sys.meta_path.insert(0, Forwarder())

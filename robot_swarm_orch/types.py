@@ -17,14 +17,14 @@ from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import Any, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.acts import (  # noqa: F401: operators' acts are values like the others
+from robot_swarm_orch.domain.action_parameters import Parameters
+from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values like the others
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
     GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Nodes, Pause, Settlement, SiteChange,
     SlotWord, Stranding, Takeover, Together, Unloading)
-from robot_swarm_orch.orders import (  # noqa: F401: and so are orders
+from robot_swarm_orch.domain.orders import (  # noqa: F401: and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
-from robot_swarm_orch.values import quick
-from robot_swarm_orch.work import Parameters
+from robot_swarm_orch.util.fast_dataclass import quick
 
 COUNTER_BITS = 32
 COUNTER_MASK = (1 << COUNTER_BITS) - 1
@@ -339,7 +339,8 @@ class Command:
     """
     One step for one robot; `seq` is the robot's own command sequence, from 1.
 
-    action_name: of an ACT. parameters: what the order says about the step (`work.py`).
+    action_name: of an ACT. parameters: what the order says about the step
+    (`domain/action_parameters.py`).
     """
 
     robot: str

@@ -40,7 +40,7 @@ def test_new_source_has_types_that_are_true():
 
 @pytest.mark.parametrize('code, named', [
     ('def half(number): return number / 2', 'no-untyped-def'),
-    ('from robot_swarm_orch.spelling import is_id\nis_id(7)', 'arg-type')])
+    ('from robot_swarm_orch.util.spelling import is_id\nis_id(7)', 'arg-type')])
 def test_source_without_types_or_with_wrong_ones_is_noticed(tmp_path, code, named):
     """The judge can fail."""
     (tmp_path / 'new.py').write_text(code)

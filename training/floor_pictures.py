@@ -7,7 +7,7 @@ from typing import List, Optional, Tuple
 
 from drawing import in_parts
 import numpy as np
-from robot_swarm_orch.edge.sight.letterbox import Letterbox
+from robot_swarm_orch.perception.onboard.letterbox import Letterbox
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, FloorSamples, hall, Truth
 from robot_swarm_orch.types import Image
 

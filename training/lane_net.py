@@ -13,7 +13,7 @@ from typing import Tuple
 
 from floor_net import step
 import numpy as np
-from robot_swarm_orch.edge.sight.ground import Mount, on_floor
+from robot_swarm_orch.perception.onboard.ground_projection import Mount, on_floor
 import torch
 from torch import nn
 from torch.nn import functional

@@ -27,9 +27,9 @@ from exporting import in_bytes, in_halves, to_onnx  # noqa: E402
 from floor_net import FloorNet, loss_of  # noqa: E402
 from floor_pictures import A_HALL, as_samples, drawn, fitted  # noqa: E402
 from loop import Plan, train  # noqa: E402
-from robot_swarm_orch.edge.sight.detector import Detector  # noqa: E402
-from robot_swarm_orch.onnx_runtime import open_session  # noqa: E402
-from robot_swarm_orch.sim.hardware.floor_judge import judge  # noqa: E402
+from robot_swarm_orch.perception.onboard.detector import Detector  # noqa: E402
+from robot_swarm_orch.perception.onnx_runtime import open_session  # noqa: E402
+from robot_swarm_orch.sim.hardware.detector_evaluation import judge  # noqa: E402
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, HELD_OUT  # noqa: E402
 from robot_swarm_orch.types import Image  # noqa: E402
 

@@ -1,4 +1,4 @@
-# The coordinators and gateways of one site; docs/deployment.md. Copy this folder for each site, say
+# The coordinators and gateways of one site; docs/how_to/deploy.md. Copy this folder for each site, say
 # here and in the parameters which site it is, then: kubectl apply -k .
 # After a change, also: python3 rollout.py
 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -9,7 +9,7 @@ labels:
 images:
   - name: robot_swarm_orch
     newName: registry.example/robot_swarm_orch   # where you pushed the image
-    newTag: 0.1.0
+    newTag: 0.2.0
 resources:
   - bulkhead.yaml
   - coordinators.yaml

@@ -1,6 +1,6 @@
 # Fluent Bit 3.2 or newer: log lines of this machine's fleet processes, from the journal to
 # Elasticsearch or OpenSearch. Put it into /etc/fluent-bit/ and start `fluent-bit -c fluent-bit.yaml`;
-# docs/observability.md says how lines look and what to ask.
+# docs/how_to/monitor.md says how lines look and what to ask.
 service:
   flush: 1
   log_level: warn

@@ -8,7 +8,7 @@ from robot_swarm_orch.bringup.plan import (
     groups, holds_log, load_site, one_host_environment, PARTICIPANTS_MAX, processes,
     ProcessSpec, RVIZ_BANNER_M, rviz_config, RVIZ_PIXELS, scrape_targets, sim_process,
     simulated_fleet, VIZ_NICE, viz_process, with_metrics, write_parameters)
-from robot_swarm_orch.kinds import LEAN
+from robot_swarm_orch.domain.node_kinds import LEAN
 
 __all__ = [
     'EDGE_NICE', 'FleetPlan', 'GATEWAY_NICE', 'LEAN', 'PACKAGE', 'PARTICIPANTS_MAX', 'ProcessSpec',

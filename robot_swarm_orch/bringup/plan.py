@@ -18,10 +18,10 @@ from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
-from robot_swarm_orch.kinds import kind_of, KINDS, parameter_names
+from robot_swarm_orch.domain.node_kinds import kind_of, KINDS, parameter_names
 from robot_swarm_orch.simtime.state import speed_text
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.spelling import is_id, is_ros_name
+from robot_swarm_orch.util.spelling import is_id, is_ros_name
 import yaml
 
 PARTICIPANTS_MAX = 119  # of one domain on one host, see config/fastdds_one_host.xml

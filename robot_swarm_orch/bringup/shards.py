@@ -15,8 +15,8 @@ from robot_swarm_orch.bringup import FleetPlan, processes, ProcessSpec, simulate
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.spelling import did_you_mean, name_before
-from robot_swarm_orch.yaml_files import read_yaml
+from robot_swarm_orch.util.spelling import did_you_mean, name_before
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 DOMAIN_MAX = 101
 """Above it, the ports of a ROS domain may meet those that the system gives to programs."""
@@ -28,7 +28,7 @@ _KEYS = {
     'robots_per_process': (int, 50), 'params_file': (str, ''), 'metrics_port': (int, 0),
 }
 
-# Where names stand in a shards file; see yaml_files.py.
+# Where names stand in a shards file; see util/yaml_files.py.
 _FORM = {'shards': {...: {'robot_ids': [str], 'coordinators': [str], ...: None, **{
     key: str for key, (kind, _) in _KEYS.items() if kind is str}}}}
 

@@ -15,8 +15,8 @@ from typing import Any, Callable, Optional, Sequence
 from robot_swarm_orch.about import release
 from robot_swarm_orch.cli.commands import adder, COMMANDS
 from robot_swarm_orch.errors import SwarmError
-from robot_swarm_orch.interrupts import EXIT_INTERRUPTED, raise_from_now_on
-from robot_swarm_orch.start import how_to_get_ros
+from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
+from robot_swarm_orch.util.ros_environment import how_to_get_ros
 
 USAGE_ERROR = 2
 

@@ -6,9 +6,9 @@ import argparse
 import os
 from typing import Optional, Tuple
 
+from robot_swarm_orch.domain.action_parameters import read_pair, Value
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.start import DEMO_DOMAIN
-from robot_swarm_orch.work import read_pair, Value
+from robot_swarm_orch.util.ros_environment import DEMO_DOMAIN
 
 
 def chosen_domain(asked: Optional[int]) -> int:

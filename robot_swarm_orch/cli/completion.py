@@ -4,7 +4,7 @@
 
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.util.missing_packages import pip_install
 
 
 def add_completion(verbs, root=None) -> None:

@@ -10,7 +10,7 @@ import re
 import time
 from typing import Callable, Optional
 
-from robot_swarm_orch.repeats import rule_of
+from robot_swarm_orch.domain.recurrence import rule_of
 
 _UNITS_S = {'s': 1, 'm': 60, 'h': 3600, 'd': 86_400, 'w': 604_800}
 _PART = r'(\d+(?:[.,]\d+)?)\s*(s|m|h|d|w|secs?|seconds?|mins?|minutes?|hours?|days?|weeks?)'
@@ -133,3 +133,10 @@ def _on_the_clock(now: datetime, day: Optional[str], hour: Optional[str], minute
     if (day or '').lower() == 'yesterday' or not day and then > now:
         then -= timedelta(days=1)
     return then.timestamp()
+
+
+def when(time_s: float) -> str:
+    """Return a ROS time as local time, or a dash if it is unknown."""
+    if not time_s:
+        return f'{"-":>23}'
+    return datetime.fromtimestamp(time_s).isoformat(' ', timespec='milliseconds')

@@ -5,8 +5,9 @@ A client of a running fleet: what it may ask, and the rules by which it is answe
 
 The `swarm` verbs, the gateway, the demo and the benchmarks are such clients. `port.py` says what a
 fleet can be asked. `desk.py` is that port over a radio, which `nodes/client/radio.py` gives it.
-The rules stand alone, for those who have no asyncio loop: `repeating.py` (say it again until it is
-answered), `reign.py` (whose view of the fleet counts).
+The rules stand alone, for those who have no asyncio loop: `retries.py` (say it again until it is
+answered), `current_leader.py` (whose view of the fleet counts).
 
-`at_once.py` is one word on a part of the floor or on several robots, `words.py` what came of it.
+`bulk_commands.py` is one word on a part of the floor or on several robots, `bulk_summaries.py`
+what came of it.
 """

@@ -15,19 +15,19 @@ import secrets
 import time
 from typing import Callable, cast, List, Optional, Protocol, Tuple
 
-from robot_swarm_orch.breaker import Breaker
+from robot_swarm_orch.client.current_leader import CurrentLeader
+from robot_swarm_orch.client.order_sequences import in_turn
 from robot_swarm_orch.client.port import NoConsensus
-from robot_swarm_orch.client.reign import Reign
-from robot_swarm_orch.client.repeating import pause_s
 from robot_swarm_orch.client.replica_reads import ask_with_fallback
-from robot_swarm_orch.client.rows import in_turn
+from robot_swarm_orch.client.retries import pause_s
 from robot_swarm_orch.client.simulation import age_scale, confirms, is_paused, PAUSED
-from robot_swarm_orch.loads import LoadSearch
-from robot_swarm_orch.refusals import code_of, coded, Refusal, words_of
+from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
+from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.stops.overview import HeldStop, naming, StopOverview
 from robot_swarm_orch.types import (
     AuditNote, Clearance, Order, OrderState, OrderStatus, Settlement, Stranding, Unloading)
+from robot_swarm_orch.util.breaker import Breaker
 
 # The leader tells the fleet's state once a second; who is silent for so long leads no more [s].
 VIEW_STALE_S = 3.0
@@ -144,7 +144,7 @@ class Desk:
         self._waiters = {}   # order id -> [(order, future of its status)]
         self._calls = {}     # number -> future
         self._number = 0
-        self._reign = Reign()
+        self._reign = CurrentLeader()
         self._view, self._view_s = None, float('-inf')
         self._reports = {}   # robot -> (Report, when heard [s])
         self._stops = StopOverview()

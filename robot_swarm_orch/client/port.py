@@ -5,8 +5,8 @@
 from dataclasses import dataclass
 from typing import Any, Dict, List, Optional, Protocol, Sequence, Tuple
 
+from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.errors import SwarmError
-from robot_swarm_orch.loads import LoadPlace
 from robot_swarm_orch.simtime.state import ClockState, Command
 from robot_swarm_orch.stops.overview import HeldStop
 from robot_swarm_orch.types import (

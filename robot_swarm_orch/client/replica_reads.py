@@ -16,7 +16,7 @@ from typing import Any, Awaitable, Callable, Dict, Optional, Tuple
 
 from robot_swarm_orch.client.port import (
     GetLog, GetOrder, ListOrders, LogPage, NoConsensus, OrdersPage)
-from robot_swarm_orch.orders import OrderSearch
+from robot_swarm_orch.domain.orders import OrderSearch
 
 ANY_REPLICA = 0x8000
 """Bit in `GetLog.limit`: any replica that has the next entries may answer."""

@@ -12,10 +12,9 @@ from dataclasses import replace
 from math import inf
 from typing import Callable, Dict, Optional, Sequence, Tuple
 
-from robot_swarm_orch.edge.journal import Latch
-from robot_swarm_orch.edge.stop_latch import StopLatch
 from robot_swarm_orch.stops.relay import FRESH_S, PERIOD_S, relayed, StopState
-from robot_swarm_orch.stops.stop_set import stop_id
+from robot_swarm_orch.stops.stop_latch import StopLatch
+from robot_swarm_orch.stops.stop_set import Latch, stop_id
 from robot_swarm_orch.types import EmergencyStop, Lease
 
 # The shortest time between two states [s].

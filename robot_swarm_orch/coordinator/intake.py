@@ -5,13 +5,13 @@
 from dataclasses import fields, replace
 import re
 
-from robot_swarm_orch.orders import AFTER_MAX, CHOICES_MAX, is_group
-from robot_swarm_orch.refusals import ALSO, code_of, coded, Fault, Refusal, words_of
-from robot_swarm_orch.repeats import ID_MAX, rule_of
+from robot_swarm_orch.domain.action_parameters import faults_of, PLAIN, Work
+from robot_swarm_orch.domain.error_codes import ALSO, code_of, coded, Fault, Refusal, words_of
+from robot_swarm_orch.domain.orders import AFTER_MAX, CHOICES_MAX, is_group
+from robot_swarm_orch.domain.recurrence import ID_MAX, rule_of
 from robot_swarm_orch.site import PlaceKind
-from robot_swarm_orch.spelling import did_you_mean
 from robot_swarm_orch.types import content_digest, OrderKind, OrderState, OrderStatus
-from robot_swarm_orch.work import faults_of, PLAIN, Work
+from robot_swarm_orch.util.spelling import did_you_mean
 
 # With what is put behind it for parts and rescues, an id still fits the 64 of the messages.
 _ORDER_ID = re.compile(r'[A-Za-z0-9_.-]{1,56}')

@@ -15,30 +15,30 @@ from dataclasses import replace
 from math import inf
 
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
-from robot_swarm_orch.coordinator.assignment.later import first_of
+from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
-from robot_swarm_orch.coordinator.changing import Changing
-from robot_swarm_orch.coordinator.commanding import Commanding
+from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.intake import (
     of_its_kind, refusal, why_another, why_none, why_not_after, why_refused)
 from robot_swarm_orch.coordinator.mileage import Mileage
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
-from robot_swarm_orch.coordinator.panels import Panels
 from robot_swarm_orch.coordinator.questions import Questions
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
+from robot_swarm_orch.coordinator.robot_commands import RobotCommands
+from robot_swarm_orch.coordinator.site_changes import SiteChanges
 from robot_swarm_orch.coordinator.splitting import parts_of
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import DIGEST_EVERY
-from robot_swarm_orch.coordinator.state.memory import OrderMemory
+from robot_swarm_orch.coordinator.state.id_retention import IdRetention
 from robot_swarm_orch.coordinator.state.order_forms import order_placed
 from robot_swarm_orch.coordinator.tally import Tally
-from robot_swarm_orch.refusals import coded, Refusal
+from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.types import (
     content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind, OrderState)
 
@@ -66,8 +66,9 @@ class Leader:
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
                                travel=parts.travel, pauses=state.pauses, devices=self.devices,
                                units=parts.units)
-        self.commanding = Commanding(parts, state, self.reports, self.handovers, self._is_paused,
-                                     term, now_s)
+        self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
+                                        self._is_paused,
+                                        term, now_s)
         self.questions = Questions(state, term)
         self.back_pressure = BackPressure(parts.robot.report_period_s,
                                           parts.config.traffic_period_s, parts.config.lease_s)
@@ -83,15 +84,15 @@ class Leader:
         self._in_flight = 0
         self._regrant = {}
         self._digest_due = 0
-        self._memory = OrderMemory(parts.config, state)
+        self._memory = IdRetention(parts.config, state)
         self._mileage = Mileage(state.time_ms)
         self._traffic_s = self._allocation_s = self._view_s = now_s
         self._zones_told, self._zones_s = None, -inf
         self._lease_s = -inf
         self._lease_seq = 0
-        self.changing = Changing(state, parts.site, parts.workshop)
+        self.changing = SiteChanges(state, parts.site, parts.workshop)
         self.tasking = self._new_tasking()
-        self.panels = Panels(state, self.node_id, term, now_s)
+        self.panels = FirePanels(state, self.node_id, term, now_s)
         self.evacuation = Evacuation(state, self.reports, self.commanding.why_not_begin)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)

@@ -4,8 +4,8 @@
 How far robots drove and why they had to stop, as a leader hears it in their reports.
 
 Reports are in no log. So the leader sums them up, and every few minutes one event tells the sums,
-for the reports of a year (`event_log/hour_fold.py`). A leader that dies takes the last minutes
-with it.
+for the reports of a year (`event_log/hourly_aggregation.py`). A leader that dies takes the last
+minutes with it.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from typing import Dict, List, Mapping, Optional
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.coordinator.state.events import RobotsDrove
-from robot_swarm_orch.figures import STOPS
+from robot_swarm_orch.domain.report_fields import STOPS
 from robot_swarm_orch.types import Reason, Report
 
 TOLD_EVERY_MS = 300_000

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, List, Optional, Tuple
 
-from robot_swarm_orch.bids import CallForBids
+from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
     Command, DeviceRequest, FleetView, Grant, Lease, OrderStatus)

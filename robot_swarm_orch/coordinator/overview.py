@@ -5,10 +5,10 @@
 from math import dist
 from typing import Any, Dict, List, Sequence, Set, Tuple
 
-from robot_swarm_orch.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
+from robot_swarm_orch.domain.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FleetView, LastPlace
 

@@ -13,25 +13,24 @@ grants, commands and statuses leave only after the entry behind them is committe
 
 A replica that was away for longer than the shortest election timeout (frozen, swapped out) steps
 down before it does anything else: others may lead by now. One whose disk refuses falls silent
-until the disk takes its log again (`disk_watch.py`). One that only works slowly is not away: see
-`show_life`.
+until the disk takes its log again (`replication/disk_watch.py`). One that only works slowly is not
+away: see `show_life`.
 """
 
 from dataclasses import replace
 from math import inf
 from typing import Callable, NamedTuple, Optional
 
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
-from robot_swarm_orch.coordinator.disk_watch import DiskWatch
-from robot_swarm_orch.coordinator.group import (
-    check_voters, group_word, GroupActs, name_if_due, raft_config, reachable)
+from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.outputs import (  # noqa: F401: released as names of this module
     gathered, NOTHING, Outputs, STATUSES_AT_ONCE)
 from robot_swarm_orch.coordinator.overview import alarm_in_words, status_of, why_few_refuges
-from robot_swarm_orch.coordinator.parts import Parts
-from robot_swarm_orch.coordinator.snapshots import Snapshots
+from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
+from robot_swarm_orch.coordinator.replication.group import (
+    check_voters, group_word, GroupActs, name_if_due, raft_config, reachable)
+from robot_swarm_orch.coordinator.replication.snapshots import Snapshots
 from robot_swarm_orch.coordinator.state.events import Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.renaming import renaming
@@ -41,7 +40,8 @@ from robot_swarm_orch.raft import (
     DiskRefused, may_precede_save, NORMAL, Raft, RaftLog, Role)
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import GroupAct
-from robot_swarm_orch.workshop import Workshop
+from robot_swarm_orch.util.background_jobs import BackgroundJobs
+from robot_swarm_orch.util.codec import pack, unpack
 
 
 # An alarm that was heard is proposed again after this long [s].
@@ -91,12 +91,12 @@ class Replica:
                  ros_time: Optional[Callable[[], float]] = None,
                  send_early: Optional[Callable[[object], None]] = None, leader=Leader,
                  notes=None, clock: Optional[Callable[[], float]] = None, group_id: int = 0,
-                 workshop: Optional[Workshop] = None, lifeline: Optional[Lifeline] = None):
+                 workshop: Optional[BackgroundJobs] = None, lifeline: Optional[Lifeline] = None):
         """Load what the store holds; nothing is sent before the first poll."""
         self.config = config
         self.store = store
-        self._parts = Parts(config, site, robot, rng, planner, placement, observe, perf, count,
-                            ros_time, clock, workshop, self.show_life)
+        self._parts = Context(config, site, robot, rng, planner, placement, observe, perf, count,
+                              ros_time, clock, workshop, self.show_life)
         self._disk = DiskWatch()
         self._answers = []
         self._witness = witness

@@ -11,13 +11,14 @@ orders of a group.
 from dataclasses import replace
 from typing import Any, Callable, Dict, List, Tuple
 
-from robot_swarm_orch.coordinator.changing import Changing, proposal
-from robot_swarm_orch.coordinator.group import LEADER_CHANGED
-from robot_swarm_orch.coordinator.group_acts import Answer, GroupActs, OF_GROUPS, sum_up
-from robot_swarm_orch.coordinator.panels import Panels
-from robot_swarm_orch.coordinator.parts import Parts
+from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.fire_panels import FirePanels
+from robot_swarm_orch.coordinator.order_group_commands import (
+    Answer, GroupCommands, OF_GROUPS, sum_up)
 from robot_swarm_orch.coordinator.questions import Questions
+from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
+from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.records import Effects
@@ -35,8 +36,9 @@ class Requests:
     takes them out.
     """
 
-    def __init__(self, parts: Parts, state: FleetState, reports: ReportBook, changing: Changing,
-                 panels: Panels, questions: Questions, command: Callable[..., Any],
+    def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
+                 changing: SiteChanges,
+                 panels: FirePanels, questions: Questions, command: Callable[..., Any],
                  is_coming: Callable[[str], bool]):
         """
         Have none yet.
@@ -51,7 +53,7 @@ class Requests:
         self._acts: List[Tuple[Any, Any]] = []        # (event, request id) to be proposed
         self._unloadings: List[Tuple[Any, Any]] = []  # (act, request id)
         self._proposals: List[Tuple[Any, Any]] = []   # those of sites that are worked out
-        self._group_acts = GroupActs(state)
+        self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, request id).
         self._open: Dict[int, List[Tuple[int, Any]]] = {}
 

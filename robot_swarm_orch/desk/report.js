@@ -74,7 +74,7 @@ function spans(from, to, period, rows) {
     found.push({ from: at, to: next, figures: undefined });
     at = next;
   }
-  for (const row of rows) {  // in some zones a day begins half an hour late: docs/reports.md
+  for (const row of rows) {  // in some zones a day begins half an hour late: docs/how_to/reports.md
     const since = new Date(row.since);
     const span = found.find((one) => one.from <= since && since < one.to);
     if (span) span.figures = row.figures;

@@ -15,39 +15,41 @@ from random import Random
 from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS, why_too_large
-from robot_swarm_orch.edge.allegiance import Allegiance
-from robot_swarm_orch.edge.atlas import Charts
-from robot_swarm_orch.edge.authority import AuthorityBook, Heard
-from robot_swarm_orch.edge.base import Base, Track, until_return  # noqa: F401: released
+from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.bidding import bid_of
-from robot_swarm_orch.edge.floor_news import Board, Notebook
-from robot_swarm_orch.edge.following import Following
+from robot_swarm_orch.edge.cluster_binding import ClusterBinding
+from robot_swarm_orch.edge.control.driver_limits import DriverLimits
+from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
+from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
-from robot_swarm_orch.edge.gear import Gear
-from robot_swarm_orch.edge.guide import Guide
-from robot_swarm_orch.edge.holding import Holding
 from robot_swarm_orch.edge.journal import Journal
-from robot_swarm_orch.edge.kinematics import stop_distance_m
-from robot_swarm_orch.edge.lease import LeaseClock
-from robot_swarm_orch.edge.locating import locate  # noqa: F401: released
-from robot_swarm_orch.edge.motion import Follower, Reckoner
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.people import PeopleWatch
+from robot_swarm_orch.edge.people_slowdown import PeopleSlowdown
+from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.reporting import ReportClock
-from robot_swarm_orch.edge.roadmap import Roadmap, roadmap_of  # noqa: F401: released
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
+from robot_swarm_orch.edge.reservation.reserved_nodes import ReservedNodes
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
-from robot_swarm_orch.edge.seams import MotionDriver
-from robot_swarm_orch.edge.stop_latch import StopLatch
+from robot_swarm_orch.edge.site_versions import VersionCache
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
-from robot_swarm_orch.edge.whereabouts import Whereabouts
+from robot_swarm_orch.edge.track.nearest_node import locate  # noqa: F401: released
+from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of  # noqa: F401: released
+from robot_swarm_orch.edge.track.roadmap_position import RoadmapPosition
+from robot_swarm_orch.edge.track.track_geometry import (  # noqa: F401: released
+    Base, Track, until_return)
 from robot_swarm_orch.edge.words import errors_of, explained
 from robot_swarm_orch.errors import ConfigError, InvariantError
+from robot_swarm_orch.moved import keep_old_class_names
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard, OwnObstacles
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import (
     Ack, Counters, GrantStatus, Mode, Motion, Odometry, Peer, Reason, Report, Safety, STANDSTILL)
 
@@ -62,7 +64,7 @@ class RobotAgent:
                  journal: Journal, planner: Planner, peers: PeerTable,
                  rng: Optional[Random] = None, driver: Optional[MotionDriver] = None,
                  company=None, avoidance: AvoidanceConfig = AvoidanceConfig(),
-                 board: Optional[Board] = None):
+                 board: Optional[ObstacleBoard] = None):
         """
         Start standing, with nothing held.
 
@@ -74,27 +76,28 @@ class RobotAgent:
         self.robot, self.site, self.config = robot_id, site, config
         self.peers = peers
         self.rng = rng if rng is not None else Random(boot_id)
-        self.notes = Notebook(robot_id, board if board is not None else Board())
-        self.people = PeopleWatch(self.notes)
+        self.notes = OwnObstacles(robot_id, board if board is not None else ObstacleBoard())
+        self.people = PeopleSlowdown(self.notes)
         self.way = WayFinder(robot_id, config, planner, peers, self.rng, self.notes)
         self.book = AuthorityBook(robot_id, site.hash, boot_id)
         self.clock = LeaseClock(robot_id, _journal_term(journal))
         self.runner = TaskRunner(robot_id, config, journal, self.clock, boot_id)
-        self.allegiance = Allegiance(self.runner.group_id)
+        self.allegiance = ClusterBinding(self.runner.group_id)
         self.reckoner = Reckoner(config)
         self.driver = driver if driver is not None else Follower(config, self.reckoner)
-        self.guide = Guide(driver, config) if driver is not None else None
+        self.guide = DriverLimits(driver, config) if driver is not None else None
         self.limiter = Limiter(config)
-        self.gear = (Gear(config, self.reckoner, self.limiter) if config.backwards_mps > 0.0
+        self.gear = (DrivingDirection(config, self.reckoner, self.limiter)
+                     if config.backwards_mps > 0.0
                      and driver is None and not site.free_zones else None)
-        self.following = Following(config, self.book, peers, config.follow_closely
-                                   and driver is None and self.gear is None)
-        self.charts: Optional[Charts] = None  # given by the host, where the site may change
+        self.following = MovingBlock(config, self.book, peers, config.follow_closely
+                                     and driver is None and self.gear is None)
+        self.charts: Optional[VersionCache] = None  # given by the host, where the site may change
         self._avoidance = avoidance
-        self.where = Whereabouts(site, floor_of(robot_id, site, config, company, avoidance),
-                                 config, self.book, self.following, self.guide)
-        self._holding = Holding(config, self.book, self.where, self.following, self.clock,
-                                self.guide)
+        self.where = RoadmapPosition(site, floor_of(robot_id, site, config, company, avoidance),
+                                     config, self.book, self.following, self.guide)
+        self._holding = ReservedNodes(config, self.book, self.where, self.following, self.clock,
+                                      self.guide)
         if self.floor is not None and not self.uses_cmd_vel:
             raise ConfigError(
                 f'{robot_id} cannot be on a site with free zones: there the edge node steers it '
@@ -493,3 +496,6 @@ def _journal_term(journal):
     """Return the highest term that the journal knows of."""
     accepted = journal.load().accepted
     return accepted.term if accepted is not None else 0
+
+
+keep_old_class_names(globals())  # releases offered the imported classes here, too

@@ -5,7 +5,7 @@
 from math import inf
 from typing import Optional, Tuple
 
-from robot_swarm_orch.bids import Bid, CallForBids, TOOLS_MAX
+from robot_swarm_orch.domain.bids import Bid, CallForBids, TOOLS_MAX
 
 
 def bid_of(robot: str, boot_id: int, call: CallForBids, heard_term: int, node: int, cost_s,

@@ -23,10 +23,10 @@ import struct
 from typing import Optional, Protocol, Tuple, Union
 from zlib import crc32
 
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.errors import StorageError, WireError
-from robot_swarm_orch.stops.stop_set import StopRecord
+from robot_swarm_orch.stops.stop_set import Latch, StopRecord
 from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Outcome
+from robot_swarm_orch.util.codec import pack, unpack
 
 _HEADER = struct.Struct('<II')
 _MAGIC = b'swarm-journal-1\n'
@@ -60,20 +60,6 @@ class Finished:
     seq: int
     outcome: Outcome
     reason: str = ''
-
-
-@dataclass(frozen=True)
-class Latch:
-    """
-    Who holds the robot by an emergency stop (empty: nobody), and its set of stops (`record`).
-
-    Format 1 had `seen` in place of the set: for each source its name and the numbers of its last
-    acts, the highest one at the end.
-    """
-
-    by: str = ''
-    seen: Tuple[Tuple[str, Tuple[int, ...]], ...] = ()
-    record: Optional[StopRecord] = None
 
 
 @dataclass(frozen=True)

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from math import nan
 from typing import Optional, Tuple
 
-from robot_swarm_orch.bids import Bid, CallForBids
+from robot_swarm_orch.domain.bids import Bid, CallForBids
 from robot_swarm_orch.types import (
     Ack, Command, EmergencyStop, FleetView, FloorNews, Grant, Lease, LoadReading, LoadRequest,
     Motion, Nodes, Odometry, Peer, Report, Safety, Scan, Sight)
-from robot_swarm_orch.values import quick
+from robot_swarm_orch.util.fast_dataclass import quick
 
 
 @quick

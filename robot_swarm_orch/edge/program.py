@@ -12,13 +12,13 @@ whether the neighbours shall hear of the robot now.
 from math import inf
 from typing import Callable, Optional, Tuple
 
-from robot_swarm_orch.clocks import ahead_words, remedy as clock_remedy
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.levels import LevelMaps
-from robot_swarm_orch.edge.pose_gate import PoseGate
-from robot_swarm_orch.edge.still_odometry import StillOdometry
+from robot_swarm_orch.edge.monitors.frozen_odometry import FrozenOdometry
+from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
+from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.types import Grant, GrantStatus, Mode, Motion, Odometry, Peer
+from robot_swarm_orch.util.clock_skew import ahead_words, remedy as clock_remedy
 
 # How often a robot tells its neighbours, at rest and moving [s]. They reckon on where it would be
 # by now, and the roadmap's guarantee does not rest on it.
@@ -48,7 +48,7 @@ class RobotProgram:
         """
         self.agent, self._locate, self.levels = agent, locate, levels
         self.control_s = 0.0  # the time by which sensor data ages [s]
-        self.still = StillOdometry()
+        self.still = FrozenOdometry()
         self.odometry: Optional[Odometry] = None  # as it came last
         self._gate = PoseGate(agent.config)
         self._refused, self._refused_s = '', -inf

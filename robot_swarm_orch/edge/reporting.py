@@ -16,7 +16,7 @@ from math import inf
 from typing import Optional
 
 from robot_swarm_orch.config import REPORTS_IN_A_LEASE, RobotConfig
-from robot_swarm_orch.edge.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 
 # With less lease than this left, the leader has heard nothing for a while [s].
 _SHORT_LEASE_S = 0.7

@@ -44,9 +44,9 @@ from typing import Collection, Iterable, Optional, Tuple
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Base
-from robot_swarm_orch.edge.beams import blind_sectors, hidden_ahead_m
-from robot_swarm_orch.edge.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.monitors.laser_faults import blind_sectors, hidden_ahead_m
+from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.types import (
     Mode, Motion, Odometry, Peer, Reason, Safety, Scan, Sight, STANDSTILL)
 

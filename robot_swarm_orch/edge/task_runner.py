@@ -32,7 +32,7 @@ from typing import Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
-from robot_swarm_orch.edge.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.errors import InvariantError, StorageError
 from robot_swarm_orch.types import (
     Ack, Command, CommandKind, LoadAction, LoadReading, LoadRequest, LoadStatus, NO_PAYLOAD,

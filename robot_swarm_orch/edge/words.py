@@ -9,8 +9,9 @@ changes, which is when they are published.
 
 from dataclasses import replace
 
-from robot_swarm_orch.clocks import ahead_words, SIMULATED_S
+from robot_swarm_orch.stops.stop_set import stopped_by  # noqa: F401
 from robot_swarm_orch.types import Mode, Reason, Safety
+from robot_swarm_orch.util.clock_skew import ahead_words, SIMULATED_S
 
 
 def explained(safety: Safety, situation, config, clock, runner) -> Safety:
@@ -33,12 +34,6 @@ def errors_of(no_way, outside, in_doubt, journal) -> tuple:
     return tuple(word for word, holds in (
         ('no_way', no_way), ('pose', outside), ('in_doubt', in_doubt), ('journal', journal))
         if holds)
-
-
-def stopped_by(stop) -> str:
-    """Return who latched an emergency stop (types.EmergencyStop), and the reason given."""
-    by = (stop.source or 'somebody')[:64]
-    return f'{by} ({stop.reason[:120]})' if stop.reason else by
 
 
 def _pose(situation, config, clock, runner):

@@ -19,40 +19,40 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
-from robot_swarm_orch.gateway.door.gate import Gate, GuardedRoute
-from robot_swarm_orch.gateway.door.keys import load_keys
-from robot_swarm_orch.gateway.door.shield import Shield
-from robot_swarm_orch.gateway.door.tokens import Verifier
 from robot_swarm_orch.gateway.events import Hub
-from robot_swarm_orch.gateway.film import Film
-from robot_swarm_orch.gateway.given import words_of
+from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute
+from robot_swarm_orch.gateway.middleware.keys import load_keys
+from robot_swarm_orch.gateway.middleware.shield import Shield
+from robot_swarm_orch.gateway.middleware.tokens import Verifier
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes.acts import add_act_routes
 from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
-from robot_swarm_orch.gateway.routes.at_once import add_at_once_routes
-from robot_swarm_orch.gateway.routes.demo import add_demo_routes
-from robot_swarm_orch.gateway.routes.drafts import add_draft_routes
-from robot_swarm_orch.gateway.routes.groups import add_group_routes
+from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
+from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
 from robot_swarm_orch.gateway.routes.loads import add_load_routes
 from robot_swarm_orch.gateway.routes.maps import add_map_routes
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe
+from robot_swarm_orch.gateway.routes.order_groups import add_group_routes
 from robot_swarm_orch.gateway.routes.orders import add_order_routes
-from robot_swarm_orch.gateway.routes.page import add_page, PAGE_PATH
 from robot_swarm_orch.gateway.routes.reports import add_report_routes
 from robot_swarm_orch.gateway.routes.sights import add_sight_routes
 from robot_swarm_orch.gateway.routes.simulation import add_simulation_routes
 from robot_swarm_orch.gateway.routes.site import add_site_routes
+from robot_swarm_orch.gateway.routes.site_editor import add_draft_routes
 from robot_swarm_orch.gateway.routes.stops import add_stop_routes
 from robot_swarm_orch.gateway.routes.streams import add_stream_routes
+from robot_swarm_orch.gateway.routes.web_ui import add_page, PAGE_PATH
 from robot_swarm_orch.gateway.routes.webhooks import add_webhook_routes
+from robot_swarm_orch.gateway.schemas.given import words_of
+from robot_swarm_orch.gateway.schemas.order_responses import tell_event
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.gateway.studio import Studio
-from robot_swarm_orch.gateway.told_orders import tell_event
-from robot_swarm_orch.gateway.webhooks.couriers import Couriers
+from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import SiteWord
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 from starlette.exceptions import HTTPException
 
 
@@ -87,12 +87,12 @@ class Gateway:
         self.hub = Hub(config.events_kept, lambda status: tell_event(
             status, port.time_s()).model_dump())
         port.listen(self.hub)
-        self.film = Film(port, self.hub, config, count)
+        self.film = FrameProducer(port, self.hub, config, count)
         self.gate = Gate(config, trust(config), port, count=count, secret=shared_secret(config),
                          **clocks)
-        self.couriers = Couriers(port, config.webhooks_file, config.webhooks_dir,
-                                 self.gate.wall_clock, count)
-        self.studio = Studio(config.worker_memory_mb, config.worker_s)
+        self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
+                                   self.gate.wall_clock, count)
+        self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self.app = self._application(config, site)
         if config.desk:
             add_draft_routes(self.app, self.studio)

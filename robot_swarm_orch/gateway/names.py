@@ -6,9 +6,9 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.site import PlaceKind, Site
-from robot_swarm_orch.site.parts import part_named, part_names
-from robot_swarm_orch.spelling import composed, did_you_mean
+from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import FleetView
+from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 
 class Names:

@@ -13,10 +13,10 @@ from collections import deque
 import random
 from typing import Callable
 
-from robot_swarm_orch.acts import AuditNote
-from robot_swarm_orch.client.repeating import pause_s
+from robot_swarm_orch.client.retries import pause_s
+from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.errors import SwarmError
-from robot_swarm_orch.gateway.door.limits import Buckets
+from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.supervision import LOG, Supervised
 
 _NOTES_PER_S, _NOTES_BURST, _NOTES_OPEN_MAX = 0.2, 10, 32

@@ -4,8 +4,8 @@
 
 from importlib.util import find_spec
 
-from robot_swarm_orch.gateway.door.keys import PYJWT
-from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.gateway.middleware.keys import PYJWT
+from robot_swarm_orch.util.missing_packages import pip_install
 
 MODULES = ('fastapi', 'uvicorn', 'httptools', 'websockets', 'jwt')
 PACKAGES = f'fastapi uvicorn httptools websockets {PYJWT}'

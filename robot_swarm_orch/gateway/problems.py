@@ -12,7 +12,7 @@ import random
 from typing import Callable, Dict, Optional, Tuple
 
 from fastapi.responses import Response
-from robot_swarm_orch.refusals import code_of, faults_of, Refusal, words_of
+from robot_swarm_orch.domain.error_codes import code_of, faults_of, Refusal, words_of
 from starlette.exceptions import HTTPException
 
 MEDIA_TYPE = 'application/problem+json'

@@ -88,7 +88,7 @@ class GatewayConfig:
         True, 'record the history and the heat map without viewers too; false saves CPU time, and '
         'is the default in simulated fleets')
     webhooks_file: str = param(
-        '', 'who is sent events of orders by HTTP (docs/gateway.md); empty: nobody')
+        '', 'who is sent events of orders by HTTP (docs/how_to/integrate.md); empty: nobody')
     webhooks_dir: str = param(
         '', 'folder that keeps how far each of them is, for when the gateway is started again')
     demo_dir: str = param(

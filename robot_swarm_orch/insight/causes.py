@@ -3,21 +3,21 @@
 """
 The nearest cause of what one robot does.
 
-`Cause.kind` is the word for programs; docs/troubleshooting.md lists all of them, with
+`Cause.kind` is the word for programs; docs/how_to/troubleshoot.md lists all of them, with
 what to do.
 """
 
 from typing import Optional, Sequence, Tuple
 
-from robot_swarm_orch.insight.advice import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.cause import (
     Cause, CLEAR_AWAY, gait, in_brackets, name_of, NO_WAIT, place_of)
-from robot_swarm_orch.insight.own_causes import (  # noqa: F401: no_lease, released
-    no_lease, no_place, ODOM_REMEDY, OWN_RULES, WIRING_REMEDY)
 from robot_swarm_orch.insight.picture import in_words, Picture, some
+from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
+from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
+    no_lease, no_place, ODOM_REMEDY, OWN_RULES, WIRING_REMEDY)
+from robot_swarm_orch.insight.route_causes import authority, drive, not_ready, ride
 from robot_swarm_orch.insight.vehicle_causes import vehicle_cause
-from robot_swarm_orch.insight.way_causes import authority, drive, not_ready, ride
-from robot_swarm_orch.site.parts import part_named
+from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode, Reason, Report
 
 # A robot that was not heard for this long is silent [s]: it reports five times a second.
@@ -45,7 +45,7 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     if robot in picture.rejected and report.safety in (Reason.LEASE, Reason.JOINING):
         return Cause('key_rejected', robot, f'is stopped: {picture.rejected[robot]}', '',
                      'give it a valid key and every machine the current roster (`swarm keys '
-                     'list`, docs/security.md)')
+                     'list`, docs/how_to/authentication.md)')
     rule = {**OWN_RULES, Reason.AUTHORITY: authority}.get(report.safety)
     if rule is not None:
         return rule(picture, report)

@@ -5,15 +5,15 @@
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
 
-from robot_swarm_orch.clocks import ALIKE, SIMULATED_S
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
 from robot_swarm_orch.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
-from robot_swarm_orch.insight.own_causes import no_lease
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.insight.robot_causes import no_lease
 from robot_swarm_orch.types import BARS
+from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
 
 # Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
 CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
@@ -63,7 +63,7 @@ def _unavailable_members(picture: Picture) -> List[Finding]:
         if row['part'] == OTHER_GROUP:
             found.append(Finding(
                 Level.ERROR, f'{name} has the log of another group, so it is no voter of this one',
-                'choose the group to keep: docs/operations.md, "Two groups of one name"'))
+                'choose the group to keep: docs/how_to/operate.md, "Two groups of one name"'))
         elif row['role'] == DISK_FAILED:
             found.append(Finding(Level.ERROR, f'{name} cannot write its log, so it does not vote',
                                  f'free or repair the disk of {name}; it then rejoins by itself'))
@@ -205,9 +205,10 @@ def signatures(facts: Facts) -> List[Finding]:
     if len(unsigned) < len(told):
         return [Finding(Level.ERROR, f'{listed(unsigned)} sign nothing, while others count signed '
                         'words only: they do not understand each other',
-                        'give all nodes of the fleet `fleet_keys` (docs/security.md)')]
+                        'give all nodes of the fleet `fleet_keys` '
+                        '(docs/how_to/authentication.md)')]
     return [Finding(Level.OK, 'this fleet is open: whoever reaches its network can lead it',
-                    'keep others off that network, or sign words (docs/security.md)')]
+                    'keep others off that network, or sign words (docs/how_to/authentication.md)')]
 
 
 def floor(facts: Facts) -> List[Finding]:

@@ -3,9 +3,9 @@
 """
 The group of coordinators in a table: who leads, who votes, who lags, who is silent.
 
-It is made of the words that coordinators tell once a second (`coordinator/group.py: group_word`).
-The leader of the newest term says who belongs to the group and when it last heard each; role, term
-and indices are what each one says itself.
+It is made of the words that coordinators tell once a second (`coordinator/replication/group.py:
+group_word`). The leader of the newest term says who belongs to the group and when it last heard
+each; role, term and indices are what each one says itself.
 """
 
 import json

@@ -2,18 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """What has become of an order, which robot has it, why that one, and why it does not get on."""
 
-from robot_swarm_orch.insight.advice import closed_part, unblocking
-from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
-from robot_swarm_orch.insight.causes import alarm_of
-from robot_swarm_orch.insight.own_causes import no_lease
-from robot_swarm_orch.insight.picture import Picture, some
-from robot_swarm_orch.insight.why import Answer, chain, explain_pause, sentence, unheard
-from robot_swarm_orch.orders import (
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.orders import (
     AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HOLDS, NO_PLACE,
     NO_ROBOT, NOT_YET)
-from robot_swarm_orch.refusals import words_of
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
+from robot_swarm_orch.insight.causes import alarm_of
+from robot_swarm_orch.insight.picture import Picture, some
+from robot_swarm_orch.insight.remedies import closed_part, unblocking
+from robot_swarm_orch.insight.robot_causes import no_lease
+from robot_swarm_orch.insight.why import Answer, chain, explain_pause, sentence, unheard
 from robot_swarm_orch.types import OrderState
+from robot_swarm_orch.util.spelling import did_you_mean
 
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from math import isnan
 from typing import List, Tuple
 
-from robot_swarm_orch.alarm_text import lacks_escape_routes, NO_ESCAPE_ROUTES
+from robot_swarm_orch.domain.alarm_text import lacks_escape_routes, NO_ESCAPE_ROUTES
 from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.types import Mode, Report

@@ -14,7 +14,7 @@ _CONNECTION = ('look after the vehicle and its connection to the MQTT broker; it
 REMEDIES = {
     'broker': 'check the broker, and the parameters broker, user and password_file',
     'connection': _CONNECTION,
-    'setup': 'docs/vda5050.md says what to do, under "When something is wrong"',
+    'setup': 'docs/how_to/vda5050.md says what to do, under "When something is wrong"',
     'emergency': 'when all is safe, reset it at the vehicle',
     'error': 'clear the error at the vehicle',
     'paused': 'resume it at the vehicle',

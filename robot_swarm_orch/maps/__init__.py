@@ -5,13 +5,13 @@ Roadmaps from what people have: each reader turns one format into a `Drawing`, a
 
     movingai.py     MovingAI benchmark grids (.map) and scenarios (.scen)
     map_file.py     Nav2 occupancy grids (map.yaml and its image)
-    occupancy.py    streets for the free floor of such a grid; lanes.py lays them
+    occupancy.py    streets for the free floor of such a grid; lane_extraction.py lays them
     nav2_route.py   GeoJSON graphs of nav2_route
     lif.py          Layout Interchange Format of VDMA (LIF), as VDA 5050 fleets exchange it
-    json_files.py   what the two JSON formats share; unheld.py counts what a site cannot hold
-    curves.py       their NURBS and line strings as curved streets
-    mending.py      what graphs of others have and a site cannot have, mended
-    strangers.py    what maps of other programs are, and what to do with them
+    json_files.py   what the two JSON formats share; dropped_attributes.py counts what a site
+    cannot hold curves.py       their NURBS and line strings as curved streets
+    graph_repair.py      what graphs of others have and a site cannot have, mended
+    unsupported_formats.py    what maps of other programs are, and what to do with them
     importer.py     which format a file has, and the way from it to the text of a site file
     picture.py      a drawing as an image, with what is wrong marked
 

@@ -10,16 +10,16 @@ from typing import List, NamedTuple, Optional, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import allow_tight_curves
 from robot_swarm_orch.maps.drawing import Drawing, Transform, Walls
+from robot_swarm_orch.maps.graph_repair import mended
 from robot_swarm_orch.maps.json_files import read_json
 from robot_swarm_orch.maps.lif import read_layout
-from robot_swarm_orch.maps.mending import mended
 from robot_swarm_orch.maps.movingai import draw_grid, read_map, read_scenario
 from robot_swarm_orch.maps.nav2_route import read_graph
 from robot_swarm_orch.maps.occupancy import draw_floor, read_floor
-from robot_swarm_orch.maps.strangers import stranger
+from robot_swarm_orch.maps.unsupported_formats import stranger
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.writing import site_text
-from robot_swarm_orch.yaml_files import read_yaml
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF = 'site', 'movingai', 'nav2_map', 'nav2_route', 'lif'
 FORMATS = (SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF)
@@ -144,5 +144,6 @@ def _site_name(path):
 def written(mapping: dict, path, remarks) -> str:
     """Return the text of the site file that an import makes."""
     return site_text(mapping, [
-        f'Made from {Path(path).name} by `swarm map import`; docs/site.md explains the keys.',
+        f'Made from {Path(path).name} by `swarm map import`; docs/reference/site_format.md '
+        'explains the keys.',
         *remarks])

@@ -7,9 +7,9 @@ import json
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need
-from robot_swarm_orch.spelling import as_name
-from robot_swarm_orch.text_files import as_number, read_text
-from robot_swarm_orch.yaml_files import DEPTH_MAX, VALUES_MAX
+from robot_swarm_orch.util.spelling import as_name
+from robot_swarm_orch.util.text_files import as_number, read_text
+from robot_swarm_orch.util.yaml_files import DEPTH_MAX, VALUES_MAX
 
 
 def read_json(path) -> dict:

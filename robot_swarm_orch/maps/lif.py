@@ -19,10 +19,10 @@ from typing import Dict, List, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, need
+from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
-from robot_swarm_orch.maps.unheld import Unheld
 from robot_swarm_orch.site.format import some
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 _TYPES_MAX = 200
 _LIMITS = {'maxSpeed': 'speed limits [m/s]', 'maxRotationSpeed': 'limits of turning speed [rad/s]',
@@ -188,7 +188,7 @@ def _without_closed(path, drawing, nodes, edges):
 
 def _not_held(drawing, edges, types):
     """Return the remark on what the streets that are taken tell vehicles beyond a site file."""
-    unheld = Unheld()
+    unheld = DroppedAttributes()
     for told in (one for ends in sorted(drawing.streets) for one in edges[ends]):
         if types and _type(told) not in types:
             continue

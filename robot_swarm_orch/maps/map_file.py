@@ -16,9 +16,9 @@ import warnings
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need, Walls
-from robot_swarm_orch.spelling import composed, did_you_mean
-from robot_swarm_orch.text_files import as_number
-from robot_swarm_orch.yaml_files import read_yaml
+from robot_swarm_orch.util.spelling import composed, did_you_mean
+from robot_swarm_orch.util.text_files import as_number
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 PIXELS_MAX = 150_000_000
 """Size limit of a map's image: a few kB of PNG can unpack to gigabytes."""

@@ -18,7 +18,7 @@ from typing import List, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Drawing, need
-from robot_swarm_orch.text_files import read_text
+from robot_swarm_orch.util.text_files import read_text
 
 _FREE = '.GS'     # ground and swamp may be driven, as in the benchmark's own rules
 _BLOCKED = '@OTW'

@@ -17,8 +17,8 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
+from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
-from robot_swarm_orch.maps.unheld import Unheld
 from robot_swarm_orch.site.format import some
 
 _EARTH_M = 6378137.0  # radius that EPSG:3857 counts with
@@ -32,7 +32,7 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
     features = told.get('features')
     need(isinstance(features, list),
          f'{path}: this is no GeoJSON graph: it has no list `features`')
-    drawing, edges, unheld = Drawing(), [], Unheld()
+    drawing, edges, unheld = Drawing(), [], DroppedAttributes()
     for number, feature in enumerate(features):
         where = f'{path}: features[{number}]'
         if isinstance(feature, dict) and feature.get('geometry', feature) is None:

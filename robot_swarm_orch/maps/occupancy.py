@@ -4,9 +4,9 @@
 Derives streets from an occupancy grid, as Nav2's map server reads it (`map_file.py`).
 
 Lanes are laid along the walls, however the building stands in the picture, and keep footprint and
-errors away from all that is not known to be free (`lanes.py`). Of parts that do not hang together
-one is kept: the one that somebody points into, or else the largest, but not the surroundings of a
-building in a drawn plan.
+errors away from all that is not known to be free (`lane_extraction.py`). Of parts that do not hang
+together one is kept: the one that somebody points into, or else the largest, but not the
+surroundings of a building in a drawn plan.
 """
 
 from math import ceil, cos, hypot, radians, sin
@@ -14,7 +14,7 @@ from typing import Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.drawing import Drawing, need
-from robot_swarm_orch.maps.lanes import parts, roadmap
+from robot_swarm_orch.maps.lane_extraction import parts, roadmap
 from robot_swarm_orch.maps.map_file import Floor, PIXELS_MAX, read_floor
 from scipy.spatial import cKDTree
 

@@ -8,13 +8,13 @@ from typing import Iterable, List, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
-from robot_swarm_orch.plotting import pyplot
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
 from robot_swarm_orch.site.curve_nodes import laid_out
 from robot_swarm_orch.site.curves import is_curved, line_of
 from robot_swarm_orch.site.format import nodes_of
-from robot_swarm_orch.spelling import as_name
+from robot_swarm_orch.util.plotting import pyplot
+from robot_swarm_orch.util.spelling import as_name
 
 _COLOURS = {'storage': '#2e7d32', 'station': '#1565c0', 'charger': '#f9a825', 'parking': '#8e24aa'}
 _SIDE_IN, _DPI = 14.0, 110

@@ -20,41 +20,42 @@ import time
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
-from robot_swarm_orch.coordinator.event_log.hour_fold import Places
-from robot_swarm_orch.coordinator.group import why_foreign
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places
 from robot_swarm_orch.coordinator.outputs import NOTHING
-from robot_swarm_orch.coordinator.presence import Presence
 from robot_swarm_orch.coordinator.replica import Lifeline, Replica
+from robot_swarm_orch.coordinator.replication.group import why_foreign
+from robot_swarm_orch.coordinator.replication.presence import Presence
 from robot_swarm_orch.coordinator.tally import initial_counts
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.picture import waits_to_json
 from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401: released name
     Cadence, TICKS_AT_ONCE)
-from robot_swarm_orch.nodes.coordinator.floor_watch import FloorWatch
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
-from robot_swarm_orch.nodes.coordinator.kept_site import KeptSite
-from robot_swarm_orch.nodes.coordinator.load_desk import LoadDesk
-from robot_swarm_orch.nodes.coordinator.order_door import OrderDoor
+from robot_swarm_orch.nodes.coordinator.load_service import LoadService
+from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
+from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
-from robot_swarm_orch.nodes.coordinator.report_desk import ReportDesk
-from robot_swarm_orch.nodes.coordinator.robot_talk import (  # noqa: F401: released names
-    READING_S, ROBOTS_MAX, RobotTalk, STRANGERS_MAX)
+from robot_swarm_orch.nodes.coordinator.report_service import ReportService
+from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401: released names
+    READING_S, ROBOTS_MAX, RobotTopics, STRANGERS_MAX)
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.coordinator.settings import CoordinatorParams
 from robot_swarm_orch.nodes.coordinator.stop_keeper import StopKeeper
-from robot_swarm_orch.nodes.messages.envelopes import Envelopes
+from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.nodes.messages.operation_wire import read_alarm
+from robot_swarm_orch.nodes.messages.packed.raft_bytes import Envelopes
 from robot_swarm_orch.nodes.params import check_ids, declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
-from robot_swarm_orch.nodes.process.pulse import Ears, Pulse
+from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import workshop
-from robot_swarm_orch.nodes.robot.wiring import Line
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
+from robot_swarm_orch.nodes.robot.connection_checks import Line
 from robot_swarm_orch.raft import FileStore, FOUNDED
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site.versions import forget_drawings
 from robot_swarm_orch.telemetry.event_log import WARNING
@@ -103,7 +104,7 @@ class CoordinatorNode(Host):
                               Places(frozenset(self.site.storage), frozenset(self.site.chargers)))
         seed = secrets.randbits(63) if options.seed < 0 else options.seed
         rng = random.Random(f'{seed}/{config.node_id}')
-        self._kept = KeptSite(folder)
+        self._kept = StoredSite(folder)
         placement = self.site.place_robots(options.enrol_count) if options.enrol_count else ()
 
         def make(site):
@@ -153,28 +154,28 @@ class CoordinatorNode(Host):
         self._site_out = endpoints.outlet(node, topics.SITE)
         self._call_out = endpoints.outlet(node, topics.CALL_FOR_BIDS)
         self._asking_out = endpoints.outlet(node, topics.DEVICE_REQUEST)
-        self._floor = FloorWatch(node, endpoints, self.wire, self._replica.floor)
+        self._floor = ObstacleCache(node, endpoints, self.wire, self._replica.floor)
         self._alarms_in = endpoints.inbox(node, topics.ALARM)
         orders_in = endpoints.inbox(node, topics.ORDER)
         self._order_line = Line(node, topics.ORDER.name(site=self.site_id), orders_in,
                                 topics.ORDER.message)
         desks = endpoints.desk(node, topics.SUBMIT_ORDER), endpoints.desk(node, topics.OPERATE)
         self._desk = FrontDesk(self._replica, self.wire, *desks)
-        self._door = OrderDoor(self._replica, self.wire, self._desk, orders_in,
-                               endpoints.inbox(node, topics.ORDERS), self._status_out)
+        self._door = OrderTopics(self._replica, self.wire, self._desk, orders_in,
+                                 endpoints.inbox(node, topics.ORDERS), self._status_out)
         readers = tuple(endpoints.desk(node, topic) for topic in (
             topics.GET_ORDER, topics.LIST_ORDERS, topics.GET_LOG, topics.GET_GROUP,
             topics.FIND_ORDERS))
         self._reading_desk = ReadingDesk(self._replica, self._scribe, self.wire, *readers)
         reports = endpoints.desk(node, topics.GET_REPORT)
-        self._report_desk = ReportDesk(self._scribe, reports)
-        self._load_desk = LoadDesk(self._replica, self._scribe, self.wire,
-                                   endpoints.desk(node, topics.FIND_LOADS))
-        self._ears_of_all = Ears(self.context, (self._raft_in,))
-        self._ears_of_leader = Ears(self.context, (self._raft_in, *self._door.inboxes),
-                                    (*desks, *readers, reports))
-        self._ears_when_behind = Ears(self.context, (self._raft_in,), desks[1:])
-        self._talk = RobotTalk(
+        self._report_desk = ReportService(self._scribe, reports)
+        self._load_desk = LoadService(self._replica, self._scribe, self.wire,
+                                      endpoints.desk(node, topics.FIND_LOADS))
+        self._ears_of_all = WaitSet(self.context, (self._raft_in,))
+        self._ears_of_leader = WaitSet(self.context, (self._raft_in, *self._door.inboxes),
+                                       (*desks, *readers, reports))
+        self._ears_when_behind = WaitSet(self.context, (self._raft_in,), desks[1:])
+        self._talk = RobotTopics(
             node, endpoints, self.wire, self._replica, self._trail,
             {robot for robot, _ in placement} | set(self._replica.state.robots))
 
@@ -203,7 +204,7 @@ class CoordinatorNode(Host):
 
     # -- running --------------------------------------------------------------------------------
 
-    def _ears(self) -> Ears:
+    def _ears(self) -> WaitSet:
         """Return what must be heard at once: a leader's clients wait for it, too."""
         if not (self.active and self._replica.leads):
             return self._ears_of_all

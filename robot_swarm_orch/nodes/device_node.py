@@ -12,10 +12,10 @@ import sys
 import time
 from typing import Any, Dict, Optional
 
-from robot_swarm_orch.doors.settings import DeviceParams
-from robot_swarm_orch.doors.table import read_table
+from robot_swarm_orch.devices.device_table import read_table
+from robot_swarm_orch.devices.driver import Driver, link_of
+from robot_swarm_orch.devices.settings import DeviceParams
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.doors.link import Link, link_of
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
@@ -33,7 +33,7 @@ class DeviceNode(Host):
 
     def __init__(self) -> None:
         """Declare and check parameters; raises ConfigError."""
-        self._link: Optional[Link] = None
+        self._link: Optional[Driver] = None
         super().__init__('device')
         self._options = declare(self, DeviceParams)
         self._table = read_table(self._options.doors_file)

@@ -14,16 +14,16 @@ import time
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
-from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
-from robot_swarm_orch.nodes.robot.drivers import driver_maker, make_driver
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
+from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker, make_driver
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
 
 class EdgeNode(RosBases, RobotHost):

@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Any, Mapping
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.doors.table import read_table
-from robot_swarm_orch.nodes.robot.drivers import driver_maker
-from robot_swarm_orch.onnx_runtime import model_file
+from robot_swarm_orch.devices.device_table import read_table
+from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
+from robot_swarm_orch.perception.onnx_runtime import model_file
 from robot_swarm_orch.vda5050.roster import read_roster
 
 
@@ -30,11 +30,11 @@ def check_inputs(kind: str, values: Mapping[str, Any], may_inherit: bool = False
         driver_maker(values['driver'])
     keys = values['fleet_keys']
     check(not keys or os.path.exists(os.path.expanduser(keys)),
-          f'fleet_keys {keys}: there is no such folder; see docs/security.md')
+          f'fleet_keys {keys}: there is no such folder; see docs/how_to/authentication.md')
     if kind == 'device' and (values['doors_file'] or not may_inherit):
-        read_table(_required(values, 'doors_file', 'docs/devices.md'))
+        read_table(_required(values, 'doors_file', 'docs/how_to/devices.md'))
     elif kind == 'vda5050':
-        read_roster(_required(values, 'vehicles_file', 'docs/vda5050.md'))
+        read_roster(_required(values, 'vehicles_file', 'docs/how_to/vda5050.md'))
     elif kind == 'perception':
         _check_file('model', str(model_file(values['model'])))
     elif kind == 'gateway':
@@ -65,7 +65,7 @@ def _check_gateway(values: Mapping[str, Any]) -> None:
     from robot_swarm_orch.gateway import packages
     check(packages.are_installed(), packages.HOW_TO_GET)
     if values['keys_file']:
-        from robot_swarm_orch.gateway.door.keys import load_keys
+        from robot_swarm_orch.gateway.middleware.keys import load_keys
         load_keys(values['keys_file'])
     if values['webhooks_file']:
         from robot_swarm_orch.gateway.webhooks.receivers import load_receivers

@@ -12,8 +12,8 @@ import re
 from types import MappingProxyType
 from typing import Any, Callable, Mapping, Tuple
 
-from robot_swarm_orch.bids import TOOLS_MAX
 from robot_swarm_orch.config import check, check_choice
+from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, TEXT_MAX
 from robot_swarm_orch.telemetry.sentry import service_of
 

@@ -20,15 +20,15 @@ from rclpy.exceptions import (
     InvalidParameterTypeException, InvalidParameterValueException, ParameterUninitializedException)
 from rclpy.parameter import Parameter
 from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.domain.node_kinds import KINDS, parameter_names, plain_name
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.kinds import KINDS, parameter_names, plain_name
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_form, check_policies
 from robot_swarm_orch.nodes.process.qos import POLICIES
-from robot_swarm_orch.spelling import did_you_mean
 from robot_swarm_orch.telemetry.event_log import FORMATS
-from robot_swarm_orch.yaml_files import read_yaml
+from robot_swarm_orch.util.spelling import did_you_mean
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 NO_SIDES: Mapping[str, str] = MappingProxyType({})
 _TYPES = {bool: (Parameter.Type.BOOL, 'true or false'),
@@ -120,7 +120,7 @@ class HostParams:
         'a core, and the robots of a process tick several at a time')
     simulation_time: bool = param(
         False, "for simulated fleets only: ticks, leases and timers follow the simulator's clock "
-        'instead of the steady one; a real robot rejects it (docs/simulation.md)')
+        'instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)')
     frame_groups: tuple = param(
         (), 'for simulated fleets only: the robots that share a process and exchange frames, as '
         'one text of ids with spaces for each process; empty: no frames')
@@ -135,7 +135,8 @@ class HostParams:
         True, 'speak on /diagnostics once a second; may be set while the node runs', live=True)
     fleet_keys: str = param(
         '', 'folder with the roster of the fleet and the key of this node: words are signed, and '
-        'others do not count (docs/security.md); empty: whoever reaches the network is believed')
+        'others do not count (docs/how_to/authentication.md); empty: whoever reaches the network '
+        'is believed')
 
     crash_dir: str = param(
         '', 'folder for reports of crashes; empty: crashes/ in data_dir, or none without that')

@@ -10,17 +10,18 @@ import sys
 import time
 from typing import Any, Dict, List, Optional, Tuple
 
-from robot_swarm_orch.edge.sight.options import DetectorOptions
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.look_wire import Answer, Asked, read_question, write_answer
+from robot_swarm_orch.nodes.messages.offload_wire import Answer, Asked, read_question, write_answer
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
-from robot_swarm_orch.nodes.process.pulse import Bell, Ears, Pulse
+from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
-from robot_swarm_orch.perception.crew import Crew, Done, OwnWork
-from robot_swarm_orch.perception.eye import Look
-from robot_swarm_orch.perception.placing import Job, Placing
-from robot_swarm_orch.perception.settings import PerceptionParams
+from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
+from robot_swarm_orch.perception.offload.inference import InferenceJob
+from robot_swarm_orch.perception.offload.scheduler import Job, Scheduler
+from robot_swarm_orch.perception.offload.settings import PerceptionParams
+from robot_swarm_orch.perception.offload.workers import Done, LocalWorker, Workers
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
 
 # How often it looks after itself while nobody asks [s].
 PERIOD_S = 0.5
@@ -37,31 +38,31 @@ class PerceptionNode(Host):
 
     def __init__(self) -> None:
         """Declare and check parameters; raises ConfigError."""
-        self._crew: Optional[Crew] = None
+        self._crew: Optional[Workers] = None
         super().__init__('perception')
         self._options = declare(self, PerceptionParams)
         self._eye = declare(self, DetectorOptions)
 
     def build(self) -> None:
         """Load the model, then open the topics."""
-        self._bell = Bell(self.context)
+        self._bell = Wakeup(self.context)
         self._crew = self._make_crew()
-        self._placing = Placing(self._crew.workers, self._options.batch)
+        self._placing = Scheduler(self._crew.workers, self._options.batch)
         self._given: Dict[int, List[Tuple[Asked, float]]] = {}  # by worker, with when it is due
         self._outlets: Dict[str, Any] = {}  # robot -> where it hears answers
         self._lost = 0
         self._asked_in = self.endpoints.inbox(self, topics.LOOK_REQUEST)
         self._took = self.metrics.histogram('look_s')
-        ears = Ears(self.context, [self._asked_in], bell=self._bell)
+        ears = WaitSet(self.context, [self._asked_in], bell=self._bell)
         self.pulse = Pulse(PERIOD_S, self._hear, lambda: ears, self._hear)
 
-    def _make_crew(self) -> Crew:
+    def _make_crew(self) -> Workers:
         """Return who looks: this process, or workers of a cluster."""
         options = self._options
         if not options.ray:
-            return OwnWork(options.model, self._eye)
-        from robot_swarm_orch.perception.ray_crew import RayCrew
-        return RayCrew(self._eye, options, self._bell.ring)
+            return LocalWorker(options.model, self._eye)
+        from robot_swarm_orch.perception.offload.ray_workers import RayWorkers
+        return RayWorkers(self._eye, options, self._bell.ring)
 
     def dismantle(self) -> None:
         """Let the workers go."""
@@ -115,7 +116,7 @@ class PerceptionNode(Host):
             else:
                 self._answer(asked, look)
 
-    def _answer(self, asked: Asked, look: Look) -> None:
+    def _answer(self, asked: Asked, look: InferenceJob) -> None:
         """Tell a robot what was seen."""
         assert self._crew is not None
         outlet = self._outlets.pop(asked.robot, None) or self.endpoints.outlet(

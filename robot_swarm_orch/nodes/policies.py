@@ -5,15 +5,15 @@ The policy by which SROS2 lets each member of a fleet publish and hear what its 
 
 It follows from the table of topics and the rules of seals. Each member has an enclave of its name;
 a robot has a second one, `/r001/base`, for the drivers on its computer. `ros2 security` makes keys
-and permissions of it, which the middleware enforces (docs/security.md).
+and permissions of it, which the middleware enforces (docs/how_to/authentication.md).
 """
 
 from typing import Dict, FrozenSet, Iterable, Sequence, Tuple
 from xml.etree import ElementTree
 
-from robot_swarm_orch.nodes.process.seal_rules import RULES
+from robot_swarm_orch.nodes.process.authentication_rules import RULES
 from robot_swarm_orch.nodes.topics import Topic, TOPICS
-from robot_swarm_orch.trust.roster import ROLES, Roster
+from robot_swarm_orch.security.roster import ROLES, Roster
 
 BASE = 'base'
 """What stands for all that runs on a robot beside its edge node."""

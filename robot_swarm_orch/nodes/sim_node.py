@@ -21,11 +21,11 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.glance import Glance
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
+from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.simulation.settings import SimParams
@@ -102,7 +102,7 @@ class SimNode(Host):
         turns = max(1, round(SENSOR_PERIOD_S / options.step_s))
         self._turns = sensor_turns(self._world.robots, self.shared.frame_groups, turns)
         self._slow_turns = max(1, round(SLOW_PERIOD_S / options.step_s))
-        self._glance = Glance(self.context, [
+        self._glance = ReadySubscriptions(self.context, [
             inbox for robot in self._robots for inbox in robot.inboxes])
         self._site_watch = SiteWatch(self.endpoints, self, self.wire, self.site)
         self._shown_paused = self._is_held = False

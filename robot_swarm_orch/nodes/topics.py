@@ -4,9 +4,9 @@
 Every topic and service: its name, type, QoS profile, and the reason for the profile.
 
 Fleet topics stand under `/fleet/<site>/`. A robot's own topics are relative: they stand in its
-namespace, which is its id, and remap like those of any other node. `docs/topics.md` shows this
-table; `python3 -m robot_swarm_orch.nodes.topics docs/topics.md` writes it there, and a test keeps
-the two equal.
+namespace, which is its id, and remap like those of any other node. `docs/reference/topics.md`
+shows this table; `python3 -m robot_swarm_orch.nodes.topics docs/reference/topics.md` writes it
+there, and a test keeps the two equal.
 
 Each topic has one profile that publishers and subscriptions share, so that they always match; a
 subscription of ours may ask for less than is offered. What other people's nodes publish
@@ -380,7 +380,7 @@ def _shown_qos(topic: Topic) -> str:
 
 
 def markdown_table() -> str:
-    """Return the table of `docs/topics.md`."""
+    """Return the table of `docs/reference/topics.md`."""
     lines = ['| Topic | Type | From, to | QoS | Why |', '|---|---|---|---|---|']
     for topic in TOPICS:
         lines.append(f'| `{_shown(topic.template)}` | `{topic.type_name}` | {topic.flow} '

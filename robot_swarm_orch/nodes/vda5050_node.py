@@ -16,10 +16,10 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import run
-from robot_swarm_orch.nodes.robot.fleet_ears import Shared
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.vda5050.hosted_vehicle import HostedVehicle
-from robot_swarm_orch.vda5050.letters import Letter
+from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import config_of
 from robot_swarm_orch.vda5050.roster import read_roster
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
@@ -39,7 +39,7 @@ class Vda5050Node(RobotHost):
         self._data_dir = self._options.data_dir
         check(bool(self._options.vehicles_file),
               'vehicles_file is missing: name the file that says which vehicles there are; '
-              'docs/vda5050.md shows one')
+              'docs/how_to/vda5050.md shows one')
         self._entries = {entry.robot: entry for entry in read_roster(self._options.vehicles_file)}
         self._robots = tuple(self._entries)
         self._check_size()
@@ -55,13 +55,13 @@ class Vda5050Node(RobotHost):
     def build(self) -> None:
         """Make the minds, and connect to the broker."""
         try:
-            from robot_swarm_orch.nodes.vda5050.broker import Broker
+            from robot_swarm_orch.devices.mqtt_client import MqttClient
         except ImportError as error:
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         super().build()
         self._by_topic = {topic: robot for robot in self._hosted
                           for topic in robot.vehicle.topics}
-        self._broker = Broker(
+        self._broker = MqttClient(
             self._options, [robot.vehicle.topics for robot in self._hosted],
             live_only=[entry.address.topic(kind) for entry in self._entries.values()
                        for kind in ('state', 'visualization')])
@@ -76,7 +76,7 @@ class Vda5050Node(RobotHost):
             self._agent(robot, vehicle, config), vehicle, self._node(robot), self.endpoints,
             self.wire, self.metrics, self._fleet, self, self._send)
 
-    def _send(self, letter: Letter) -> None:
+    def _send(self, letter: MqttMessage) -> None:
         """Give a message to the broker, once there is one."""
         if self._broker is not None:
             self._broker.send(letter)

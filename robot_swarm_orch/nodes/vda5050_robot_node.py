@@ -15,21 +15,21 @@ from typing import Any, Iterable, List, Optional
 
 from rclpy.node import Node
 from robot_swarm_orch.config import check
-from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_pose
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import run
-from robot_swarm_orch.nodes.robot.fleet_ears import Shared
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.stop_link import StopLink
+from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.types import Odometry, STANDSTILL
-from robot_swarm_orch.vda5050.obeying import ObeyingAgent
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, ObedienceConfig
+from robot_swarm_orch.vda5050.vehicle_agent import VehicleAgent
 
 # A broker that was silent for twice this long is lost [s].
 _KEEPALIVE_S = 2
@@ -64,16 +64,16 @@ class Vda5050RobotNode(RosBases):
     def _host(self, robot: str) -> HostedRobot:
         """Return the robot with its agent, and look for the broker."""
         try:
-            from robot_swarm_orch.nodes.vda5050.broker import Broker
+            from robot_swarm_orch.devices.mqtt_client import MqttClient
         except ImportError as error:
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
-        agent = ObeyingAgent(robot, self._address, self._config, self._master.map_id,
+        agent = VehicleAgent(robot, self._address, self._config, self._master.map_id,
                              self._journal(robot), self._master.visualization_s)
         agent.type = self._master.robot_type
         self._limit(agent)
         heard = tuple(map(self._address.topic, ('order', 'instantActions')))
-        self._broker = Broker(self._master, [heard], _KEEPALIVE_S,
-                              agent.last_will(datetime.now(timezone.utc)), live_only=heard)
+        self._broker = MqttClient(self._master, [heard], _KEEPALIVE_S,
+                                  agent.last_will(datetime.now(timezone.utc)), live_only=heard)
         self._broker.start()
         assert self._io is not None
         return self._body(agent, self._io, SimpleNamespace(), self._stop_link.inbox)
@@ -83,7 +83,7 @@ class Vda5050RobotNode(RosBases):
         with self._pace:
             self._glance.look()
             now_s, broker, robot = time.monotonic(), self._broker, self._hosted[0]
-            agent: ObeyingAgent = robot.agent
+            agent: VehicleAgent = robot.agent
             agent.hear_broker(broker.is_there)
             for _, topic, payload in broker.heard():
                 agent.hear(topic, payload)

@@ -14,10 +14,9 @@ import time
 from rclpy.node import Node
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.report_glance import glance
+from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, write_grid
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.clock import ObserverClock
@@ -26,6 +25,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.viz.roadmap import occupancy, roadmap
 from robot_swarm_orch.viz.scene import Scene
 from robot_swarm_orch.viz.settings import VizParams

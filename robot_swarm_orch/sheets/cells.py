@@ -14,7 +14,7 @@ import re
 from typing import NamedTuple, Tuple
 from unicodedata import combining, normalize
 
-from robot_swarm_orch.spelling import composed
+from robot_swarm_orch.util.spelling import composed
 
 # What spreadsheets would take for a formula, and the apostrophe that tells them not to.
 _FORMULA = re.compile(r"'*[=+\-@\t\r]").match

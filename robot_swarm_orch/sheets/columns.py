@@ -10,7 +10,7 @@ from unicodedata import normalize
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import COLUMNS_MAX, letter, plain, Row, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 _BRACKETS = re.compile(r'[(\[][^)\]]*[)\]]')
 _SHOWN_MAX = 80

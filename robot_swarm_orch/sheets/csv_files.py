@@ -15,7 +15,7 @@ from typing import Callable, Iterator, List, Sequence
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import Row, ROWS_MAX, Table, unguarded
-from robot_swarm_orch.text_files import decoded, is_text
+from robot_swarm_orch.util.text_files import decoded, is_text
 
 SEPARATORS = (';', ',', '\t', '|')
 HEAD_ROWS = 60

@@ -14,7 +14,7 @@ from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, Row, unescaped
 from robot_swarm_orch.sheets.columns import notes_in, Vocabulary
 from robot_swarm_orch.sheets.reading import read_table
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 PROBLEMS_MAX = 1000
 _NOTHING = ('-', '\N{EN DASH}', '\N{EM DASH}')

@@ -8,8 +8,9 @@ import re
 from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, Sequence, Tuple
 from zlib import crc32
 
+from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
+from robot_swarm_orch.domain.orders import Order, OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import Order, OrderKind
 from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.columns import notes_in
@@ -17,7 +18,6 @@ from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import ORDERS
 from robot_swarm_orch.sheets.time_zones import is_unique, zone_in
 from robot_swarm_orch.sheets.writing import Cell
-from robot_swarm_orch.work import pairs_text, read_pairs, Work
 
 COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass', 'robot', 'tools',
            'alternates', 'places', 'group', 'after', 'not before', 'appointment',

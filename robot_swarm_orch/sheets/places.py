@@ -16,7 +16,7 @@ from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import PLACES
 from robot_swarm_orch.sheets.writing import Cell
 from robot_swarm_orch.site import Place, PlaceKind, Site
-from robot_swarm_orch.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 COLUMNS = ('name', 'kind', 'x', 'y', 'node')
 """What the columns of a table of places are called when it is written."""

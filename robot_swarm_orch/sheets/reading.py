@@ -6,10 +6,10 @@ from itertools import islice
 from typing import List
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.installing import pip_install
 from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS, Known, read_csv
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.spelling import did_you_mean
 
 FILE_MAX_BYTES = 32_000_000
 

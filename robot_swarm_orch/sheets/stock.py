@@ -11,14 +11,14 @@ for its reader to know.
 from datetime import datetime
 from typing import Dict, Iterable, List, NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.domain.loads import load_key, LoadPlace, LoadState
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.loads import load_key, LoadPlace, LoadState
 from robot_swarm_orch.sheets.cells import plain
 from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import STOCK
 from robot_swarm_orch.sheets.values import EMPTY, FULL
 from robot_swarm_orch.sheets.writing import Cell
-from robot_swarm_orch.spelling import composed
+from robot_swarm_orch.util.spelling import composed
 
 COLUMNS = ('load', 'state', 'place', 'robot', 'order', 'since', 'said by')
 """What the columns of a table of loads are called when it is written."""

@@ -13,7 +13,7 @@ from math import isfinite
 import re
 from typing import Iterable, NamedTuple, Optional
 
-from robot_swarm_orch.orders import OrderKind
+from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.sheets.cells import CELL_MAX, Moment, Number, plain
 from robot_swarm_orch.sheets.time_zones import is_unique
 

@@ -10,8 +10,8 @@ import re
 from typing import Callable, Dict, Iterable, List, Sequence, Union
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.installing import pip_install
 from robot_swarm_orch.sheets.cells import escaped, guarded, NAME_FIELDS
+from robot_swarm_orch.util.missing_packages import pip_install
 
 Cell = Union[str, int, float, datetime, None]
 """What can be written: text, a number, a local time, nothing."""

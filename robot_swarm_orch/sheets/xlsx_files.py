@@ -27,7 +27,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import COLUMNS_MAX, letter, Moment, Row, ROWS_MAX, Table
 from robot_swarm_orch.sheets.number_formats import plain_number, Show, show_of
 from robot_swarm_orch.sheets.xlsx_archive import Archive, TooLarge, UNPACKED_MAX_BYTES
-from robot_swarm_orch.spelling import composed
+from robot_swarm_orch.util.spelling import composed
 
 __all__ = ['COLUMNS_MAX', 'NO_RESULT', 'read_sheets', 'sheets_in', 'UNPACKED_MAX_BYTES']
 

@@ -4,9 +4,10 @@
 A whole fleet in virtual time: real agents and real coordinators on a simulated world and network.
 
 Nothing here waits: one loop moves the world on by 10 ms, delivers what arrives, ticks whoever is
-due, and shows everything to the judges (`panel.py`). One seed replays all of it. Programs may be
-killed, frozen, or wait for a slow disk, and their clocks may drift; who does that to them, and
-when, is no concern of this file (`injector.py`). `throughput.py` runs it without faults.
+due, and shows everything to the judges (`checkers/panel.py`). One seed replays all of it. Programs
+may be killed, frozen, or wait for a slow disk, and their clocks may drift; who does that to them,
+and when, is no concern of this file (`verification/injector.py`). `throughput.py` runs it without
+faults.
 """
 
 from dataclasses import dataclass, replace
@@ -19,17 +20,17 @@ from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, Robot
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.edge.agent import Inputs, RobotAgent
-from robot_swarm_orch.edge.atlas import Atlas, Chart
-from robot_swarm_orch.edge.floor_news import ANSWER_S
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.errors import StorageError, SwarmError
+from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
-from robot_swarm_orch.sim.judges.panel import Judges
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
@@ -92,8 +93,8 @@ class Cluster:
                                            or options.network)
         self.stops = StopTopics(self.network, self.world.robots)
         self.planner = planner or Planner(site, options.robot)
-        self.atlas = Atlas(Chart(site, self.planner),
-                           lambda changed: Planner(changed, options.robot))
+        self.atlas = SiteVersions(SiteVersion(site, self.planner),
+                                  lambda changed: Planner(changed, options.robot))
         self.peers = PeerTable(options.robot.peer_forget_s)
         self.client = Client(site, seed, robots, options.backlog) if options.orders else None
         self.overhear = None   # called with (name, outputs) when a coordinator has spoken

@@ -7,8 +7,8 @@ Hours of a fleet on small batteries, beside the same fleet with batteries that l
         --kill-leader-at 900
 
 Batteries are small, so that each robot charges several times in a run. A judge
-(`battery_checks.py`) watches what they really hold. What the two fleets bring in says what
-charging costs.
+(`checkers/battery_checks.py`) watches what they really hold. What the two fleets bring in says
+what charging costs.
 """
 
 import argparse
@@ -18,9 +18,9 @@ import sys
 from time import perf_counter
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.sim.checkers.battery_checks import BatteryJudge
+from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.judges.battery_checks import BatteryJudge
-from robot_swarm_orch.sim.judges.panel import Judges
 from robot_swarm_orch.sim.world import REST_SHARE, WorldOptions
 from robot_swarm_orch.site import load_site
 

@@ -15,7 +15,7 @@ from uuid import UUID
 
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.edge.routes.planning import drive_time_s, Planner
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.types import CommandKind
 
 

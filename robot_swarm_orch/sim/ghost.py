@@ -19,7 +19,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import (
     allocate, ALLOCATORS, Candidate, TravelTimes)
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
-from robot_swarm_orch.edge.routes.planning import drive_time_s, Planner
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import Site

@@ -210,7 +210,7 @@ class Wired:
 
 
 class OverheardDriver:
-    """Passes on to a motion driver and remembers what it asked for (`edge/seams.py`)."""
+    """Passes on to a motion driver and remembers what it asked for (`edge/plugins.py`)."""
 
     def __init__(self, robot: SimRobot):
         """Listen in on the driver of a robot's agent."""

@@ -6,7 +6,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import rows_of, some, told_names_of
 from robot_swarm_orch.site.model import Area, with_curves
-from robot_swarm_orch.spelling import as_name, did_you_mean, name_before
+from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
 
 _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}, '
          'without robots_max for any number; `only: [kind, ...]` for some kinds of robots alone')

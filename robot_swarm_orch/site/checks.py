@@ -5,7 +5,7 @@ Whether a drawing makes a site that robots can drive: what is refused, with the 
 
 Lock sets keep robots from touching on any drawing (`lock_sets.py`), so most of what is refused
 here is not a danger but a trap: ways that nobody could drive, or that robots could not leave.
-docs/site.md lists it all.
+docs/reference/site_format.md lists it all.
 """
 
 import numpy as np

@@ -22,7 +22,7 @@ from robot_swarm_orch.site.format import arcs_of, nodes_of, number_of, part, som
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M
 from robot_swarm_orch.site.model import Curve, largest_m
 from robot_swarm_orch.site.robot_kinds import only_of, robot_kinds_of
-from robot_swarm_orch.spelling import as_name
+from robot_swarm_orch.util.spelling import as_name
 
 _STEP_M = 0.1  # between the points of a curve at which a node may lie
 _APART_M = 1.0  # nodes for the smallest robots are so far apart: they slow down at each

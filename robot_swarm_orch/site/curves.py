@@ -16,7 +16,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import FAR_M, number_of, rows_of
 from robot_swarm_orch.site.lock_sets import point_segment_m
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 WITHIN_M = 0.3
 """How far the way that is driven may be from a curve which does not say `within_m` [m]."""

@@ -12,8 +12,8 @@ from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tupl
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
 from robot_swarm_orch.site.format import number_of, point_of, some, told_names_of
-from robot_swarm_orch.spelling import as_name, did_you_mean
 from robot_swarm_orch.types import OPEN
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 LIFT = 'lift'
 KINDS = ('door', 'gate', LIFT)

@@ -14,8 +14,8 @@ from typing import Any, Dict, Iterable, Iterator, List, Mapping, NamedTuple, Opt
 from robot_swarm_orch.site import loading
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.site.writing import plain, site_text
-from robot_swarm_orch.text_files import as_number
-from robot_swarm_orch.yaml_files import parse
+from robot_swarm_orch.util.text_files import as_number
+from robot_swarm_orch.util.yaml_files import parse
 import yaml
 
 _LOADER = getattr(yaml, 'CSafeLoader', yaml.SafeLoader)

@@ -10,8 +10,8 @@ from typing import Dict, Iterable, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.model import Place, PlaceKind
-from robot_swarm_orch.spelling import as_name, did_you_mean, name_before
-from robot_swarm_orch.text_files import as_number
+from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
+from robot_swarm_orch.util.text_files import as_number
 
 NAME_MAX = 128
 """Characters that a name may have: orders carry it, and sentences name several."""

@@ -10,8 +10,9 @@ Free zones: parts of the floor without streets, where robots find their own way.
 
 Each place in a zone is a *spot*: a node like any other one to hold, to enrol at, and to go to,
 joined by arcs to every door and every other spot of its zone. A *door* is a node of the roadmap.
-Robots drive these arcs freely (docs/avoidance.md). Who holds a spot may be anywhere in the room,
-so those who may be in a zone are those who hold one of its spots, and the log knows them all.
+Robots drive these arcs freely (docs/concepts/routing.md). Who holds a spot may be anywhere in the
+room, so those who may be in a zone are those who hold one of its spots, and the log knows them
+all.
 
 The *room* of a zone is where the centre of a robot may be: the polygon, less footprint radius and
 error. What keeps robots on the roadmap and robots in a room apart is geometry, checked here: every
@@ -26,7 +27,7 @@ from typing import Dict, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.lock_sets import segment_segment_m
-from robot_swarm_orch.spelling import as_name, did_you_mean, name_before
+from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
 
 # A spot lies so far inside the room, and from where a robot touches a door [m].
 SPOT_IN_M = 0.1

@@ -13,7 +13,7 @@ from typing import Any, Dict, Mapping, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import number_of, told_names_of
 from robot_swarm_orch.site.model import Handover, Place, PlaceKind
-from robot_swarm_orch.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 KINDS = ('conveyor', 'dispenser')
 READY_S = 5.0

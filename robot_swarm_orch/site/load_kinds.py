@@ -15,7 +15,7 @@ from typing import Any, Dict, Iterable, List, Mapping, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import number_of, rows_of, some, told_names_of
 from robot_swarm_orch.site.model import LoadKind
-from robot_swarm_orch.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 _KEYS = ('names', 'mass_kg', 'size_m', 'tools', 'places')
 _FORM = ("{names: 'PAL-*', mass_kg: 800, size_m: [1.2, 0.8, 1.5], tools: [fork], "

@@ -13,7 +13,6 @@ from typing import Dict, Mapping
 import zlib
 
 import numpy as np
-from robot_swarm_orch.codec import pack
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.site.areas import areas_of
 from robot_swarm_orch.site.checks import (
@@ -22,7 +21,7 @@ from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
 from robot_swarm_orch.site.devices import (
     check_devices, check_rides, devices_of, origins_of)
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
-from robot_swarm_orch.site.escape import panels_of, with_escape
+from robot_swarm_orch.site.escape_routes import panels_of, with_escape
 from robot_swarm_orch.site.format import (
     kind_of, nodes_of, number_of, part, places_of, racks_of, some, speeds_of)
 from robot_swarm_orch.site.free_zones import (
@@ -36,15 +35,16 @@ from robot_swarm_orch.site.robot_kinds import (
 from robot_swarm_orch.site.streets import (
     against_streets, bridges, junctions_of, neighbours_of, with_doorways)
 from robot_swarm_orch.site.warehouse import warehouse_drawing
-from robot_swarm_orch.spelling import did_you_mean, is_ros_name, name_before
-from robot_swarm_orch.text_files import read_text, TEXT_BYTES_MAX
-from robot_swarm_orch.yaml_files import read_yaml, told_yaml
+from robot_swarm_orch.util.codec import pack
+from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name, name_before
+from robot_swarm_orch.util.text_files import read_text, TEXT_BYTES_MAX
+from robot_swarm_orch.util.yaml_files import read_yaml, told_yaml
 
 _KEYS = {'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
          'against_cost_s', 'warehouse', 'nodes', 'edges', 'places', 'racks',
          'areas', 'free_zones', 'loads', 'largest_loads', 'robots', 'devices', 'levels',
          'escape'}
-# Where names stand in a site file; see yaml_files.py.
+# Where names stand in a site file; see util/yaml_files.py.
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},

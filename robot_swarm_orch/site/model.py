@@ -13,7 +13,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
-from robot_swarm_orch.spelling import composed
+from robot_swarm_orch.util.spelling import composed
 
 
 class PlaceKind(IntEnum):

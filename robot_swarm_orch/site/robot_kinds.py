@@ -16,7 +16,7 @@ from robot_swarm_orch.site.checks import check_connected
 from robot_swarm_orch.site.format import number_of, some, told_names_of
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
-from robot_swarm_orch.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
 

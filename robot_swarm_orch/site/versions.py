@@ -30,13 +30,13 @@ from itertools import chain
 from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, Tuple
 
 import numpy as np
-from robot_swarm_orch.codec import register
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.lock_sets import Clearance, release_distances, Rooms
 from robot_swarm_orch.site.model import Place, Site
 from robot_swarm_orch.site.streets import bridges, junctions_of, neighbours_of, with_doorways
+from robot_swarm_orch.util.codec import register
 
 Street = Tuple[int, int]
 """The two ends of a street, the smaller id first."""

@@ -26,7 +26,7 @@ _WHAT = {
     'loads': 'kinds of load by their names: what carries them, and which places take them',
     'largest_loads': 'places by their names: the largest load that they take [m]',
     'racks': 'what lasers see and pictures show: [x min, y min, x max, y max] [m]'}
-_OTHER = 'see docs/site.md'
+_OTHER = 'see docs/reference/site_format.md'
 _BARE = re.compile('[A-Za-z_][A-Za-z0-9_-]*').fullmatch
 _NUMBER = re.compile(r'-?\d+(\.\d+)?').fullmatch
 # What YAML takes for values; asking it for each name of a large site would take minutes.

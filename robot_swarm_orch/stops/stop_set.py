@@ -43,6 +43,12 @@ def stop_id(stop: EmergencyStop) -> str:
     return _id(stop.is_fleet, stop.source[:_SOURCE_MAX], _number(stop), stop.reason[:_REASON_MAX])
 
 
+def stopped_by(stop: EmergencyStop) -> str:
+    """Return who latched an emergency stop, and the reason given."""
+    by = (stop.source or 'somebody')[:64]
+    return f'{by} ({stop.reason[:120]})' if stop.reason else by
+
+
 def is_fleet_id(name: str) -> bool:
     """Return whether an id is that of a stop of the whole fleet."""
     return name.startswith('fleet-')
@@ -76,6 +82,20 @@ class StopRecord:
     stops: Tuple[EmergencyStop, ...] = ()
     ended: Tuple[Tuple[str, int], ...] = ()
     numbers: Tuple[Tuple[bool, str, int], ...] = ()
+
+
+@dataclass(frozen=True)
+class Latch:
+    """
+    Who holds the robot by an emergency stop (empty: nobody), and its set of stops (`record`).
+
+    Format 1 had `seen` in place of the set: for each source its name and the numbers of its last
+    acts, the highest one at the end.
+    """
+
+    by: str = ''
+    seen: Tuple[Tuple[str, Tuple[int, ...]], ...] = ()
+    record: Optional[StopRecord] = None
 
 
 class StopSet:

@@ -17,7 +17,7 @@ import traceback
 from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.telemetry.black_box import Left, left_behind, SUFFIX
-from robot_swarm_orch.whole_files import write_whole
+from robot_swarm_orch.util.atomic_files import write_whole
 
 FOLDER = 'crashes'
 REPORTS_MAX = 20

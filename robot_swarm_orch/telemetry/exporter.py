@@ -19,10 +19,10 @@ from time import monotonic
 from typing import Callable, Iterable, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.metrics import GROWTH, Metrics
 from robot_swarm_orch.telemetry.families import (
     BY_NAME, COUNTER, family_of, GAUGE, HISTOGRAM)
 from robot_swarm_orch.telemetry.probes import Standing
+from robot_swarm_orch.util.metrics import GROWTH, Metrics
 
 SERIES_MAX = 4096
 """Label sets of one metric and process; more are left out, and counted in `series_dropped`."""

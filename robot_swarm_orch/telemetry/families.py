@@ -307,7 +307,7 @@ BEGIN, END = '<!-- metrics: begin -->', '<!-- metrics: end -->'
 
 
 def markdown_table() -> str:
-    """Return the table of `docs/observability.md`."""
+    """Return the table of `docs/how_to/monitor.md`."""
     lines = ['| Metric | Kind | Labels | Told by | Meaning |', '|---|---|---|---|---|']
     for family in sorted(FAMILIES, key=lambda family: family.name):
         labels = ', '.join(f'`{label}`' for label in family.labels)

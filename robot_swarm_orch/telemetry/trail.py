@@ -11,7 +11,7 @@ command its command id.
 from collections import OrderedDict
 from typing import Optional
 
-from robot_swarm_orch.refusals import code_of, words_of
+from robot_swarm_orch.domain.error_codes import code_of, words_of
 from robot_swarm_orch.telemetry.event_log import ERROR, EventLog, INFO, WARNING
 from robot_swarm_orch.types import OrderState, Outcome
 

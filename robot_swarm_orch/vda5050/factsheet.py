@@ -7,7 +7,7 @@ from functools import cached_property
 from math import hypot, inf, isfinite
 from typing import Any, FrozenSet, Iterator, Mapping, Optional, Tuple
 
-from robot_swarm_orch.bids import TOOLS_MAX
+from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.vda5050.dialects import Dialect
 
 

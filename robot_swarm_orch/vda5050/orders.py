@@ -12,8 +12,8 @@ from typing import Any, FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.reading import FAR_M, member, number, objects
-from robot_swarm_orch.vda5050.released import Action
+from robot_swarm_orch.vda5050.json_fields import FAR_M, member, number, objects
+from robot_swarm_orch.vda5050.released_base import Action
 
 # What versions before 3.0 call the types of errors.
 _EARLIER = {

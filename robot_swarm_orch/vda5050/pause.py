@@ -11,7 +11,7 @@ from enum import Enum
 from math import inf
 from typing import Optional
 
-from robot_swarm_orch.vda5050.released import QUIET_S
+from robot_swarm_orch.vda5050.released_base import QUIET_S
 from robot_swarm_orch.vda5050.state import State
 
 PAUSE_PREFIX = 'swarm-pause-'

@@ -14,21 +14,21 @@ from math import inf
 from typing import Any, Dict, List, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.edge.seams import PayloadDriver
+from robot_swarm_orch.domain.action_parameters import parameters_of, why_no_value
+from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Odometry
+from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.device_ids import DeviceIds
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.errand import Errand
-from robot_swarm_orch.vda5050.letters import Letter, write
+from robot_swarm_orch.vda5050.json_fields import objects, opened
+from robot_swarm_orch.vda5050.message_writer import MqttMessage, write
 from robot_swarm_orch.vda5050.options import ACTIONS
 from robot_swarm_orch.vda5050.orders import action_of, order_of, OrderRefused, Waypoint
-from robot_swarm_orch.vda5050.reading import objects, opened
-from robot_swarm_orch.vda5050.released import Action
-from robot_swarm_orch.vda5050.robot_words import factsheet, state_words
+from robot_swarm_orch.vda5050.released_base import Action
 from robot_swarm_orch.vda5050.settings import RobotType
 from robot_swarm_orch.vda5050.state import CONTROLLED, ENDED
-from robot_swarm_orch.work import parameters_of, why_no_value
+from robot_swarm_orch.vda5050.state_messages import factsheet, state_words
 
 # A state follows the one before no sooner than this, and no later than that [s].
 _STATE_MIN_S, _STATE_MAX_S = 0.1, 30.0
@@ -46,7 +46,7 @@ class VdaRobot:
                  visualization_s: float = inf):
         """Stand without an order; visualization_s: how often it says where it is."""
         self.address, self.config, self.map_id, self.device = address, config, map_id, device
-        self.errand = Errand(config)
+        self.errand = ActiveOrder(config)
         self.type = RobotType()  # for the factsheet
         self._device_ids = DeviceIds()
         self._rests_s = inf      # since when it has stood where an action is due
@@ -219,7 +219,7 @@ class VdaRobot:
         """Return the waypoints that the master is told it has not passed."""
         return self.errand.ahead
 
-    def tell(self, now_s: float, utc: datetime) -> List[Letter]:
+    def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what it says now: its state when something changed, else when it is time."""
         letters = []
         if not self._is_online:
@@ -248,16 +248,16 @@ class VdaRobot:
         """Say that it is there when it is heard next."""
         self._is_online = False
 
-    def last_word(self, utc: datetime) -> Letter:
+    def last_word(self, utc: datetime) -> MqttMessage:
         """Return what it says before it leaves the broker by its own will."""
         return self._letter('connection', {'connectionState': 'OFFLINE'}, utc, 1)
 
-    def last_will(self, utc: datetime) -> Letter:
+    def last_will(self, utc: datetime) -> MqttMessage:
         """Return what the broker says when it loses the robot."""
         return self._letter('connection', {
             'connectionState': self.address.dialect['broken']}, utc, 1)
 
-    def _letter(self, kind: str, told: Dict[str, Any], utc: datetime, qos: int = 0) -> Letter:
+    def _letter(self, kind: str, told: Dict[str, Any], utc: datetime, qos: int = 0) -> MqttMessage:
         number = self._headers[kind] = self._headers.get(kind, -1) + 1
         return write(self.address, kind, number, told, utc, qos, kind in (
             'connection', 'factsheet'))

@@ -17,10 +17,10 @@ from typing import Any, Dict, List, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.spelling import did_you_mean, is_ros_name
+from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name
+from robot_swarm_orch.util.yaml_files import read_yaml
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.options import VehicleOptions
-from robot_swarm_orch.yaml_files import read_yaml
 
 _WHO = tuple(item.name for item in fields(Address))
 _OPTIONS = {item.name: type(item.default) for item in fields(VehicleOptions)}
@@ -45,7 +45,8 @@ def read_roster(path: str) -> Tuple[Entry, ...]:
     check(isinstance(content, dict) and set(content) <= {'all', 'vehicles'}
           and isinstance(content.get('vehicles'), list) and bool(content['vehicles'])
           and isinstance(content.get('all', {}), dict),
-          f'{where} must have a list `vehicles`, and may have `all`; docs/vda5050.md shows one')
+          f'{where} must have a list `vehicles`, and may have `all`; docs/how_to/vda5050.md '
+          'shows one')
     found: List[Entry] = []
     for number, told in enumerate(content['vehicles'], 1):
         name = told.get('robot') if isinstance(told, dict) else None

@@ -8,53 +8,19 @@ A master control has many vehicles; a robot of ours that obeys another one is su
 
 from dataclasses import dataclass
 
-from robot_swarm_orch.config import check, check_ranges, param
-from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.config import check, param
+from robot_swarm_orch.devices.mqtt import BrokerConfig
+from robot_swarm_orch.util.missing_packages import pip_install
 from robot_swarm_orch.vda5050.dialects import Address
 
 HOW_TO_GET = f'robots that speak VDA 5050 need paho-mqtt: {pip_install("paho-mqtt")}'
 
 
 @dataclass(frozen=True)
-class BrokerConfig:
-    """How a process reaches the MQTT broker."""
-
-    broker: str = param('127.0.0.1', 'name or address of the MQTT broker')
-    broker_port: int = param(
-        0, 'its port; 0: the usual one, 8883 with TLS and 1883 without', 0, 65535)
-    mqtt_version: str = param('3.1.1', 'what the broker speaks: 3.1.1 or 5')
-    client_id: str = param(
-        '', 'name towards the broker, which serves one client of a name; empty: a random one')
-    user: str = param('', 'user name towards the broker; empty: none')
-    password_file: str = param('', 'file with the password; empty: none')
-    tls: bool = param(False, 'speak with the broker over TLS')
-    tls_ca_file: str = param(
-        '', "authorities (PEM) that may sign the broker's certificate; empty: the system's")
-    tls_cert_file: str = param('', 'own certificate (PEM), if the broker asks for one')
-    tls_key_file: str = param('', 'its private key (PEM)')
-
-    def __post_init__(self) -> None:
-        """Check ranges and relations."""
-        check_ranges(self)
-        check(self.mqtt_version in ('3.1.1', '5'),
-              f'mqtt_version {self.mqtt_version!r} is not 3.1.1 or 5')
-        check(bool(self.user) or not self.password_file, 'password_file needs user')
-        check(bool(self.tls_cert_file) == bool(self.tls_key_file),
-              'tls_cert_file and tls_key_file need each other')
-        for name in ('tls_ca_file', 'tls_cert_file'):
-            check(self.tls or not getattr(self, name), f'{name} needs tls: true')
-
-    @property
-    def port(self) -> int:
-        """Return the port of the broker."""
-        return self.broker_port or (8883 if self.tls else 1883)
-
-
-@dataclass(frozen=True)
 class MasterConfig(BrokerConfig):
     """Which vehicles a process drives, and how it reaches them."""
 
-    vehicles_file: str = param('', 'YAML file that names the vehicles; docs/vda5050.md')
+    vehicles_file: str = param('', 'YAML file that names the vehicles; docs/how_to/vda5050.md')
     data_dir: str = param('', "directory of the vehicles' journals; empty: kept in memory only")
 
 

@@ -14,7 +14,7 @@ from typing import Any, Dict, Iterable, Mapping, Optional, Tuple
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Motion, Pose
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.reading import FAR_M, member, number, objects
+from robot_swarm_orch.vda5050.json_fields import FAR_M, member, number, objects
 
 CONTROLLED = frozenset(('AUTOMATIC', 'SEMIAUTOMATIC'))
 """Operating modes in which the fleet drives the vehicle."""

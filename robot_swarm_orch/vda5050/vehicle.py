@@ -18,7 +18,7 @@ settings that `options.config_of` makes of the fleet's.
 
 The vehicle obeys orders, not velocities. So the fleet can stop it (`startPause`), and give it
 more way, but neither slow it down on a street that it was given nor take that street back. Docs:
-docs/vda5050.md.
+docs/how_to/vda5050.md.
 """
 
 from dataclasses import replace
@@ -27,21 +27,21 @@ from math import hypot, inf
 from typing import Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.edge.base import Base, Progress
-from robot_swarm_orch.edge.kinematics import stop_distance_m
+from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.ports import Outputs
+from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Nodes, Odometry
-from robot_swarm_orch.vda5050.acts import Acts, ANEW_S
 from robot_swarm_orch.vda5050.conditions import blockers_of, Condition, warnings_of
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.ears import Ears
-from robot_swarm_orch.vda5050.handling import Handling
-from robot_swarm_orch.vda5050.letters import Letter, Names, Scribe
+from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
+from robot_swarm_orch.vda5050.load_actions import LoadActions
+from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.pause import Pause, PAUSE_PREFIX
-from robot_swarm_orch.vda5050.released import Action, QUIET_S, Released, Stop, SURE_S
+from robot_swarm_orch.vda5050.released_base import Action, QUIET_S, Released, Stop, SURE_S
 from robot_swarm_orch.vda5050.state import State
+from robot_swarm_orch.vda5050.state_tracker import StateTracker
 
 # A vehicle whose place is not known is off by more than any bound [m].
 _LOST_M = 1000.0
@@ -66,7 +66,7 @@ _LOST_SHOWN_S = 60.0
 
 
 class Vehicle:
-    """The master's view of one robot; also its drivers for motion and load (`edge/seams.py`)."""
+    """The master's view of one robot; also its drivers for motion and load (`edge/plugins.py`)."""
 
     uses_cmd_vel = False
 
@@ -75,17 +75,17 @@ class Vehicle:
         """Know nothing of the vehicle yet; `config` is that of its mind (`options.config_of`)."""
         self.robot, self.address, self.options = robot, address, options
         map_id = options.map_id or site.name
-        self.ears = Ears(address, options, map_id)
+        self.ears = StateTracker(address, options, map_id)
         self.topics: Tuple[str, ...] = tuple(self.ears.topics)
         self.released = Released()
-        self.handling = Handling(options)
+        self.handling = LoadActions(options)
         self.pause = Pause()
         self.is_stopped = False   # set by the host: an emergency stop latches the agent
         self.broker_trouble = ''  # set by the host: what is wrong with its own connection
-        self._acts = Acts(self._act_id, options.repeat_s)
+        self._acts = InstantActions(self._act_id, options.repeat_s)
         self._site, self._config, self._map_id = site, config, map_id
         self._names = Names(site)
-        self._scribe = Scribe(address, self._names, map_id, options.obeys_max_speed)
+        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
         self._is_astray = False  # it is off the way that it was given
@@ -338,7 +338,7 @@ class Vehicle:
             ('x', x_m), ('y', y_m), ('theta', yaw_rad), ('mapId', self._map_id),
             ('lastNodeId', self._names.node(node))))
 
-    def tell(self, now_s: float, utc: datetime) -> List[Letter]:
+    def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what the vehicle is to be told now, repeats included."""
         ears, released = self.ears, self.released
         ears.now_s = max(ears.now_s, now_s)

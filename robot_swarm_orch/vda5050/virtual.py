@@ -16,16 +16,16 @@ from math import inf
 from typing import Any, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.motion import Follower, Reckoner
-from robot_swarm_orch.edge.seams import PayloadDriver
+from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.types import LoadAction, Motion, Odometry
+from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.errand import Errand
-from robot_swarm_orch.vda5050.letters import Letter
+from robot_swarm_orch.vda5050.json_fields import objects
+from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import ACTIONS, VehicleOptions
 from robot_swarm_orch.vda5050.orders import OrderRefused, Waypoint
-from robot_swarm_orch.vda5050.reading import objects
-from robot_swarm_orch.vda5050.released import Action
+from robot_swarm_orch.vda5050.released_base import Action
 from robot_swarm_orch.vda5050.robot import VdaRobot
 from robot_swarm_orch.vda5050.state import ENDED
 from robot_swarm_orch.vda5050.virtual_body import VirtualForks
@@ -84,7 +84,7 @@ class VirtualVehicle(VdaRobot):
         """Restart: order, pause, errors and message numbers are lost; body and load stay."""
         if self.errand.cancel() is not None:
             self.device.cancel(self._device_id)
-        self.errand = Errand(self.config)
+        self.errand = ActiveOrder(self.config)
         self.instant, self.errors, self._ending, self._unsaid = {}, [], [], []
         self.paused = self.charging = False
         self._headers.clear()
@@ -163,7 +163,7 @@ class VirtualVehicle(VdaRobot):
         """Return the waypoints that the master is told it has not passed."""
         return [stop for _, stop in self._unsaid] + super().ahead
 
-    def tell(self, now_s: float, utc: datetime) -> List[Letter]:
+    def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what it says now."""
         if self.faults.is_offline:
             self.go_offline()
@@ -179,7 +179,7 @@ class VirtualVehicle(VdaRobot):
             self.complaints.append(self._fatal)
         return [self._spoilt(letter) for letter in super().tell(now_s, utc)]
 
-    def _spoilt(self, letter: Letter) -> Letter:
+    def _spoilt(self, letter: MqttMessage) -> MqttMessage:
         """Return a letter as this vehicle sends it."""
         faults, kind = self.faults, letter.topic.rpartition('/')[2]
         if kind == 'state' and faults.forgets_actions:

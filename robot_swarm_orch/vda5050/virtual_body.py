@@ -5,7 +5,7 @@
 from typing import Optional
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.motion import advance
+from robot_swarm_orch.edge.control.motion import advance
 from robot_swarm_orch.types import (
     LoadAction, LoadReading, LoadRequest, LoadStatus, Motion, Odometry, Pose, STANDSTILL)
 

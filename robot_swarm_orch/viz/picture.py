@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Iterable, Optional, Tuple
 
 import numpy as np
-from robot_swarm_orch.plotting import pyplot
+from robot_swarm_orch.util.plotting import pyplot
 from robot_swarm_orch.viz.shapes import Grid, Kind, Shape
 
 MAP_ALPHA = 0.35  # as in config/fleet.rviz

@@ -11,8 +11,8 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.free_floor import way_round
+from robot_swarm_orch.sim.checkers.checks import InsideJudge
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.judges.checks import InsideJudge
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (

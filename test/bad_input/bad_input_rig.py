@@ -13,7 +13,7 @@ from nav_msgs.msg import Odometry
 from robot_swarm_orch import bringup
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.process.ends import Inbox, Traffic
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
 from robot_swarm_orch.types import Order, OrderKind, OrderState, Reason
 from rosgraph_msgs.msg import Clock

@@ -6,8 +6,9 @@ import asyncio
 from collections import Counter
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.bench.gateway import GatewayBenchOptions, hand_in, Load, report, report_lines
-from robot_swarm_orch.bench.letterbox import Letterbox
+from robot_swarm_orch.evaluation.bench.services.gateway import (
+    GatewayBenchOptions, hand_in, Load, report, report_lines)
+from robot_swarm_orch.evaluation.bench.services.webhook_receivers import WebhookReceivers
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 
 OPTIONS = GatewayBenchOptions(rate_per_s=200.0, duration_s=0.5, connections=4, p99_max_s=0.1)
@@ -88,7 +89,7 @@ def test_the_report_judges_rate_and_latency():
 
 
 def test_receivers_of_webhooks_are_as_a_gateway_wants_them_and_count_what_they_take(tmp_path):
-    box = Letterbox(tmp_path, 2)
+    box = WebhookReceivers(tmp_path, 2)
     try:
         receivers = load_receivers(box.parameters['webhooks_file'])
         for receiver in receivers:

@@ -6,15 +6,15 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from robot_swarm_orch.bench.audience import AudienceReport, Told
-from robot_swarm_orch.bench.gateway import Load
-from robot_swarm_orch.bench.gateway_kill import (
-    by_window, kill_lines, kill_report, KillBenchOptions)
-from robot_swarm_orch.bench.gateway_moving import (
-    bustle, moving_lines, moving_report, MovingBenchOptions, Span, work)
-from robot_swarm_orch.bench.group import BenchFailed
-from robot_swarm_orch.bench.listeners import Return
 from robot_swarm_orch.bringup import default_site_file
+from robot_swarm_orch.evaluation.bench.services.audience import AudienceReport, Told
+from robot_swarm_orch.evaluation.bench.services.gateway import Load
+from robot_swarm_orch.evaluation.bench.services.gateway_kill import (
+    by_window, kill_lines, kill_report, KillBenchOptions)
+from robot_swarm_orch.evaluation.bench.services.gateway_moving import (
+    bustle, moving_lines, moving_report, MovingBenchOptions, Span, work)
+from robot_swarm_orch.evaluation.bench.services.listeners import Return
+from robot_swarm_orch.evaluation.bench.subjects import BenchFailed
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
 

@@ -4,8 +4,8 @@
 
 import json
 
-from robot_swarm_orch.bench import snapshot_pause, year
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.evaluation.bench.services import report_storage, snapshot_pause
 
 
 def test_memory_tells_what_finished_orders_cost(capsys):
@@ -24,7 +24,8 @@ def test_snapshots_tells_the_longest_pause_of_each_size(capsys, monkeypatch, tmp
 
 
 def test_a_year_of_reports_tells_its_room_and_its_time(capsys):
-    assert year.run_bench(year.YearBenchOptions(3, rate=20, robots=2, stations=2), True) == 0
+    assert report_storage.run_bench(report_storage.YearBenchOptions(3, rate=20, robots=2,
+                                                                    stations=2), True) == 0
     report = json.loads(capsys.readouterr().out)
     assert report['orders'] == 3 * 24 * 20 and 0.0 < report['store_mib'] < 1.0
     assert len(report['report_s']) == 8

@@ -9,12 +9,12 @@ import sys
 import time
 
 import pytest
-from robot_swarm_orch.bench.group import BenchFailed
-from robot_swarm_orch.bench.overload import (
-    overload_lines, overload_report, OverloadOptions, Span)
-from robot_swarm_orch.bench.slowed import Slowed
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.evaluation.bench.services.overload import (
+    overload_lines, overload_report, OverloadOptions, Span)
+from robot_swarm_orch.evaluation.bench.slowed import Slowed
+from robot_swarm_orch.evaluation.bench.subjects import BenchFailed
+from robot_swarm_orch.util.metrics import Metrics
 
 OPTIONS = OverloadOptions(robots=10, rounds=3)
 

@@ -11,7 +11,7 @@ import time
 
 from free_domains import free_domain
 import pytest
-from robot_swarm_orch.demo import namespaces
+from robot_swarm_orch.evaluation.demo import namespaces
 
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')

@@ -6,9 +6,9 @@ from collections import Counter
 
 import demo_evidence as made
 import pytest
-from robot_swarm_orch.demo.evidence import FaultRecord, SaidAgain
-from robot_swarm_orch.demo.fault_judges import fault_figures, RETURN_S
-from robot_swarm_orch.demo.timeline import parse_fault
+from robot_swarm_orch.evaluation.demo.evidence import FaultRecord, SaidAgain
+from robot_swarm_orch.evaluation.demo.fault_judges import fault_figures, RETURN_S
+from robot_swarm_orch.evaluation.demo.timeline import parse_fault
 from robot_swarm_orch.types import Lease, Reason
 
 BEGUN_S = made.START_S + 100.0

@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import demo_evidence as made
 import pytest
-from robot_swarm_orch.demo.evidence import FaultRecord
-from robot_swarm_orch.demo.faults import Injector
-from robot_swarm_orch.demo.timeline import parse_fault
+from robot_swarm_orch.evaluation.demo.evidence import FaultRecord
+from robot_swarm_orch.evaluation.demo.faults import Injector
+from robot_swarm_orch.evaluation.demo.timeline import parse_fault
 
 
 class Hands:

@@ -4,7 +4,7 @@
 
 import time
 
-from robot_swarm_orch.demo.operator import Operator
+from robot_swarm_orch.evaluation.demo.operator import Operator
 
 PATIENCE_S = 60.0
 

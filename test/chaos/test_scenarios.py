@@ -3,11 +3,12 @@
 """The schedules of the scenarios, and how each fault is carried out and undone."""
 
 import pytest
-from robot_swarm_orch.demo.chaos import needs_network, RECOVER_S, scenario_faults, SCENARIOS
-from robot_swarm_orch.demo.fault_judges import JUDGES
-from robot_swarm_orch.demo.faults import _ACTS
-from robot_swarm_orch.demo.timeline import KINDS, LATE, NETWORK_KINDS, timeline
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.chaos import (
+    needs_network, RECOVER_S, scenario_faults, SCENARIOS)
+from robot_swarm_orch.evaluation.demo.fault_judges import JUDGES
+from robot_swarm_orch.evaluation.demo.faults import _ACTS
+from robot_swarm_orch.evaluation.demo.timeline import KINDS, LATE, NETWORK_KINDS, timeline
 
 THREE = ('c1', 'c2', 'c3')
 

@@ -8,8 +8,9 @@ import sys
 from threading import Event, Thread
 
 import pytest
-from robot_swarm_orch.demo.staging import is_agreed, STAGED, staged_faults, Standing, victims
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.staging import (
+    is_agreed, STAGED, staged_faults, Standing, victims)
 
 FLEET = Standing('hall_2', 7, 12, 5, 'c2')
 VOTERS = ('c1', 'c2', 'c3')

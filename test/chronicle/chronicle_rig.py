@@ -3,7 +3,6 @@
 """A replica's fold of a log with its event log beside it, and logs that Hypothesis draws."""
 
 from hypothesis import strategies as st
-from robot_swarm_orch.codec import pack
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
@@ -11,6 +10,7 @@ from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.raft import Entry, NOOP, Snapshot
 from robot_swarm_orch.types import CommandKind, first_seq, Outcome
+from robot_swarm_orch.util.codec import pack
 
 START_MS = 1_700_000_000_000
 robots, orders, few = st.sampled_from(('r0', 'r1')), st.sampled_from(('o0', 'o1')), st.integers(

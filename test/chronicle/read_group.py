@@ -9,7 +9,7 @@ from coordinator_bench import Group, ROBOT
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.nodes.coordinator.load_desk import LoadDesk
+from robot_swarm_orch.nodes.coordinator.load_service import LoadService
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -56,7 +56,7 @@ class ReadGroup(Group):
         *desks, loads = self.desks[voter]
         known = self.replicas[voter], self.scribes[voter], Wire('ring')
         self.readers[voter] = ReadingDesk(*known, *desks[:3], search=desks[3])
-        self.finders[voter] = LoadDesk(*known, loads)
+        self.finders[voter] = LoadService(*known, loads)
 
     def kill(self, voter):
         super().kill(voter)

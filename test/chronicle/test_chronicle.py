@@ -20,8 +20,8 @@ from robot_swarm_orch.coordinator.event_log.replay import first_entry, replay, s
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import OrderState
 from robot_swarm_orch.raft import Entry
 from robot_swarm_orch.types import Outcome
 

@@ -7,16 +7,16 @@ from itertools import chain
 from chronicle_rig import Fold
 from hypothesis import given, HealthCheck, settings, strategies as st
 import pytest
-from robot_swarm_orch import codec
-from robot_swarm_orch.codec import pack
-from robot_swarm_orch.coordinator.state import ended as ended_module, events as ev
-from robot_swarm_orch.coordinator.state.ended import EndedOrders, WHOLE
+from robot_swarm_orch.coordinator.state import ended_orders as ended_module, events as ev
+from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders, WHOLE
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.orders import OrderState
 from robot_swarm_orch.types import Outcome
+from robot_swarm_orch.util import codec
+from robot_swarm_orch.util.codec import pack
 
 
 def record(number, state=State.DONE):

@@ -7,14 +7,14 @@ from itertools import islice
 
 from chronicle_rig import Fold, START_MS
 import pytest
-from robot_swarm_orch.codec import pack
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
-from robot_swarm_orch.coordinator.event_log.named_orders import facts_of, filter_of, page_of
+from robot_swarm_orch.coordinator.event_log.order_search import facts_of, filter_of, page_of
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.commands import due
-from robot_swarm_orch.orders import OrderSearch
+from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.raft import Entry
 from robot_swarm_orch.types import Outcome
+from robot_swarm_orch.util.codec import pack
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@
 from chronicle_rig import Fold
 import pytest
 from robot_swarm_orch.coordinator.state import events as ev
-from robot_swarm_orch.demo.history import read_history
+from robot_swarm_orch.evaluation.demo.history import read_history
 
 ORDERS = ('a', 'b', 'c')
 

@@ -12,17 +12,17 @@ from coordinator_bench import Group, ring_site, ROBOT
 from hypothesis import given, HealthCheck, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.event_log import hours
+from robot_swarm_orch.coordinator.event_log import report_store
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
-from robot_swarm_orch.coordinator.event_log.hour_fold import Places
-from robot_swarm_orch.coordinator.event_log.hours import Hours, HoursWriter
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
+from robot_swarm_orch.coordinator.event_log.report_store import ReportStore, ReportWriter
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state import events as ev, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
+from robot_swarm_orch.domain.report_fields import bounds, GROUPS, HOUR_S, OF_ROBOTS, SUMS, told
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.figures import bounds, GROUPS, HOUR_S, OF_ROBOTS, SUMS, told
 from robot_swarm_orch.types import Cancellation, CommandKind, Order, OrderKind, Outcome
 
 HOUR_MS = 1000 * HOUR_S
@@ -47,7 +47,7 @@ def fold(tmp_path):
 
 
 def opened(fold, places=PLACES):
-    return HoursWriter(fold.folder / hours.NAME, places)
+    return ReportWriter(fold.folder / report_store.NAME, places)
 
 
 def kept(sums):
@@ -73,7 +73,7 @@ def test_sums_are_the_same_however_the_log_is_cut(tmp_path_factory, log, cuts, a
         if number in cuts:
             parts.write()
             with pytest.MonkeyPatch.context() as patch:
-                patch.setattr(hours, '_AT_ONCE', at_once)
+                patch.setattr(report_store, '_AT_ONCE', at_once)
                 sums.follow(parts.chronicle)
             sums.close()
             sums = opened(parts)
@@ -319,7 +319,7 @@ def test_what_robots_drove_is_summed_up_also_in_a_file_of_an_earlier_release(fol
         sums._rows(f'ALTER TABLE sums DROP COLUMN {name}')
     before = kept(sums)
     sums.close()
-    with Hours.of(fold.folder) as old:
+    with ReportStore.of(fold.folder) as old:
         assert (total(old)['done'], total(old)['driven_m']) == (1, 0)
     fold.apply(ev.RobotsDrove((('r0', 1200, 3, 0, 1, 0), ('r1', 800, 0, 2, 0, 0))))
     fold.write()
@@ -332,7 +332,7 @@ def test_what_robots_drove_is_summed_up_also_in_a_file_of_an_earlier_release(fol
 
 
 def test_hours_of_more_than_a_year_ago_go(fold, monkeypatch):
-    monkeypatch.setattr(hours, 'KEPT_HOURS', 48)
+    monkeypatch.setattr(report_store, 'KEPT_HOURS', 48)
     fold.begin()
     for number in range(60):
         fold.go(f'o{number}').apply(step_ms=2 * HOUR_MS)
@@ -364,4 +364,4 @@ def test_a_write_that_fails_counts_nothing_and_is_made_up_for(fold):
 
 def test_a_folder_without_sums_is_named(tmp_path):
     with pytest.raises(ConfigError, match='does not exist: name the data_dir'):
-        Hours.of(tmp_path)
+        ReportStore.of(tmp_path)

@@ -7,7 +7,8 @@ from threading import Thread
 
 from chronicle_rig import Fold, START_MS
 import pytest
-from robot_swarm_orch.cli import log, main
+from robot_swarm_orch.cli import main
+from robot_swarm_orch.cli.monitor import log
 from robot_swarm_orch.coordinator.state import events as ev
 
 

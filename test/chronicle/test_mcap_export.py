@@ -15,7 +15,7 @@ from chronicle_rig import Fold, START_MS  # noqa: E402,I100
 from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds  # noqa: E402
 from robot_swarm_orch.coordinator.state import events as ev  # noqa: E402
-from robot_swarm_orch.orders import OrderState  # noqa: E402
+from robot_swarm_orch.domain.orders import OrderState  # noqa: E402
 from robot_swarm_orch.types import Outcome  # noqa: E402
 
 

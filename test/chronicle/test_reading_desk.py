@@ -52,7 +52,7 @@ def test_an_order_that_ended_long_ago_is_told_whole(group, monkeypatch):
     group.submit(move('o1'))
     group.done('o1')
     ended = group.replicas[group.leader].state.ended
-    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended.WHOLE', 0)
+    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended_orders.WHOLE', 0)
     ended.shorten()
     assert not ended['o1'].pick
     answer = group.call(GetOrder.Request(order_id='o1'))[1]

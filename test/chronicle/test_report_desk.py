@@ -9,12 +9,12 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from chronicle_rig import Fold, START_MS  # noqa: E402,I100
-from robot_swarm_orch.coordinator.event_log import hours  # noqa: E402
+from robot_swarm_orch.coordinator.event_log import report_store  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds  # noqa: E402
-from robot_swarm_orch.coordinator.event_log.hours import Hours  # noqa: E402
-from robot_swarm_orch.figures import HOUR_S, SUMS  # noqa: E402
+from robot_swarm_orch.coordinator.event_log.report_store import ReportStore  # noqa: E402
+from robot_swarm_orch.domain.report_fields import HOUR_S, SUMS  # noqa: E402
 from robot_swarm_orch.nodes.client.radio import read_report  # noqa: E402
-from robot_swarm_orch.nodes.coordinator.report_desk import ReportDesk  # noqa: E402
+from robot_swarm_orch.nodes.coordinator.report_service import ReportService  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe  # noqa: E402
 from robot_swarm_orch.srv import GetReport  # noqa: E402
 
@@ -49,7 +49,7 @@ def scribe(tmp_path):
 def answered(scribe, *requests):
     """Return what a leader answers."""
     calls = Calls(*requests)
-    ReportDesk(scribe, calls).serve(True)
+    ReportService(scribe, calls).serve(True)
     until_s = time.monotonic() + 20.0
     while len(calls.answers) < len(requests) and time.monotonic() < until_s:
         scribe.deliver()
@@ -64,7 +64,7 @@ def test_a_report_arrives_as_it_is_kept_with_all_that_came_before_the_question(s
     assert fleet.rows[0].sums[SUMS.index('done')] == 2
     assert [(row.span, row.name) for row in by_robot.rows] == [(0, 'r0'), (0, 'r1')]
     scribe.close()
-    with Hours.of(tmp_path) as kept:
+    with ReportStore.of(tmp_path) as kept:
         assert kept.report(BOUNDS, 'robot') == by_robot
 
 
@@ -76,13 +76,13 @@ def test_what_cannot_be_asked_is_answered_with_the_reason(scribe):
 
 def test_followers_answer_nobody(scribe):
     calls = Calls(GetReport.Request(bounds=BOUNDS))
-    ReportDesk(scribe, calls).serve(False)
+    ReportService(scribe, calls).serve(False)
     assert not calls.requests()
     assert answered(scribe) == [] == calls.answers
 
 
 def test_sums_that_cannot_be_written_hold_up_neither_the_event_log_nor_its_readers(tmp_path):
-    (tmp_path / hours.NAME).mkdir()
+    (tmp_path / report_store.NAME).mkdir()
     made = Scribe(tmp_path, Bounds(reserve_bytes=0))
     try:
         assert 'unable to open' in answered(made, GetReport.Request(bounds=BOUNDS))[0].reason

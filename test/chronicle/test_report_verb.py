@@ -10,8 +10,8 @@ import time
 from chronicle_rig import Fold
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.coordinator.event_log import hours
-from robot_swarm_orch.coordinator.event_log.hours import HoursWriter
+from robot_swarm_orch.coordinator.event_log import report_store
+from robot_swarm_orch.coordinator.event_log.report_store import ReportWriter
 from robot_swarm_orch.coordinator.state import events as ev
 
 NOW_S = 1_780_000_000.0 // 86_400 * 86_400 + 10.5 * 3600  # half past ten
@@ -23,13 +23,13 @@ def data(tmp_path, monkeypatch):
     monkeypatch.setenv('TZ', 'Europe/Berlin')
     time.tzset()
     monkeypatch.setattr('chronicle_rig.START_MS', int(1000 * (NOW_S - 48 * 3600)))
-    monkeypatch.setattr('robot_swarm_orch.cli.report.time.time', lambda: NOW_S)
+    monkeypatch.setattr('robot_swarm_orch.cli.monitor.report.time.time', lambda: NOW_S)
     fold = Fold(tmp_path / 'c1').begin()
     for number in range(96):
         fold.go(f'o{number}', f'r{number % 2}').apply(step_ms=1_799_600)
     fold.apply(ev.OrderPlaced('last', 't', 2, '', '=d', '', 100, 0.0), step_ms=1)
     fold.write()
-    sums = HoursWriter(fold.folder / hours.NAME)
+    sums = ReportWriter(fold.folder / report_store.NAME)
     while sums.follow(fold.chronicle):
         pass
     sums.close()

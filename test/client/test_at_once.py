@@ -6,11 +6,11 @@ import asyncio
 from dataclasses import replace
 
 import pytest
-from robot_swarm_orch.acts import Blockage, Drain, Pause, Takeover, Together
-from robot_swarm_orch.client.at_once import Asked, carry_out, Misnamed, parts_now
+from robot_swarm_orch.client.bulk_commands import Asked, carry_out, Misnamed, parts_now
 from robot_swarm_orch.client.port import NoConsensus
+from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover, Together
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.parts import part_named, ways_in
+from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import FleetView, LastPlace, Mode, Pose, Report
 
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 2, 'block_cells': 5}, 'areas': {

@@ -7,8 +7,8 @@ import asyncio
 from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.client.desk import AT_ONCE, Desk, Patience
+from robot_swarm_orch.client.order_sequences import in_turn
 from robot_swarm_orch.client.port import NoConsensus
-from robot_swarm_orch.client.rows import in_turn
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
 
 

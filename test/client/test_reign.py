@@ -5,7 +5,7 @@
 from itertools import permutations
 
 import pytest
-from robot_swarm_orch.client.reign import Reign
+from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.types import FleetView, Lease
 
 
@@ -23,20 +23,20 @@ def lease(leader, term, group_id=7):
 @pytest.mark.parametrize('words', list(permutations((
     view('c1', 3, 900), view('c2', 5, 40), lease('c2', 5), view('c3', 4, 60)))))
 def test_the_view_of_whoever_leads_counts_in_whatever_order_words_come(words):
-    reign = Reign()
+    reign = CurrentLeader()
     for word in words:
         (reign.hear_lease if isinstance(word, Lease) else reign.hear_view)(word)
     assert reign.view == view('c2', 5, 40)
 
 
 def test_while_nobody_leads_no_latched_word_counts():
-    reign = Reign()
+    reign = CurrentLeader()
     reign.hear_view(view('c1', 3))
     assert reign.view is None
 
 
 def test_the_last_view_stands_until_the_next_leader_has_spoken():
-    reign = Reign()
+    reign = CurrentLeader()
     reign.hear_lease(lease('c1', 3))
     reign.hear_view(view('c1', 3))
     reign.hear_lease(lease('c2', 4))
@@ -47,7 +47,7 @@ def test_the_last_view_stands_until_the_next_leader_has_spoken():
 
 
 def test_a_new_group_counts_though_its_terms_begin_anew():
-    reign = Reign()
+    reign = CurrentLeader()
     reign.hear_lease(lease('c1', 40))
     reign.hear_view(view('c1', 40))
     reign.hear_lease(lease('c1', 1, group_id=8))

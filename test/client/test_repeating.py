@@ -5,7 +5,7 @@
 import random
 
 from hypothesis import given, strategies as st
-from robot_swarm_orch.client.repeating import pause_s, Unanswered
+from robot_swarm_orch.client.retries import pause_s, Unanswered
 
 
 @given(st.integers(0, 2000), st.integers())

@@ -5,7 +5,7 @@
 from math import inf
 
 import pytest
-from robot_swarm_orch.cli.simulation import value_of
+from robot_swarm_orch.cli.simulate.simulation import value_of
 from robot_swarm_orch.cli.times import a_moment, a_moment_to_come
 from robot_swarm_orch.errors import ConfigError
 

@@ -13,9 +13,9 @@ from random import Random
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.edge.authority import AuthorityBook, Heard
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.raft import MemoryStore
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.site.versions import site_of, Ways

@@ -26,7 +26,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Traffic
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.raft import FileStore
 
 KILLS, REPORT_S, BACK_S, PATIENCE_S = 3, 0.2, 15.0, 45.0

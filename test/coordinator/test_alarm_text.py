@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 from order_rig import Floor
 import pytest
-from robot_swarm_orch.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.coordinator.overview import alarm_in_words
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.site import load_site
 
 HALL = {'name': 'hall', 'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0]},
@@ -27,7 +27,7 @@ def test_diagnostics_call_escape_routes_clear_only_if_there_are_some(escape):
 @pytest.mark.parametrize('text', ['hall B', 'hall B' * 100], ids=['short', 'long'])
 def test_the_command_line_does_too_however_long_the_text_is(has_routes, text, capsys):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-    from robot_swarm_orch.nodes.client.fleet_verbs import show_alarm
+    from robot_swarm_orch.cli.verbs.fleet_verbs import show_alarm
     from robot_swarm_orch.nodes.messages.wire_checks import told
     view = SimpleNamespace(alarm=told(describe_alarm(text, has_routes)), in_escape_routes=())
     show_alarm(SimpleNamespace(view=lambda _: view), SimpleNamespace(timeout=1.0, json=False))

@@ -16,8 +16,8 @@ from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS, greed
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.edge.routes.planning import Planner
-from robot_swarm_orch.edge.routes.route_search import WholeSearch
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.route_search import WholeSearch
 from robot_swarm_orch.site import load_site
 
 

@@ -4,9 +4,9 @@
 
 from math import inf, nan
 
-from robot_swarm_orch.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook, FRESH_S
+from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX
 from robot_swarm_orch.edge.bidding import bid_of
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site

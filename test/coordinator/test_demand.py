@@ -10,10 +10,10 @@ from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
 from robot_swarm_orch.coordinator.assignment.demand import ENOUGH, foreseen
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
-from robot_swarm_orch.coordinator.right_of_way.reach import Reach
+from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.records import OrderRecord, RobotRecord
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 
 WEST, EAST = 'storage_01_1_01', 'storage_12_1_01'
@@ -24,7 +24,7 @@ def hall():
     """Return what parking needs of a replica's parts, in a hall 44 m long."""
     site = load_site({'name': 'hall', 'warehouse': {'columns': 12, 'blocks': 1}})
     return SimpleNamespace(
-        site=site, config=CoordinatorConfig(voters=('c1',)), reach=Reach(site),
+        site=site, config=CoordinatorConfig(voters=('c1',)), reach=Reachability(site),
         parking=tuple(site.places[name] for name in site.parking),
         travel=TravelTimes(Planner(site, RobotConfig())))
 

@@ -5,7 +5,6 @@
 from hypothesis import given, settings, strategies as st
 import msgpack
 import pytest
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.assignment import preemption
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import DIGEST_EVERY, FleetState
@@ -14,6 +13,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import CommandKind, first_seq, Outcome
+from robot_swarm_orch.util.codec import pack, unpack
 
 ROBOTS = ('r0', 'r1')
 ORDERS = ('o0', 'o1')

@@ -4,7 +4,7 @@
 
 from coordinator_bench import Group, move
 import pytest
-from robot_swarm_orch.coordinator.group import LEADER_CHANGED
+from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.types import Cancellation, GroupAmendment, GroupCancellation
 
 

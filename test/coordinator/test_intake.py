@@ -7,10 +7,10 @@ from dataclasses import replace
 from coordinator_bench import ring_site
 import pytest
 from robot_swarm_orch.coordinator import intake
-from robot_swarm_orch.refusals import faults_of, words_of
+from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.error_codes import faults_of, words_of
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import content_digest, Leg, Order, OrderKind
-from robot_swarm_orch.work import Work
 
 SITE = ring_site(more={'shelf_3': 'charger'}.items())
 FULL = {OrderKind.MOVE: {'pick': 'shelf_0', 'drop': 'shelf_1', 'alternates': ('shelf_2',)},

@@ -10,7 +10,7 @@ from robot_swarm_orch.coordinator.event_log.load_history import present_place
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.load_places import known_loads, load_names
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.loads import in_words, LoadPlace, LoadState
+from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadState
 from robot_swarm_orch.types import Leg, OrderKind, Outcome
 
 

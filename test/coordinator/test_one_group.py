@@ -10,8 +10,8 @@ from coordinator_bench import Group, move, ROBOT
 from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.group import check_voters, why_foreign
 from robot_swarm_orch.coordinator.replica import Replica
+from robot_swarm_orch.coordinator.replication.group import check_voters, why_foreign
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.findings import Facts, Level
 from robot_swarm_orch.insight.fleet_checks import consensus

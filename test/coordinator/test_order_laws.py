@@ -13,12 +13,12 @@ import random
 from hypothesis import given, HealthCheck, settings, strategies as st
 from order_rig import Floor, ROBOTS, SLOTS, STATIONS
 import pytest
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state import commands, events as ev, frozen, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind, Outcome
-from robot_swarm_orch.work import Work
+from robot_swarm_orch.util.codec import pack, unpack
 
 PLACES = SLOTS + STATIONS
 RESTING = tuple(state for state in State if state not in (State.LEG_DONE, State.SET_DOWN))

@@ -9,8 +9,8 @@ from types import SimpleNamespace
 from hypothesis import given, strategies as st
 from order_rig import Floor
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.state import memory
-from robot_swarm_orch.coordinator.state.memory import OrderMemory
+from robot_swarm_orch.coordinator.state import id_retention
+from robot_swarm_orch.coordinator.state.id_retention import IdRetention
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from test_tally import MeasuredGroup, NOON_S
 
@@ -26,7 +26,7 @@ class Fleet:
 
     def __init__(self, most=CoordinatorConfig().orders_remembered):
         self.floor, self.ended_s = Floor(('r0',)), {}
-        self.memory = OrderMemory(SimpleNamespace(
+        self.memory = IdRetention(SimpleNamespace(
             orders_remembered=most, order_memory_s=CoordinatorConfig().order_memory_s),
             self.floor.state)
         self.led_s = self.now_s = NOON_S
@@ -110,7 +110,7 @@ def test_an_order_is_new_however_long_the_fleet_had_nothing_to_do():
 
 
 def test_a_leader_forgets_a_few_at_a_time(monkeypatch):
-    monkeypatch.setattr(memory, '_AT_ONCE', 10)
+    monkeypatch.setattr(id_retention, '_AT_ONCE', 10)
     fleet = Fleet(100)
     for _ in range(150):
         fleet.end_one()
@@ -132,7 +132,7 @@ def test_a_leader_forgets_a_few_at_a_time(monkeypatch):
 
 def test_an_outbox_replayed_after_a_long_time_moves_nothing_twice(monkeypatch):
     """Whole replicas that remember few orders; a client says when it made each."""
-    monkeypatch.setattr(memory, '_PERIOD_MS', 1000)
+    monkeypatch.setattr(id_retention, '_PERIOD_MS', 1000)
     group = MeasuredGroup(robots=2, orders_remembered=100, order_memory_s=1.0)
     old = go('old', NOON_S + group.now_s)
     group.finish(old)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What follows from the words, and the silence, of fire panels."""
 
-from robot_swarm_orch.coordinator.panels import Panels, SILENT_S
+from robot_swarm_orch.coordinator.fire_panels import FirePanels, SILENT_S
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import ALARM, DeviceState, QUIET, SHUT
@@ -17,7 +17,7 @@ class Hall:
         self.lead()
 
     def lead(self):
-        self.panels = Panels(self.state, 'c1', 1, self.now_s)
+        self.panels = FirePanels(self.state, 'c1', 1, self.now_s)
 
     def apply(self, *decided):
         """Write something down; return its sentences."""

@@ -6,7 +6,7 @@ from itertools import permutations
 
 from hypothesis import given, settings, strategies as st
 import pytest
-from robot_swarm_orch.coordinator.presence import LISTEN_S, PERIOD_S, Presence
+from robot_swarm_orch.coordinator.replication.presence import LISTEN_S, PERIOD_S, Presence
 from robot_swarm_orch.errors import ConfigError, WireError
 
 

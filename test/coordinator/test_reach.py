@@ -6,7 +6,7 @@ from coordinator_bench import Group, move, ring_site
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.coordinator.right_of_way.reach import Reach
+from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Blockage, Mode, Order, OrderKind, OrderState
 from test_order_acts import ask, is_in, until
@@ -39,7 +39,7 @@ def is_trap(node, closed, ways):
        st.lists(nodes, min_size=1, max_size=5))
 def test_an_open_way_leads_where_a_walk_does(closed, starts, robots_at):
     ways = {(a, SITE.successors[a][0]) for a in starts}
-    reach = Reach(SITE)
+    reach = Reachability(SITE)
     reach.close(closed, ways, robots_at)
     walks = [walk(start, closed, ways) for start in robots_at]
     for goal in range(0, SITE.real_count, 7):

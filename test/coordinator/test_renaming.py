@@ -4,8 +4,8 @@
 
 from coordinator_bench import Group, move, ring_site
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.spelling import as_name
 from robot_swarm_orch.types import Mode, OrderState, Pause, SlotWord
+from robot_swarm_orch.util.spelling import as_name
 
 # What is written, and what earlier releases made of it.
 NAMES = {'007': '7', '010': '8', '011': '9', '012': '10'}

@@ -106,7 +106,7 @@ def test_a_robots_last_word_means(kind, outcome, reason, event):
 def test_the_page_about_orders_shows_the_table():
     page = (Path(__file__).resolve().parents[2] / 'docs' / 'orders.md').read_text('utf-8')
     assert diagram() in page and with_diagram(page) == page, (
-        'run python -m robot_swarm_orch.coordinator.state.saga_diagram docs/orders.md')
+        'run python -m robot_swarm_orch.coordinator.state.saga_diagram docs/reference/orders.md')
 
 
 def test_the_page_about_orders_tells_every_public_state():

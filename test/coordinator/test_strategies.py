@@ -7,12 +7,12 @@ from itertools import count, permutations
 from hypothesis import assume, given, settings, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.compiled import IS_COMPILED
 from robot_swarm_orch.coordinator.assignment import strategies
 from robot_swarm_orch.coordinator.assignment.least_cost import least_cost_lanes, take_in
 from robot_swarm_orch.coordinator.assignment.market import Market
 from robot_swarm_orch.coordinator.assignment.strategies import (
     ALLOCATORS, AT_ONCE, auction, EPSILON_S, greedy, hungarian, warm_up)
+from robot_swarm_orch.util.compiled import IS_COMPILED
 
 ALMOST_S = 1e-6
 

@@ -9,8 +9,8 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.tally import initial_counts
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.types import CommandKind, Mode, Order, OrderKind, OrderState, Outcome
+from robot_swarm_orch.util.metrics import Metrics
 
 NOON_S = 1_800_000_000.0
 """ROS time when the steady clock of a Group shows 0 [s]."""

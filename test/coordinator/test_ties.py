@@ -7,12 +7,12 @@ import random
 from hypothesis import given, settings, strategies as st
 from order_rig import Floor, ROBOTS
 import pytest
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.order_dependencies import GROUPS_KEPT, how_many
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.coordinator.state.ties import GROUPS_KEPT, how_many
 from robot_swarm_orch.types import OrderKind, OrderState
+from robot_swarm_orch.util.codec import pack, unpack
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@
 from random import Random
 
 from hypothesis import given, strategies as st
-from robot_swarm_orch.breaker import Breaker, Circuit
+from robot_swarm_orch.util.breaker import Breaker, Circuit
 
 PAUSE_S, FAILURES, LONGEST = 3.0, 3, 20
 

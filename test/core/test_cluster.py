@@ -8,8 +8,8 @@ import socket
 import sys
 
 import pytest
-from robot_swarm_orch.cluster import LOCAL, shared_out
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.ray_pool import LOCAL, shared_out
 
 
 def test_without_ray_the_command_that_installs_it_is_named(monkeypatch):

@@ -7,9 +7,9 @@ from typing import Tuple
 
 from hypothesis import given, strategies as st
 import pytest
-from robot_swarm_orch import codec
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Mode
+from robot_swarm_orch.util import codec
 
 
 @codec.register(9001)

@@ -5,8 +5,8 @@
 import random
 
 import pytest
-from robot_swarm_orch import compiled as module
-from robot_swarm_orch.compiled import compiled, IS_COMPILED
+from robot_swarm_orch.util import compiled as module
+from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
 
 
 def sum_of_products(values, factor):

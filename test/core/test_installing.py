@@ -9,7 +9,7 @@ import sys
 import sysconfig
 
 import pytest
-from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.util.missing_packages import pip_install
 
 
 @pytest.mark.parametrize('is_own, is_managed, flags', [

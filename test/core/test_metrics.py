@@ -7,7 +7,7 @@ from math import ceil
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.metrics import Histogram, merged, Metrics, with_prefix
+from robot_swarm_orch.util.metrics import Histogram, merged, Metrics, with_prefix
 
 VALUES = st.lists(st.floats(1e-7, 1e4), min_size=1, max_size=200)
 

@@ -4,7 +4,7 @@
 
 from hypothesis import given, strategies as st
 import pytest
-from robot_swarm_orch.refusals import (
+from robot_swarm_orch.domain.error_codes import (
     ALSO, code_of, coded, cut, Fault, faults_of, Refusal, words_of)
 
 

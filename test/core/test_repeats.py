@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from hypothesis import given, strategies as st
 import pytest
-from robot_swarm_orch.repeats import DAYS, next_id, next_or_week_s, next_s, rule_of
+from robot_swarm_orch.domain.recurrence import DAYS, next_id, next_or_week_s, next_s, rule_of
 
 BERLIN = ZoneInfo('Europe/Berlin')
 RULES = st.builds(

@@ -5,7 +5,7 @@
 from time import process_time
 
 import pytest
-from robot_swarm_orch.spelling import did_you_mean, meant
+from robot_swarm_orch.util.spelling import did_you_mean, meant
 
 PLACES = [f'station_{number:02d}' for number in range(1, 31)] + [
     f'storage_{aisle:02d}_{block}_{bay:02d}' for aisle in range(1, 28) for block in (1, 2)

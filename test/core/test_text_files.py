@@ -4,7 +4,7 @@
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.text_files import as_number, read_text
+from robot_swarm_orch.util.text_files import as_number, read_text
 
 TEXT = 'name: halle\nplaces: {Übergabe: [station, a]}\n'
 

@@ -8,7 +8,7 @@ import pickle
 
 import pytest
 from robot_swarm_orch.types import Reason, Safety
-from robot_swarm_orch.values import quick
+from robot_swarm_orch.util.fast_dataclass import quick
 
 
 def test_a_quick_value_is_made_compared_copied_and_frozen_as_any():

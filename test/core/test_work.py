@@ -7,11 +7,11 @@ from math import inf, nan
 
 from hypothesis import given, strategies as st
 import pytest
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state.order_forms import order_placed, record_of
-from robot_swarm_orch.orders import content_digest, Leg, Order, OrderKind
-from robot_swarm_orch.work import (
+from robot_swarm_orch.domain.action_parameters import (
     faults_of, pairs_text, read_pair, read_pairs, text_of, value_of, Work)
+from robot_swarm_orch.domain.orders import content_digest, Leg, Order, OrderKind
+from robot_swarm_orch.util.codec import pack, unpack
 
 NUMBERS = st.one_of(st.booleans(), st.integers(-2 ** 63, 2 ** 63 - 1),
                     st.floats(allow_nan=False, allow_infinity=False))

@@ -8,8 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.spelling import composed, name_before
-from robot_swarm_orch.yaml_files import parse, read_yaml
+from robot_swarm_orch.util.spelling import composed, name_before
+from robot_swarm_orch.util.yaml_files import parse, read_yaml
 import yaml
 
 # What PyYAML's own reader takes for a number, a boolean, nothing or a date.

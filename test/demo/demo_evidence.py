@@ -5,17 +5,17 @@
 import json
 
 from robot_swarm_orch.bringup import default_site_file
-from robot_swarm_orch.demo.evidence import Evidence, FaultRecord
-from robot_swarm_orch.demo.observation import Observation
-from robot_swarm_orch.demo.options import DemoOptions
-from robot_swarm_orch.demo.orders import OrderDesk
-from robot_swarm_orch.demo.timeline import timeline
-from robot_swarm_orch.demo.truth import read_truth
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.evaluation.demo.evidence import Evidence, FaultRecord
+from robot_swarm_orch.evaluation.demo.observation import Observation
+from robot_swarm_orch.evaluation.demo.options import DemoOptions
+from robot_swarm_orch.evaluation.demo.orders import OrderDesk
+from robot_swarm_orch.evaluation.demo.timeline import timeline
+from robot_swarm_orch.evaluation.demo.truth import read_truth
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
     Lease, Mode, OrderState, OrderStatus, Pose, Reason, Report)
+from robot_swarm_orch.util.metrics import Metrics
 
 SITE = load_site(default_site_file())
 ROBOTS = ('r001', 'r002')

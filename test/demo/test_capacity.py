@@ -6,8 +6,8 @@ from collections import namedtuple
 
 import pytest
 from robot_swarm_orch.bringup.supervisor import idle_cores
-from robot_swarm_orch.demo import capacity
-from robot_swarm_orch.demo.capacity import robot_cores, robots_in_time
+from robot_swarm_orch.evaluation.demo import capacity
+from robot_swarm_orch.evaluation.demo.capacity import robot_cores, robots_in_time
 
 
 def test_more_cores_or_cheaper_robots_make_more_of_them():

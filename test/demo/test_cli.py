@@ -13,8 +13,8 @@ import pytest
 from robot_swarm_orch.about import version
 from robot_swarm_orch.cli import main, parser
 from robot_swarm_orch.cli.commands import adder, COMMANDS
-from robot_swarm_orch.demo.main import reserved_folder, Taken
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.main import reserved_folder, Taken
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGES = [path for path in (ROOT / 'README.md', *sorted((ROOT / 'docs').glob('*.md')))

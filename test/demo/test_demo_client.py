@@ -10,12 +10,12 @@ import pytest
 rclpy = pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.bringup import default_site_file  # noqa: E402,I100
-from robot_swarm_orch.demo.observation import Observation  # noqa: E402
+from robot_swarm_orch.evaluation.demo.observation import Observation  # noqa: E402
+from robot_swarm_orch.evaluation.trials.demo_client import DemoClient  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
-from robot_swarm_orch.nodes.trials.demo_client import DemoClient  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import FleetView, Lease  # noqa: E402
 

@@ -5,13 +5,13 @@
 import time
 
 import pytest
-from robot_swarm_orch.acts import (
+from robot_swarm_orch.cli import main, parser
+from robot_swarm_orch.cli.operate.bulk_commands import asked_of
+from robot_swarm_orch.cli.operate.loads import slot_words
+from robot_swarm_orch.client.bulk_commands import Asked
+from robot_swarm_orch.domain.operator_commands import (
     Amendment, Cancellation, Clearance, GroupAmendment, GroupCancellation, Settlement, SlotWord,
     Stranding, Unloading)
-from robot_swarm_orch.cli import main, parser
-from robot_swarm_orch.cli.at_once import asked_of
-from robot_swarm_orch.cli.loads import slot_words
-from robot_swarm_orch.client.at_once import Asked
 from robot_swarm_orch.errors import ConfigError
 
 

@@ -4,7 +4,7 @@
 
 import pytest
 from robot_swarm_orch.bringup import default_site_file
-from robot_swarm_orch.demo.orders import (
+from robot_swarm_orch.evaluation.demo.orders import (
     ASK_AFTER_S, DUE_S, MEET_S, OrderDesk, RESEND_FIRST_S, RESEND_MAX_S, URGENT_DUE_S,
     URGENT_EVERY, WAVE)
 from robot_swarm_orch.sim.orders import OrderStream

@@ -6,9 +6,9 @@ import socket
 
 import pytest
 from robot_swarm_orch.about import share_dir
-from robot_swarm_orch.cli import demo as command
 from robot_swarm_orch.cli import parser
-from robot_swarm_orch.demo.page import ADDRESS, free_port, has_display
+from robot_swarm_orch.cli.simulate import demo as command
+from robot_swarm_orch.evaluation.demo.page import ADDRESS, free_port, has_display
 from robot_swarm_orch.site import load_site
 
 
@@ -66,7 +66,8 @@ def test_the_demo_follows_simulation_time_and_chaos_the_steady_clock(monkeypatch
 
 
 def test_in_real_time_a_slow_machine_is_told_how_many_robots_fit(monkeypatch, capsys):
-    monkeypatch.setattr('robot_swarm_orch.demo.capacity.robots_for_this_machine', lambda: 42)
+    monkeypatch.setattr('robot_swarm_orch.evaluation.demo.capacity.robots_for_this_machine',
+                        lambda: 42)
     options = chosen(monkeypatch, 'demo', '--real-time')
     assert (options.robots, options.simulation_time) == (100, False)
     assert 'runs about 42 robots in real time' in capsys.readouterr().out

@@ -6,7 +6,7 @@ import io
 
 import demo_evidence as made
 import pytest
-from robot_swarm_orch.demo.progress import OFF_TERMINAL_S, Progress
+from robot_swarm_orch.evaluation.demo.progress import OFF_TERMINAL_S, Progress
 
 
 class Terminal(io.StringIO):

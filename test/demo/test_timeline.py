@@ -3,10 +3,10 @@
 """When what happens in a demo."""
 
 import pytest
-from robot_swarm_orch.demo.timeline import (
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.timeline import (
     default_faults, EDGE, Fault, LEADER, MAJORITY, parse_fault, SHORTEST_S, STEADY_LEAST_S,
     timeline)
-from robot_swarm_orch.errors import ConfigError
 
 
 def test_ten_minutes_hold_a_steady_state_of_three_and_both_faults():

@@ -5,8 +5,8 @@
 import json
 
 import pytest
-from robot_swarm_orch.demo.truth import read_truth
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.evaluation.demo.truth import read_truth
 
 
 def line(t, event, **values):

@@ -10,12 +10,12 @@ from types import SimpleNamespace
 import demo_evidence as made
 import pytest
 from robot_swarm_orch.bringup.supervisor import stolen_ratio
-from robot_swarm_orch.demo.history import History
-from robot_swarm_orch.demo.report import build_report, robot_process_failures
-from robot_swarm_orch.demo.text import report_text
+from robot_swarm_orch.evaluation.demo.history import History
+from robot_swarm_orch.evaluation.demo.report import build_report, robot_process_failures
+from robot_swarm_orch.evaluation.demo.text import report_text
 from robot_swarm_orch.types import Lease, Reason
 
-# The figures that docs/demo.md promises to every reader of report.json.
+# The figures that docs/how_to/simulate.md promises to every reader of report.json.
 PROMISED = {
     'robots', 'seed', 'duration_s', 'overlaps', 'nodes_held_twice', 'orders_accepted',
     'orders_done', 'orders_lost', 'orders_duplicated', 'orders_taken_back', 'orders_retried',

@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import demo_evidence as made
 import pytest
-from robot_swarm_orch.demo.faults import Injector, RECOVER_S
-from robot_swarm_orch.demo.timeline import KINDS, LEADER, NETWORK_KINDS
-from robot_swarm_orch.wishes import Wishes
+from robot_swarm_orch.domain.fault_requests import FaultRequests
+from robot_swarm_orch.evaluation.demo.faults import Injector, RECOVER_S
+from robot_swarm_orch.evaluation.demo.timeline import KINDS, LEADER, NETWORK_KINDS
 
 AT_S = made.START_S + 50.0
 
@@ -42,7 +42,7 @@ def demo():
 
 
 def test_a_wish_passes_once_from_the_page_to_the_demo(tmp_path):
-    page, demo = Wishes(tmp_path / 'wishes'), Wishes(tmp_path / 'wishes')
+    page, demo = FaultRequests(tmp_path / 'wishes'), FaultRequests(tmp_path / 'wishes')
     assert page.offered() == {}
     demo.offer({LEADER: 'Kill the leader'})
     assert page.offered() == {LEADER: 'Kill the leader'}

@@ -3,10 +3,10 @@
 """A Ray worker that occupies a GPU does not fall back to the CPU unnoticed."""
 
 import pytest
-from robot_swarm_orch.edge.sight.options import DetectorOptions
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.onnx_runtime import LANE_MODEL
-from robot_swarm_orch.perception.ray_crew import Worker
+from robot_swarm_orch.perception.offload.ray_workers import Worker
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
+from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL
 
 
 def test_a_gpu_worker_rejects_the_cpu_build_of_onnx_runtime():

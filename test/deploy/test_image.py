@@ -9,7 +9,7 @@ import shutil
 import subprocess
 
 import pytest
-from robot_swarm_orch.gateway.door.keys import add_to_set, make_key
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
 import yaml
 
 pytestmark = pytest.mark.slow

@@ -6,9 +6,9 @@ import os
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.door.keys import add_to_set, load_keys, make_key
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, load_keys, make_key
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
-from robot_swarm_orch.trust.keys import check_private
+from robot_swarm_orch.security.keys import check_private
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason='only root can change owners of files')
 

@@ -17,7 +17,7 @@ import sys
 from control_plane import until
 import psutil
 import pytest
-from robot_swarm_orch.onnx_runtime import LANE_MODEL
+from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL
 
 pytestmark = pytest.mark.slow
 

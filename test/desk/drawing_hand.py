@@ -6,7 +6,7 @@ from pathlib import Path
 import re
 
 from playwright.sync_api import expect
-from robot_swarm_orch.gateway.drawing_board import DrawingBoard
+from robot_swarm_orch.gateway.editor_server import EditorServer
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.site import load_site
 
@@ -29,7 +29,7 @@ class Hand:
 
     def __enter__(self):
         """Serve the editor and open it."""
-        board = DrawingBoard(self.path, 0)
+        board = EditorServer(self.path, 0)
         self._server = WebServer(lambda loop: board, board.config)
         self._server.start()
         self.page.goto(f'{self._server.url}/desk/editor/')

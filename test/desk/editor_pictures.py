@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Takes the pictures of docs/editor.md by doing what its tutorial says.
+Takes the pictures of docs/how_to/sites.md by doing what its tutorial says.
 
     python3 test/desk/editor_pictures.py docs/images
 """
@@ -12,7 +12,7 @@ import tempfile
 
 from drawing_hand import Hand, tutorial
 from playwright.sync_api import expect
-from robot_swarm_orch.bench.desk import Browser
+from robot_swarm_orch.evaluation.bench.services.web_ui import Browser
 
 _SIZE = {'width': 1280, 'height': 800}
 

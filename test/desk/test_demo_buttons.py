@@ -4,11 +4,11 @@
 
 from live_fleet import ServedFleet
 from playwright.sync_api import expect
-from robot_swarm_orch.wishes import Wishes
+from robot_swarm_orch.domain.fault_requests import FaultRequests
 
 
 def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(page, tmp_path):
-    wishes = Wishes(tmp_path)
+    wishes = FaultRequests(tmp_path)
     with ServedFleet(demo_dir=str(tmp_path)) as served:
         page.goto(served.url)
         expect(page.locator('#leader')).to_contain_text('leads')

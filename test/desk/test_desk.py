@@ -9,8 +9,8 @@ from live_fleet import ServedFleet
 from looks import click_place, find, open_desk
 from playwright.sync_api import expect
 import pytest
-from robot_swarm_orch.gateway.door.keys import add_to_set, make_key
-from robot_swarm_orch.gateway.door.tokens import issue
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
+from robot_swarm_orch.gateway.middleware.tokens import issue
 from virtual_fleet import SITE
 
 

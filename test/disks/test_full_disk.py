@@ -17,20 +17,20 @@ from robot_swarm_orch.cli import main
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.edge.journal import FileJournal
-from robot_swarm_orch.edge.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import TaskRunner
-from robot_swarm_orch.nodes.coordinator.kept_site import KeptSite
-from robot_swarm_orch.nodes.process import aftermath
+from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
+from robot_swarm_orch.nodes.process import crash_reports
 from robot_swarm_orch.nodes.robot.model_store import fetch, NotThere
 from robot_swarm_orch.nodes.simulation import truth_file
 from robot_swarm_orch.raft import FileStore, HardState, MemoryStore
-from robot_swarm_orch.signatures import (
+from robot_swarm_orch.security.file_signatures import (
     keys_of, last_good, private_key, public_line, signature_of, verify)
+from robot_swarm_orch.security.key_authority import found
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.telemetry import crashes
 from robot_swarm_orch.telemetry.black_box import left_behind
-from robot_swarm_orch.trust.authority import found
 from robot_swarm_orch.types import Command, CommandKind, LoadReading, LoadStatus, Outcome
 from small_disks import fill, free, SmallDisks
 
@@ -85,9 +85,9 @@ def test_the_black_box_records_lines_state_and_a_fatal_signal(disk):
 
 
 def test_a_node_that_starts_on_a_full_disk_gets_its_black_box_later(disk, monkeypatch):
-    monkeypatch.setattr(aftermath, 'RETRY_S', 0.0)
+    monkeypatch.setattr(crash_reports, 'RETRY_S', 0.0)
     fill(disk)
-    node = aftermath.Aftermath(host_on(disk))
+    node = crash_reports.CrashReports(host_on(disk))
     assert 'No space left' in node.trouble and not contents(disk)
     free(disk)
     node.retry()
@@ -96,13 +96,13 @@ def test_a_node_that_starts_on_a_full_disk_gets_its_black_box_later(disk, monkey
 
 
 def test_a_crash_on_a_full_disk_is_reported_at_the_next_start(disk):
-    node = aftermath.Aftermath(host_on(disk))
+    node = crash_reports.CrashReports(host_on(disk))
     fill(disk)
     assert node.crashed(ValueError('password=hunter2 is wrong')) == ''
     node.close()
     assert b'hunter2' not in contents(disk)['c1.running']
     free(disk)
-    aftermath.Aftermath(host_on(disk)).close()
+    crash_reports.CrashReports(host_on(disk)).close()
     crash, = crashes.found_in(disk)
     assert crash.what.startswith('ValueError') and list(contents(disk)) == [Path(crash.path).name]
 
@@ -119,7 +119,7 @@ def test_marking_a_crash_report_as_sent_does_not_destroy_it(disk):
 
 def test_the_copy_of_the_site_file_is_written_when_there_is_room(disk, site):
     fill(disk)
-    kept = KeptSite(disk)
+    kept = StoredSite(disk)
     kept.opened(site, lambda given: Replica(
         CoordinatorConfig(), given, RobotConfig(), MemoryStore(), Random(1)))
     assert 'No space left' in kept.trouble and not contents(disk)

@@ -21,7 +21,7 @@ from free_domains import free_domain
 import pytest
 from robot_swarm_orch import bringup
 from robot_swarm_orch.bringup.supervisor import module_command, Supervisor
-from robot_swarm_orch.nodes.trials.gateway_rig import free_ports, get, HOST
+from robot_swarm_orch.evaluation.trials.gateway_rig import free_ports, get, HOST
 from small_disks import fill, free, SmallDisks
 import yaml
 

@@ -16,14 +16,15 @@ import subprocess
 import sys
 
 import pytest
-from robot_swarm_orch.doors.table import read_table, Said
+from robot_swarm_orch.devices.device_table import DeviceSignal, read_table
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 
 mqtt = pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 modbus = pytest.importorskip('pymodbus.client', reason='pymodbus is not installed')
-from robot_swarm_orch.nodes.doors.modbus import ModbusLink  # noqa: E402,I100
-from robot_swarm_orch.nodes.doors.mqtt import _DeviceBroker, ALARM_HOLD_S, MqttLink  # noqa: E402
+from robot_swarm_orch.devices.modbus_driver import ModbusDriver  # noqa: E402,I100
+from robot_swarm_orch.devices.mqtt_driver import (  # noqa: E402
+    _DeviceBroker, ALARM_HOLD_S, MqttDriver)
 
 sys.path.insert(0, str(Path(__file__).parent))
 from test_links import free_port, Plc, until  # noqa: E402,I100
@@ -114,7 +115,7 @@ def connect(tmp_path, clock):
     links = []
 
     def make(port, server=(), gate=(), **both):
-        links.append(MqttLink(table_of(
+        links.append(MqttDriver(table_of(
             tmp_path, mqtt={'host': '127.0.0.1', 'port': port, **dict(server)},
             doors={'gate': {**GATE, **both, **dict(gate)}}, panels={'fire': {**FIRE, **both}}),
             clock))
@@ -125,7 +126,7 @@ def connect(tmp_path, clock):
 
 
 def is_well(link):
-    return link.look() == {'gate': Said(OPEN), 'fire': Said(QUIET)}
+    return link.look() == {'gate': DeviceSignal(OPEN), 'fire': DeviceSignal(QUIET)}
 
 
 def all_have(link, fault):
@@ -155,11 +156,11 @@ def test_the_maximum_age_can_be_switched_off_for_a_table_and_set_for_a_device(
         port, device, connect, clock):
     report(device)
     link = connect(port, server={'max_age_s': 'unlimited'}, gate={'max_age_s': 60})
-    until(lambda: link.look()['fire'] == Said(QUIET))
+    until(lambda: link.look()['fire'] == DeviceSignal(QUIET))
     report(device)
     until(lambda: is_well(link))
     clock.now_s += 61.0
-    assert link.look()['fire'] == Said(QUIET) and 'for 60 s' in link.look()['gate'].fault
+    assert link.look()['fire'] == DeviceSignal(QUIET) and 'for 60 s' in link.look()['gate'].fault
 
 
 def test_a_device_with_a_last_will_counts_until_it_dies(port, device, connect, clock):
@@ -193,7 +194,7 @@ def test_a_heartbeat_on_another_topic_keeps_a_state_valid(port, device, connect,
 def test_a_retained_alarm_is_reported_but_not_for_ever(port, device, connect, clock):
     device.publish('fire', '1')
     link = connect(port)
-    until(lambda: link.look()['fire'] == Said(ALARM))
+    until(lambda: link.look()['fire'] == DeviceSignal(ALARM))
     clock.now_s += ALARM_HOLD_S + 1.0
     assert 'only a retained message' in link.look()['fire'].fault
 
@@ -204,7 +205,7 @@ def test_requests_are_repeated_and_one_to_shut_only_until_it_is_obeyed(
         port, device, connect, clock, repeat_s, expected):
     device.publish('gate/state', 'up')
     link = connect(port, gate={'repeat_s': repeat_s, 'max_age_s': 'unlimited'})
-    until(lambda: link.look()['gate'] == Said(OPEN))
+    until(lambda: link.look()['gate'] == DeviceSignal(OPEN))
 
     def ask(opening, half_seconds):
         for _ in range(half_seconds):
@@ -212,7 +213,7 @@ def test_requests_are_repeated_and_one_to_shut_only_until_it_is_obeyed(
             clock.now_s += 0.5
     ask(OPEN, 6)
     ask(SHUT, 4)
-    for payload, said in (('down', Said(SHUT)), ('up', Said(OPEN))):  # then a person opens it
+    for payload, said in (('down', DeviceSignal(SHUT)), ('up', DeviceSignal(OPEN))):
         device.publish('gate/state', payload)
         until(lambda said=said: link.look()['gate'] == said)
         ask(SHUT, 6)
@@ -247,7 +248,7 @@ def test_a_rejected_subscription_faults_its_device_alone(tmp_path, connect):
 def test_an_invalid_topic_faults_its_device_alone(port, device, connect):
     report(device)
     link = connect(port, max_age_s='unlimited', gate={'say': {**GATE['say'], 'topic': 'a/#/b'}})
-    until(lambda: link.look()['fire'] == Said(QUIET))
+    until(lambda: link.look()['fire'] == DeviceSignal(QUIET))
     assert 'no MQTT topic name' in link.look()['gate'].fault
 
 
@@ -278,7 +279,7 @@ def plc():
 
 
 def plc_link(folder, port, clock, server=(), **doors):
-    return closing(ModbusLink(table_of(
+    return closing(ModbusDriver(table_of(
         folder, modbus={'host': '127.0.0.1', 'port': port, **dict(server)},
         doors={**doors, 'gate': {'ask': {'coil': 0}, 'open': {'coil': 1}}},
         panels={'fire': {'quiet': {'coil': 2}}}), clock))
@@ -299,7 +300,7 @@ def test_an_illegal_modbus_address_faults_its_device_alone(tmp_path, plc, clock,
         def is_isolated():
             said = link.look()
             return fault in said.pop('typo').fault and said == {
-                'gate': Said(OPEN), 'fire': Said(QUIET)}
+                'gate': DeviceSignal(OPEN), 'fire': DeviceSignal(QUIET)}
         until(is_isolated)
         assert program.read_coils(0, count=1).bits[0]
 
@@ -313,7 +314,7 @@ def test_a_plc_whose_program_has_stopped_is_noticed_by_its_heartbeat(tmp_path, p
         clock.now_s += 5.1
         until(lambda: all_have(link, 'heartbeat'))
         program.write_coil(2, False)
-        until(lambda: link.look()['fire'] == Said(ALARM))
+        until(lambda: link.look()['fire'] == DeviceSignal(ALARM))
 
 
 @pytest.mark.parametrize('setting', [

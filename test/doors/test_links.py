@@ -11,9 +11,9 @@ import threading
 import time
 
 import pytest
-from robot_swarm_orch.doors.table import read_table, Said
+from robot_swarm_orch.devices.device_table import DeviceSignal, read_table
+from robot_swarm_orch.devices.driver import link_of
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.doors.link import link_of
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 
 MQTT = """
@@ -92,20 +92,24 @@ def test_a_door_at_a_broker_does_as_asked_and_is_lost_with_the_broker(tmp_path):
         link.ask('gate', SHUT)
         until(lambda: len(asked) == 2)
         assert asked == [b'ON', b'OFF']
-        for word, said in (('up', Said(OPEN)), ('down', Said()), ('half', Said(moving=True)),
-                           ('jam', Said(fault='it says so itself')), ('up', Said(OPEN))):
+        for word, said in (('up', DeviceSignal(OPEN)), ('down', DeviceSignal()),
+                           ('half', DeviceSignal(moving=True)),
+                           ('jam', DeviceSignal(fault='it says so itself')),
+                           ('up', DeviceSignal(OPEN))):
             door.publish('gate/state', word, qos=1, retain=True)
             until(lambda said=said: link.look()['gate'] == said)
         link.ask('lift', '1')
         until(lambda: asked[2:] == [b'U'])
-        for word, said in (('at U', Said('1')), ('shut', Said()), ('at G', Said('0'))):
+        for word, said in (('at U', DeviceSignal('1')), ('shut', DeviceSignal()),
+                           ('at G', DeviceSignal('0'))):
             door.publish('lift/state', word, qos=1, retain=True)
             until(lambda said=said: link.look()['lift'] == said)
-        for word, said in (('1', Said(ALARM)), ('0', Said(QUIET)), ('1', Said(ALARM))):
+        for word, said in (('1', DeviceSignal(ALARM)), ('0', DeviceSignal(QUIET)),
+                           ('1', DeviceSignal(ALARM))):
             door.publish('fire', word, qos=1, retain=True)
             until(lambda said=said: link.look()['fire'] == said)
         running.terminate()
-        until(lambda: link.look()['gate'] == Said(fault='the MQTT broker does not answer'))
+        until(lambda: link.look()['gate'] == DeviceSignal(fault='the MQTT broker does not answer'))
         door.loop_stop()
 
 
@@ -146,23 +150,23 @@ def test_a_door_behind_a_plc_does_as_asked_and_is_lost_with_the_plc(tmp_path):
             panel = client.ModbusTcpClient('127.0.0.1', port=port)
             until(panel.connect)
             assert panel.read_coils(0, count=1).bits[0]
-            assert link.look()['gate'] == Said(moving=True)
-            assert link.look()['fire'] == Said(ALARM), 'as with a broken wire'
+            assert link.look()['gate'] == DeviceSignal(moving=True)
+            assert link.look()['fire'] == DeviceSignal(ALARM), 'as with a broken wire'
             panel.write_coil(8, True)
-            assert link.look()['fire'] == Said(QUIET)
+            assert link.look()['fire'] == DeviceSignal(QUIET)
             panel.write_coil(1, True)
-            assert link.look()['gate'] == Said(OPEN)
+            assert link.look()['gate'] == DeviceSignal(OPEN)
             panel.write_coil(2, True)
             assert 'open and shut' in link.look()['gate'].fault
             panel.write_coil(1, False)
             link.ask('gate', SHUT)
-            assert link.look()['gate'] == Said()
+            assert link.look()['gate'] == DeviceSignal()
             assert not panel.read_coils(0, count=1).bits[0]
             link.ask('lift', 'upper')
-            assert link.look()['lift'] == Said()
+            assert link.look()['lift'] == DeviceSignal()
             assert panel.read_coils(4, count=2).bits[:2] == [False, True]
             panel.write_coil(7, True)
-            assert link.look()['lift'] == Said('upper')
+            assert link.look()['lift'] == DeviceSignal('upper')
             panel.write_coil(6, True)
             assert link.look()['lift'].fault == 'its PLC says that it is at ground and upper'
             panel.write_register(3, 4)

@@ -9,10 +9,10 @@ from edge_rig import SimulatedBase, STEP_S
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.kinematics import stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.motion import Follower, Reckoner
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.domain.kinematics import stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Odometry, Pose
 

@@ -6,11 +6,11 @@ from collections import deque
 from dataclasses import replace
 from math import cos, sin
 
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.agent import Inputs, RobotAgent
 from robot_swarm_orch.edge.journal import MemoryJournal
-from robot_swarm_orch.edge.kinematics import wrap_rad
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
     Command, first_seq, Grant, Lease, LoadReading, LoadStatus, Mode, Motion, Odometry, Pose)

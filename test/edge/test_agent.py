@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import drive_time_s
+from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, FleetView, Grant, GrantStatus, LoadAction, LoadReading, LoadStatus,

@@ -9,10 +9,10 @@ from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import Inputs, RobotAgent
-from robot_swarm_orch.edge.allegiance import Allegiance, Leaders, SILENT_S
+from robot_swarm_orch.edge.cluster_binding import ClusterBinding, Leaders, SILENT_S
 from robot_swarm_orch.edge.journal import FileJournal, MemoryJournal
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import (
     Command, CommandKind, first_seq, Grant, Lease, Mode, Odometry, Outcome, Pose, STANDSTILL)
 
@@ -35,7 +35,7 @@ def test_leaders_of_an_earlier_release_are_nobodys_rivals():
 
 @given(st.lists(st.tuples(st.sampled_from([0, OURS, THEIRS]), st.floats(0.01, 3.0)), min_size=1))
 def test_another_group_counts_only_after_the_own_one_was_silent(words):
-    allegiance, now_s, heard_s, own = Allegiance(), 0.0, 0.0, 0
+    allegiance, now_s, heard_s, own = ClusterBinding(), 0.0, 0.0, 0
     for group_id, pause_s in words:
         now_s += pause_s
         if own and group_id not in (0, own):

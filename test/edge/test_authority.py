@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The robot's half of movement authority: the rules at the head of `edge/authority.py`."""
+"""The robot's half of movement authority: the rules at the head of `authority.py`."""
 
 from dataclasses import replace
 from random import Random
@@ -8,7 +8,7 @@ from random import Random
 from hypothesis import given, settings, strategies as st
 import pytest
 
-from robot_swarm_orch.edge.authority import AuthorityBook, Heard
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import first_seq, Grant, GrantStatus, Mode
 

@@ -6,9 +6,9 @@ from edge_rig import corner_site, line_site
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track, until_return
-from robot_swarm_orch.edge.locating import locate
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.edge.track.nearest_node import locate
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track, until_return
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Pose
 

@@ -7,7 +7,8 @@ from math import inf, nan, pi, radians
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.edge.beams import blind_sectors, FrostWatch, hidden_ahead_m, SMALL_M
+from robot_swarm_orch.edge.monitors.laser_faults import (
+    blind_sectors, FrozenScanMonitor, hidden_ahead_m, SMALL_M)
 
 RADIUS, HALF = 0.4, 0.45
 
@@ -47,7 +48,7 @@ def test_a_small_thing_that_hides_is_as_far_as_it_must_be_to_fit_between_two_bea
 
 def frost(scans, moves=True, patience_s=0.5):
     """Return the verdict after each of some scans, ten a second."""
-    watch = FrostWatch(patience_s)
+    watch = FrozenScanMonitor(patience_s)
     return [watch.look(np.array(ranges, np.float32), 100.0 + 0.1 * index, moves)
             for index, ranges in enumerate(scans)]
 
@@ -63,7 +64,7 @@ def test_a_laser_that_says_the_same_while_the_robot_moves_is_frozen():
 
 def test_a_frozen_laser_stays_so_when_the_robot_stands():
     """Else it would creep on, blind, a little each time."""
-    watch = FrostWatch(0.5)
+    watch = FrozenScanMonitor(0.5)
     for index in range(20):
         watch.look(np.array(SEEN, np.float32), 0.1 * index, moves=index < 8)
     assert watch.frozen

@@ -10,10 +10,10 @@ from hypothesis import given, strategies as st
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.kinematics import stop_distance_m
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import Mode, Motion, Odometry, Pose, Reason, Sight, STANDSTILL
 

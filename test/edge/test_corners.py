@@ -19,10 +19,10 @@ from hypothesis import given, note, settings, strategies as st
 import numpy as np
 import pytest
 
-from robot_swarm_orch.edge.corners import Corner, Corners
-from robot_swarm_orch.edge.roadmap import Roadmap
-from robot_swarm_orch.edge.round_track import RoundTrack
-from robot_swarm_orch.edge.routes.planning import drive_time_s
+from robot_swarm_orch.edge.track.corners import Corner, Corners
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.rounded_track import RoundTrack
+from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, Mode, Reason, Scan
 

@@ -3,9 +3,9 @@
 """Which doorways a robot may not enter though it was given them."""
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.doorways import shut_ahead
-from robot_swarm_orch.edge.roadmap import roadmap_of
+from robot_swarm_orch.edge.reservation.doorways import shut_ahead
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Pose
 

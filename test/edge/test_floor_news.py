@@ -7,8 +7,8 @@ from math import inf
 from edge_rig import line_site, Rig
 from hypothesis import given, strategies as st
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.floor_news import (
-    ANYWHERE, Board, LASTS_S, Notebook, SIGHTINGS_MAX)
+from robot_swarm_orch.routing.obstacle_reports import (
+    ANYWHERE, LASTS_S, ObstacleBoard, OwnObstacles, SIGHTINGS_MAX)
 from robot_swarm_orch.types import CommandKind, FloorNews, Outcome, Sighting
 
 ROBOTS = ('r1', 'r2', 'r3')
@@ -30,7 +30,7 @@ def some_news(draw):
 
 def known(news, now_s=200.0):
     """Return what a board knows after some news."""
-    board = Board()
+    board = ObstacleBoard()
     for one in news:
         board.hear(now_s, one)
     return dict(board.blocked(now_s))
@@ -45,7 +45,7 @@ def test_order_and_repetition_of_news_do_not_matter(news, rng):
 
 @given(some_news(), some_news())
 def test_who_passes_on_what_it_knows_passes_all_of_it(ours, theirs):
-    merged = Board()
+    merged = ObstacleBoard()
     for one in ours:
         merged.hear(200.0, one)
     for one in merged.all_news(200.0):
@@ -54,7 +54,7 @@ def test_who_passes_on_what_it_knows_passes_all_of_it(ours, theirs):
 
 
 def test_the_last_look_at_a_node_counts_whoever_had_it():
-    board = Board()
+    board = ObstacleBoard()
     board.hear(10.0, FloorNews('r1', 1, (Sighting(7, 'pallet', 2.0),)))
     assert board.blocked(10.0) == {(ANYWHERE, 7): ('pallet', 8.0, 'r1')}
     board.hear(11.0, FloorNews('r2', 1, (Sighting(7, '', 0.0),)))
@@ -64,13 +64,13 @@ def test_the_last_look_at_a_node_counts_whoever_had_it():
 
 
 def test_what_was_seen_is_forgotten_after_a_while():
-    board = Board()
+    board = ObstacleBoard()
     board.hear(0.0, FloorNews('r1', 1, (Sighting(7, 'pallet', 0.0),)))
     assert board.blocked(LASTS_S - 0.1) and not board.blocked(LASTS_S + 0.1)
 
 
 def test_something_new_is_told_several_times_and_then_now_and_then():
-    notes, told = Notebook('r1', Board()), []
+    notes, told = OwnObstacles('r1', ObstacleBoard()), []
     assert notes.due(0.0, 1).asks
     notes.note(1.0, 7, 'pallet')
     for tick in range(10, 130):
@@ -82,13 +82,13 @@ def test_something_new_is_told_several_times_and_then_now_and_then():
 
 
 def test_a_robot_that_has_not_joined_says_nothing():
-    notes = Notebook('r1', Board())
+    notes = OwnObstacles('r1', ObstacleBoard())
     notes.note(0.0, 7, 'pallet')
     assert notes.due(5.0, 0) is None
 
 
 def test_news_stay_small():
-    notes = Notebook('r1', Board())
+    notes = OwnObstacles('r1', ObstacleBoard())
     for node in range(100):
         notes.note(0.1 * node, node, 'box')
     news = notes.due(20.0, 1)

@@ -7,12 +7,12 @@ from math import pi
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.gear import Gear
-from robot_swarm_orch.edge.motion import Reckoner
+from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
+from robot_swarm_orch.edge.control.motion import Reckoner
 from robot_swarm_orch.edge.ports import Inputs, Outputs
-from robot_swarm_orch.edge.roadmap import roadmap_of
 from robot_swarm_orch.edge.safety import Limiter
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site
@@ -67,7 +67,7 @@ def must_change(scan, yaw_rad=-pi / 2):
     track = Track(roadmap_of(SITE), CONFIG, (end, street, SITE.node_named('s2')))
     body = Odometry(Pose(*SITE.xy[end].tolist(), yaw_rad), STANDSTILL, 0.0)
     held = frozenset(SITE.lock_set(end, street))
-    gear = Gear(CONFIG, Reckoner(CONFIG), Limiter(CONFIG))
+    gear = DrivingDirection(CONFIG, Reckoner(CONFIG), Limiter(CONFIG))
     return gear.must_change(body, track.base(held, body.pose.x_m, body.pose.y_m), track, scan)
 
 
@@ -89,7 +89,7 @@ def test_who_faces_the_way_out_drives_ahead():
 
 
 def test_the_base_and_others_hear_of_a_robot_by_its_front():
-    gear = Gear(CONFIG, Reckoner(CONFIG), Limiter(CONFIG))
+    gear = DrivingDirection(CONFIG, Reckoner(CONFIG), Limiter(CONFIG))
     gear.is_back = True
     seen = Odometry(Pose(1.0, 2.0, 0.5), Motion(-0.3, 0.1), 0.0)
     inside = gear.see(Inputs(0.0, 0.0, seen, scan(view=(-1.0, 2.0))))

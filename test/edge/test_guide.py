@@ -19,7 +19,7 @@ import pytest
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.seams import TURNING_MPS
+from robot_swarm_orch.edge.plugins import TURNING_MPS
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
@@ -42,7 +42,7 @@ class Shuttle(SimulatedBase):
 
 
 def driver_of_the_page(shuttle):
-    """Return the driver that `docs/my_robot.md` shows, on a shuttle; it notes its limits."""
+    """Return the driver that the manual shows, on a shuttle; it notes its limits."""
     code = re.search(r'```python\n(from my_robot.*?)```', PAGE.read_text('utf-8'), re.DOTALL)[1]
     robot = SimpleNamespace(go=lambda speed, rate: shuttle.go(Motion(speed, rate)))
     hardware = SimpleNamespace(connect=lambda robot_id: robot)

@@ -4,7 +4,7 @@
 
 from math import inf
 
-from robot_swarm_orch.edge.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.types import Lease
 
 

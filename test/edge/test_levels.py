@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.levels import LevelMaps
+from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site

@@ -7,8 +7,8 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from robot_swarm_orch.edge.locating import node_below, STRAY_M
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.edge.track.nearest_node import node_below, STRAY_M
+from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Pose
 

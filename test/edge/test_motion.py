@@ -10,9 +10,9 @@ from edge_rig import corner_site, line_site, SimulatedBase
 from hypothesis import given, strategies as st
 import pytest
 
-from robot_swarm_orch.edge.kinematics import stop_distance_m, stoppable_speed_mps
-from robot_swarm_orch.edge.motion import advance, next_velocity, ramp, Reckoner
-from robot_swarm_orch.edge.routes.planning import drive_time_s
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps
+from robot_swarm_orch.edge.control.motion import advance, next_velocity, ramp, Reckoner
+from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.types import Motion, Odometry, Pose
 
 DELAYS = [{'delay_s': d, 'latency_s': late} for d in (0.0, 0.025, 0.05) for late in (0.0, 0.05)]

@@ -15,8 +15,8 @@ from hypothesis import given, note, Phase, settings, strategies as st
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.motion import Reckoner
-from robot_swarm_orch.edge.routes.planning import drive_time_s
+from robot_swarm_orch.edge.control.motion import Reckoner
+from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.types import (
     CommandKind, Mode, Motion, Odometry, Pose, Reason)
 

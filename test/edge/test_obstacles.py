@@ -8,7 +8,7 @@ from edge_rig import grid_site, joined_rig, line_site
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.floor_news import LASTS_S
+from robot_swarm_orch.routing.obstacle_reports import LASTS_S
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, Outcome, Peer, Pose, Scan, STANDSTILL
 

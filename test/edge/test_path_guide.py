@@ -7,9 +7,9 @@ from math import hypot, pi
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.path_guide import AGAIN_S, PathGuide
-from robot_swarm_orch.edge.roadmap import roadmap_of
+from robot_swarm_orch.edge.control.controller_path import AGAIN_S, ControllerPath
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 
@@ -32,7 +32,7 @@ def at(x=0.0):
 
 
 def test_a_path_ends_at_the_bend_and_faces_the_way_that_goes_on():
-    words = PathGuide().guide(0.0, at(), base(5), 1.0)
+    words = ControllerPath().guide(0.0, at(), base(5), 1.0)
     assert {(round(pose.y_m, 6), pose.yaw_rad) for pose in words.path[:-1]} == {(0.0, 0.0)}
     last = words.path[-1]
     assert (last.x_m, last.y_m) == pytest.approx((4.0, 0.0))
@@ -40,14 +40,14 @@ def test_a_path_ends_at_the_bend_and_faces_the_way_that_goes_on():
 
 
 def test_a_path_is_said_once_and_anew_when_more_is_held():
-    guide = PathGuide()
+    guide = ControllerPath()
     assert guide.guide(0.0, at(), base(2), 1.0).path[-1].x_m == pytest.approx(2.0)
     assert guide.guide(0.1, at(0.1), base(2, 0.1), 1.0).path is None
     assert guide.guide(0.2, at(0.2), base(3, 0.2), 1.0).path[-1].x_m == pytest.approx(4.0)
 
 
 def test_a_robot_that_must_stand_is_told_to_stop_once():
-    guide = PathGuide()
+    guide = ControllerPath()
     guide.guide(0.0, at(), base(2), 1.0)
     assert guide.guide(0.1, at(), base(2), 0.0).stop
     assert not guide.guide(0.2, at(), base(2), 0.0).stop
@@ -55,7 +55,7 @@ def test_a_robot_that_must_stand_is_told_to_stop_once():
 
 
 def test_a_path_that_was_given_up_is_said_again_after_a_pause():
-    guide = PathGuide()
+    guide = ControllerPath()
     guide.guide(0.0, at(), base(2), 1.0)
     guide.ended(1.0)
     assert guide.guide(1.1, at(), base(2), 1.0).path is None
@@ -65,7 +65,7 @@ def test_a_path_that_was_given_up_is_said_again_after_a_pause():
 @SETTINGS
 @given(st.lists(st.tuples(st.integers(1, 5), st.floats(0.0, 2.0), st.booleans()), max_size=20))
 def test_no_path_leads_beyond_what_is_held(steps):
-    guide, path = PathGuide(), ()
+    guide, path = ControllerPath(), ()
     for number, (held, limit, ended) in enumerate(steps):
         words = guide.guide(0.3 * number, at(), base(held), limit)
         path = () if words.stop else words.path or path

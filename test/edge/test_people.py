@@ -6,8 +6,8 @@ from math import inf
 
 from edge_rig import grid_site, joined_rig, line_site
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.floor_news import (
-    ANYWHERE, Board, Notebook, PERSON, PERSON_LASTS_S)
+from robot_swarm_orch.routing.obstacle_reports import (
+    ANYWHERE, ObstacleBoard, OwnObstacles, PERSON, PERSON_LASTS_S)
 from robot_swarm_orch.types import (
     CommandKind, FloorNews, Outcome, Reason, Sight, Sighting)
 
@@ -69,7 +69,7 @@ def test_what_a_camera_sees_is_told_once_for_each_image():
 
 
 def test_a_pallet_is_not_forgotten_for_a_person_beside_it():
-    notes = Notebook('r1', Board())
+    notes = OwnObstacles('r1', ObstacleBoard())
     notes.note(0.0, 7, 'pallet', 6)
     notes.note(5.0, 7, PERSON)
     notes.due(5.0, 1)

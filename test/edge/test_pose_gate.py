@@ -5,7 +5,7 @@
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.pose_gate import PoseGate, SETTLE_S
+from robot_swarm_orch.edge.monitors.pose_gate import PoseGate, SETTLE_S
 from robot_swarm_orch.types import Motion, Odometry, Pose
 
 CONFIG = RobotConfig()

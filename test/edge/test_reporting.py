@@ -3,8 +3,8 @@
 """When a robot reports, and which of its reports the leader can do without."""
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.lease import LeaseClock
 from robot_swarm_orch.edge.reporting import ReportClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.types import Lease
 
 ROBOT = RobotConfig()

@@ -8,9 +8,9 @@ from types import SimpleNamespace
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.guide import Guide
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.edge.control.driver_limits import DriverLimits
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Odometry, Pose, Safety, STANDSTILL
 
@@ -21,7 +21,7 @@ LANE = {'name': 'lane', 'nodes': {'a': [0, 0], 'b': [6, 0]}, 'edges': [['a', 'b'
 def sent(wanted, allowed_mps=1.5, site=LANE, route=(0, 1)):
     """Return what goes to the base when a driver insists on `wanted`."""
     base = Track(Roadmap(load_site(site)), CONFIG, route).base(frozenset(route), 0.0, 0.0)
-    guide = Guide(SimpleNamespace(drive=lambda *_: wanted), CONFIG)
+    guide = DriverLimits(SimpleNamespace(drive=lambda *_: wanted), CONFIG)
     return guide.drive(Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0), base, Safety(allowed_mps))
 
 

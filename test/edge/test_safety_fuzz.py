@@ -17,9 +17,9 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.roadmap import Roadmap
 from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.types import (
     Mode, Motion, Odometry, Peer, Pose, Reason, Scan, Sight, STANDSTILL)
 

@@ -3,8 +3,8 @@
 """Odometry that repeats itself is no news to a robot that moves, or is told to."""
 
 from hypothesis import given, strategies as st
-from robot_swarm_orch.edge.still_odometry import (
-    PAUSE_MAX_S, PAUSE_S, StillOdometry, TOLD_M)
+from robot_swarm_orch.edge.monitors.frozen_odometry import (
+    FrozenOdometry, PAUSE_MAX_S, PAUSE_S, TOLD_M)
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 TICK_S = 0.1
@@ -16,7 +16,7 @@ def odometry(now_s, x=1.0, motion=STANDSTILL):
 
 
 def test_a_robot_that_stands_as_it_is_told_may_say_the_same_for_ever():
-    watch = StillOdometry()
+    watch = FrozenOdometry()
     for tick in range(100):
         watch.tell(STANDSTILL, TICK_S)
         assert watch.check(odometry(TICK_S * tick)).taken_s == TICK_S * tick
@@ -24,7 +24,7 @@ def test_a_robot_that_stands_as_it_is_told_may_say_the_same_for_ever():
 
 def test_values_that_say_that_it_moves_are_as_old_as_when_they_came_first():
     """A driver may say each of them a few times; then they age like silence."""
-    watch, driving = StillOdometry(), Motion(1.0, 0.0)
+    watch, driving = FrozenOdometry(), Motion(1.0, 0.0)
     assert [watch.check(odometry(now_s, motion=driving)).taken_s for now_s in (1.0, 1.1, 1.2)] == [
         1.0, 1.0, 1.0]
     assert watch.frozen
@@ -34,7 +34,7 @@ def test_values_that_say_that_it_moves_are_as_old_as_when_they_came_first():
 @given(st.floats(0.05, 2.0))
 def test_a_base_that_does_not_move_is_told_to_for_a_short_way_only(speed):
     """Then there is a pause, which grows; what it may do blindly stays small."""
-    watch, told_m, tries, was_fresh = StillOdometry(), 0.0, [], False
+    watch, told_m, tries, was_fresh = FrozenOdometry(), 0.0, [], False
     watch.check(odometry(0.0))
     for tick in range(1, 3000):
         now_s = TICK_S * tick
@@ -53,7 +53,7 @@ def test_a_base_that_does_not_move_is_told_to_for_a_short_way_only(speed):
 
 def test_a_base_that_obeys_late_is_no_frozen_one():
     """Odometry changes before the base was told to go far."""
-    watch = StillOdometry()
+    watch = FrozenOdometry()
     for tick in range(3):
         watch.tell(Motion(0.1 * tick, 0.0), TICK_S)
         assert watch.check(odometry(TICK_S * tick)).taken_s == TICK_S * tick

@@ -10,7 +10,7 @@ import pytest
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.journal import MemoryJournal
-from robot_swarm_orch.edge.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import Event, next_phase, Phase, TABLE, TaskRunner
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import (

@@ -8,8 +8,8 @@ import json
 import httpx
 from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.gateway.app import Gateway
-from robot_swarm_orch.gateway.door.keys import add_to_set, make_key
-from robot_swarm_orch.gateway.door.tokens import issue
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
+from robot_swarm_orch.gateway.middleware.tokens import issue
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from virtual_fleet import SITE, VirtualFleet
 

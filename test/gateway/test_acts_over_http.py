@@ -4,7 +4,7 @@
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.acts import AuditNote, Clearance
+from robot_swarm_orch.domain.operator_commands import AuditNote, Clearance
 from virtual_fleet import SITE, VirtualFleet
 
 

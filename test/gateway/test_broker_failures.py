@@ -9,16 +9,16 @@ from itertools import count
 import json
 
 import pytest
+from robot_swarm_orch.domain.orders import OrderState, OrderStatus
 from robot_swarm_orch.gateway import supervision
 from robot_swarm_orch.gateway.webhooks import backlog, intake
-from robot_swarm_orch.orders import OrderState, OrderStatus
 from webhook_rig import LoggedFleet, Post
 
 pytest.importorskip('nats', reason='nats-py is not installed')
 pytest.importorskip('aio_pika', reason='aio-pika is not installed')
 pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
-from robot_swarm_orch.bench.brokers import Amqp, Mqtt, Nats  # noqa: E402
+from robot_swarm_orch.evaluation.bench.services.brokers import Amqp, Mqtt, Nats  # noqa: E402
 
 PATIENCE_S = 60.0
 every_broker = pytest.mark.parametrize('kind', [Nats, Mqtt, Amqp])

@@ -7,9 +7,9 @@ import json
 from pathlib import Path
 
 import pytest
+from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.gateway.problems import OF_REFUSAL, Problem
 from robot_swarm_orch.gateway.routes.orders import judge
-from robot_swarm_orch.refusals import coded, Refusal
 from robot_swarm_orch.telemetry.event_log import EventLog
 from robot_swarm_orch.telemetry.trail import CoordinatorTrail
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
@@ -43,7 +43,7 @@ def test_the_log_tells_words_and_code_apart(code):
 @pytest.mark.parametrize('code', Refusal)
 def test_the_command_line_reads_it_off_the_message_and_prints_the_words(code):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-    from robot_swarm_orch.nodes.client.order_verbs import sentence
+    from robot_swarm_orch.cli.verbs.order_verbs import sentence
     from robot_swarm_orch.nodes.messages.wire import Wire
     wire = Wire('ring')
     heard = wire.read_status(wire.write_status(refused(code)))
@@ -52,5 +52,5 @@ def test_the_command_line_reads_it_off_the_message_and_prints_the_words(code):
 
 
 def test_the_page_of_topics_explains_every_code():
-    page = (Path(__file__).resolve().parents[2] / 'docs/topics.md').read_text(encoding='utf-8')
+    page = (Path(__file__).resolve().parents[2] / 'docs/reference/topics.md').read_text('utf-8')
     assert all(f'| `{code.value}` |' in page for code in Refusal)

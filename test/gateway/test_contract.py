@@ -5,7 +5,7 @@
 from contract_v1 import breaks, contract_of, KEPT
 from gateway_rig import GatewayRig
 import pytest
-from robot_swarm_orch.gateway.door.shield import VERSION
+from robot_swarm_orch.gateway.middleware.shield import VERSION
 
 
 @pytest.fixture(scope='module')

@@ -9,13 +9,13 @@ import threading
 import costly_inputs as costly
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.acts import SiteChange
-from robot_swarm_orch.coordinator.changing import proposal
-from robot_swarm_orch.gateway.door import large_bodies, shield
-from robot_swarm_orch.gateway.door.strict_json import BadJson, parse
-from robot_swarm_orch.gateway.studio import Refused, Studio
+from robot_swarm_orch.coordinator.site_changes import proposal
+from robot_swarm_orch.domain.operator_commands import SiteChange
+from robot_swarm_orch.gateway.middleware import large_bodies, shield
+from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
+from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
 from robot_swarm_orch.site import versions
-from robot_swarm_orch.site_worker import plan_question, why_not_change
+from robot_swarm_orch.site.worker_protocol import plan_question, why_not_change
 from virtual_fleet import SITE
 
 NOW = versions.first_drawing(SITE)
@@ -54,7 +54,7 @@ def test_a_worker_that_exceeds_its_memory_leaves_the_gateway_serving(rig):
 
 def test_a_worker_that_exceeds_its_time_is_killed():
     async def plan():
-        await Studio(answer_s=0.5).ask(**plan_question(NOW, json.dumps(costly.curves(2000))))
+        await SiteWorkers(answer_s=0.5).ask(**plan_question(NOW, json.dumps(costly.curves(2000))))
     with pytest.raises(Refused, match='more than 0.5 s'):
         asyncio.run(plan())
 

@@ -4,7 +4,7 @@
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.wishes import Wishes
+from robot_swarm_orch.domain.fault_requests import FaultRequests
 
 PATH = '/demo/faults'
 
@@ -12,7 +12,7 @@ PATH = '/demo/faults'
 @pytest.fixture
 def wishes(tmp_path):
     """Return what a demo offers, and hears."""
-    made = Wishes(tmp_path / 'wishes')
+    made = FaultRequests(tmp_path / 'wishes')
     made.offer({'leader': 'Kill the leader'})
     return made
 

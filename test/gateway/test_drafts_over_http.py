@@ -6,7 +6,7 @@ import json
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.gateway.drawing_board import DrawingBoard
+from robot_swarm_orch.gateway.editor_server import EditorServer
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.site.editing import drawing_in
 from robot_swarm_orch.site.warehouse import warehouse_drawing
@@ -54,7 +54,7 @@ def test_the_editor_alone_writes_its_file_and_listens_to_no_other_page(tmp_path)
     import httpx
     path = tmp_path / 'hall.yaml'
     path.write_text('# mine\nname: hall\nnodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n')
-    board = DrawingBoard(path, 0)
+    board = EditorServer(path, 0)
     server = WebServer(lambda loop: board, board.config)
     server.start()
     try:

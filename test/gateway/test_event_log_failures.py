@@ -18,13 +18,14 @@ from robot_swarm_orch.client.port import (  # noqa: E402
 from robot_swarm_orch.client.replica_reads import (  # noqa: E402
     ask_with_fallback, EventLogUnavailable)
 from robot_swarm_orch.coordinator.event_log import chronicle_file  # noqa: E402
-from robot_swarm_orch.coordinator.restore import restored  # noqa: E402
-from robot_swarm_orch.gateway.told_orders import status_of, tell_event  # noqa: E402
+from robot_swarm_orch.coordinator.replication.restore import restored  # noqa: E402
+from robot_swarm_orch.domain.orders import (  # noqa: E402
+    Leg, Order, OrderKind, OrderSearch, OrderState)
+from robot_swarm_orch.gateway.schemas.order_responses import status_of, tell_event  # noqa: E402
 from robot_swarm_orch.gateway.webhooks import log_reader  # noqa: E402
 from robot_swarm_orch.gateway.webhooks.receivers import EVENTS  # noqa: E402
 from robot_swarm_orch.nodes.coordinator import reading_desk, scribe  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
-from robot_swarm_orch.orders import Leg, Order, OrderKind, OrderSearch, OrderState  # noqa: E402
 from robot_swarm_orch.raft import MemoryStore  # noqa: E402
 from robot_swarm_orch.types import Mode  # noqa: E402
 from webhook_rig import Post, Receiver  # noqa: E402
@@ -198,7 +199,7 @@ def test_while_no_event_log_is_written_events_wait_and_lists_say_so(fleet, low, 
 
 def test_a_leader_that_caught_up_from_a_snapshot_loses_no_event_and_no_order(
         fleet, followers_answer, monkeypatch):
-    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended.WHOLE', 1)
+    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended_orders.WHOLE', 1)
     fleet.carry_out('a')
     since_s = 1002.0 + fleet.now_s
     fleet.run(seconds=4.0)
@@ -212,7 +213,7 @@ def test_a_leader_that_caught_up_from_a_snapshot_loses_no_event_and_no_order(
 
 
 def test_a_filter_that_no_replica_can_apply_is_rejected(fleet, low, monkeypatch):
-    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended.WHOLE', 1)
+    monkeypatch.setattr('robot_swarm_orch.coordinator.state.ended_orders.WHOLE', 1)
     leader = fleet.miss('a', 'b')
     low.update(set(fleet.voters) - {leader})
     fleet.carry_out('c')

@@ -18,8 +18,8 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from bad_input_rig import run_again, said_within  # noqa: E402,I100
 from fleet_rig import Fleet, running  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
-from robot_swarm_orch.gateway.door.keys import add_to_set, make_key  # noqa: E402
-from robot_swarm_orch.gateway.door.tokens import issue  # noqa: E402
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noqa: E402
+from robot_swarm_orch.gateway.middleware.tokens import issue  # noqa: E402
 from webhook_rig import free_port, is_signed, Receiver, webhooks_file  # noqa: E402
 
 pytestmark = pytest.mark.dds

@@ -8,9 +8,9 @@ from pathlib import Path
 from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.door.keys import add_to_set, load_keys, make_key, public_part
-from robot_swarm_orch.gateway.door.limits import Buckets, Slots
-from robot_swarm_orch.gateway.door.strict_json import BadJson, DEPTH_MAX, parse
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, load_keys, make_key, public_part
+from robot_swarm_orch.gateway.middleware.limits import Buckets, Slots
+from robot_swarm_orch.gateway.middleware.strict_json import BadJson, DEPTH_MAX, parse
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.settings import GatewayConfig, is_loopback
 from robot_swarm_orch.site import load_site

@@ -8,8 +8,8 @@ import time
 
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.gateway.door.keys import load_keys
-from robot_swarm_orch.gateway.door.tokens import BadToken, Verifier
+from robot_swarm_orch.gateway.middleware.keys import load_keys
+from robot_swarm_orch.gateway.middleware.tokens import BadToken, Verifier
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ import json
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.loads import LoadSearch
+from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.site import PlaceKind
 from virtual_fleet import SITE
 

@@ -10,7 +10,7 @@ import re
 from gateway_rig import GatewayRig, problem_of
 import pytest
 import robot_swarm_orch
-from robot_swarm_orch.gateway.heat import Heat, SLOT_S
+from robot_swarm_orch.gateway.wait_heatmap import Heatmap, SLOT_S
 from robot_swarm_orch.types import Mode, Pose, Reason, Report
 from virtual_fleet import SITE
 
@@ -125,7 +125,7 @@ class Clock:
 
 def test_heat_counts_how_long_robots_that_want_to_go_on_stand():
     clock = Clock()
-    heat = Heat(clock)
+    heat = Heatmap(clock)
     waits = Report('r1', 1, 1, Mode.AUTOMATIC, 0, (7,), (8,), Pose(0.0, 0.0, 0.0), 0.0, 9,
                    safety=Reason.AUTHORITY)
     rests = Report('r2', 1, 1, Mode.AUTOMATIC, 0, (3,), (), Pose(0.0, 0.0, 0.0), 0.0, -1)

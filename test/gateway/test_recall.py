@@ -9,7 +9,7 @@ import json
 import pytest
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.gateway.recall import recall
+from robot_swarm_orch.gateway.fleet_history import recall
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
 from virtual_fleet import SITE
 

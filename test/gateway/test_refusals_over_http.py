@@ -13,7 +13,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from gateway_rig import GatewayRig, problem_of, raw_problem
 import jwt
 import pytest
-from robot_swarm_orch.gateway.door.keys import make_key, public_part
+from robot_swarm_orch.gateway.middleware.keys import make_key, public_part
 from virtual_fleet import SITE
 
 JSON = (b'content-type', b'application/json')

@@ -5,7 +5,7 @@
 from gateway_rig import GatewayRig
 import pytest
 from robot_swarm_orch.client.port import GetReport
-from robot_swarm_orch.figures import Report, Row, SUMS
+from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
 
 NOON_S = 1_777_896_000.0  # 2026-05-04T12:00:00Z, a Monday
 

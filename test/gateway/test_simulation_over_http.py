@@ -10,7 +10,7 @@ from gateway_rig import GatewayRig, problem_of
 import pytest
 from robot_swarm_orch.client.simulation import confirms
 from robot_swarm_orch.gateway.frames import Frames
-from robot_swarm_orch.gateway.heat import Heat
+from robot_swarm_orch.gateway.wait_heatmap import Heatmap
 from robot_swarm_orch.simtime.state import Command, Control
 
 PATH = '/simulation'
@@ -107,7 +107,7 @@ def test_a_pause_adds_nothing_to_the_recording_which_resumes_with_a_full_frame()
 
 def test_the_heat_map_does_not_claim_the_time_in_which_the_gateway_was_idle():
     now = [0.0]
-    heat = Heat(lambda: now[0])
+    heat = Heatmap(lambda: now[0])
     with heat.suspended():
         now[0] = 500.0
         assert heat.covers_s(3600.0) == 0.0

@@ -7,8 +7,8 @@ import json
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.acts import AuditNote
-from robot_swarm_orch.gateway.door.tokens import Caller
+from robot_swarm_orch.domain.operator_commands import AuditNote
+from robot_swarm_orch.gateway.middleware.tokens import Caller
 from virtual_fleet import VirtualFleet
 
 FORM = (b'content-type', b'application/x-www-form-urlencoded')

@@ -5,11 +5,11 @@
 import json
 
 import pytest
+from robot_swarm_orch.domain.orders import Order, OrderEvent, OrderKind, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.webhooks import backlog
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 from robot_swarm_orch.gateway.webhooks.traces import is_sampled, trace_of
-from robot_swarm_orch.orders import Order, OrderEvent, OrderKind, OrderState
 from webhook_rig import LoggedFleet, Post, Receiver, webhooks_file
 
 ORDER = Order('o1', 't1', OrderKind.MOVE, 'rack_1', 'desk')

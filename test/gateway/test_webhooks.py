@@ -13,10 +13,10 @@ from robot_swarm_orch.client.port import GetOrder
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.gateway.webhooks import couriers, log_reader
+from robot_swarm_orch.gateway.webhooks import delivery, log_reader
 from robot_swarm_orch.gateway.webhooks.backlog import AGAIN_MAX_S, AGAIN_S, Backlog
-from robot_swarm_orch.gateway.webhooks.letters import Letter
-from robot_swarm_orch.gateway.webhooks.place_file import Place, PlaceFile
+from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
+from robot_swarm_orch.gateway.webhooks.position_file import Position, PositionFile
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 from small_disks import fill, SmallDisks
 from webhook_rig import is_signed, LoggedFleet, Post, Receiver, SECRET, webhooks_file
@@ -123,7 +123,7 @@ def test_a_slow_receiver_holds_up_no_other(fleet, tmp_path, wms):
 
 
 def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, wms, monkeypatch):
-    monkeypatch.setattr(couriers, 'FINISH_S', 20.0)  # however slow this machine is
+    monkeypatch.setattr(delivery, 'FINISH_S', 20.0)  # however slow this machine is
     post = begin(fleet, tmp_path, wms)
     fleet.go('a')
     post.until(lambda: len(wms.taken) == 3)
@@ -139,7 +139,7 @@ def test_a_gateway_that_is_started_again_goes_on_where_it_was(fleet, tmp_path, w
 
 def test_a_planned_stop_waits_for_the_answer_to_the_delivery_under_way(
         fleet, tmp_path, wms, monkeypatch):
-    monkeypatch.setattr(couriers, 'FINISH_S', 20.0)
+    monkeypatch.setattr(delivery, 'FINISH_S', 20.0)
     post, answer = begin(fleet, tmp_path, wms), wms.hold()
     fleet.go('a')
     post.until(lambda: wms.tried)
@@ -167,10 +167,10 @@ def test_a_restart_within_one_log_entry_repeats_none_of_its_events(fleet, tmp_pa
 
 
 def test_a_write_that_was_overtaken_does_not_move_the_position_back(tmp_path):
-    file = PlaceFile(str(tmp_path), 'wms')
-    file.write(Place(7, 20), 2)
-    file.write(Place(7, 10), 1)
-    assert file.read() == Place(7, 20)
+    file = PositionFile(str(tmp_path), 'wms')
+    file.write(Position(7, 20), 2)
+    file.write(Position(7, 10), 1)
+    assert file.read() == Position(7, 20)
 
 
 def test_a_new_receiver_gets_what_happens_right_after_the_first_leader_is_heard(
@@ -195,7 +195,7 @@ def test_the_position_is_saved_on_a_full_disk(fleet, small_disk, wms):
     post = begin(fleet, small_disk, wms)
     fill(small_disk)
     fleet.go('a')
-    place = PlaceFile(str(small_disk / 'places'), 'wms')
+    place = PositionFile(str(small_disk / 'places'), 'wms')
     post.until(lambda: place.read().after == fleet.fold.state.index)
     assert wms.told() == whole('a') and post.couriers.trouble == ''
     post.close()
@@ -226,7 +226,7 @@ def test_proxies_of_the_environment_and_cookies_are_not_used(fleet, tmp_path, wm
 def test_a_gateway_that_was_killed_repeats_rather_than_leaves_out(
         fleet, tmp_path, wms, monkeypatch):
     post = begin(fleet, tmp_path, wms)
-    monkeypatch.setattr(couriers.PlaceFile, 'write', Mock())  # it is killed before the next write
+    monkeypatch.setattr(delivery.PlaceFile, 'write', Mock())  # it is killed before the next write
     wms.answers.extend([(200,), (503, ('Retry-After', '300'))])
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
@@ -243,7 +243,7 @@ def test_a_disk_that_refuses_loses_no_event(fleet, tmp_path, wms, monkeypatch):
     """What a new receiver is told begins where it was first looked for, written down or not."""
     full = OSError(28, 'No space left on device')
     with monkeypatch.context() as disk:
-        disk.setattr(couriers.PlaceFile, 'write', Mock(side_effect=full))
+        disk.setattr(delivery.PlaceFile, 'write', Mock(side_effect=full))
         post = Post(fleet, tmp_path, wms={'port': wms.port})
         post.until(lambda: 'No space left' in post.couriers.trouble)
         fleet.go('a')
@@ -333,7 +333,7 @@ def test_the_leader_is_asked_for_few_pages_however_many_receivers_there_are(
 
 def test_waits_grow_up_to_a_bound_and_end_with_success():
     backlog = Backlog(5, Random(1))
-    backlog.add([Letter(7, 'x', b''), Letter(9, 'y', b'')], 12)
+    backlog.add([EventMessage(7, 'x', b''), EventMessage(9, 'y', b'')], 12)
     waits = []
     for _ in range(40):
         backlog.failed(1000.0, 'it answers 500')

@@ -12,17 +12,17 @@ from robot_swarm_orch.client.port import (
     OrdersPage)
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
-from robot_swarm_orch.coordinator.event_log.named_orders import filter_of, page_of, with_facts
+from robot_swarm_orch.coordinator.event_log.order_search import filter_of, page_of, with_facts
 from robot_swarm_orch.coordinator.state.load_places import known_loads, load_names
+from robot_swarm_orch.coordinator.state.order_dependencies import how_many
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
-from robot_swarm_orch.coordinator.state.ties import how_many
-from robot_swarm_orch.figures import Report, Row, SUMS
+from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.orders import OrderSearch
+from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.why import explain
-from robot_swarm_orch.loads import LoadSearch
-from robot_swarm_orch.orders import OrderSearch
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.spelling import alike, meant
+from robot_swarm_orch.util.spelling import alike, meant
 from staged_fleet import Staged
 
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})

@@ -19,7 +19,7 @@ from chronicle_rig import Fold
 from robot_swarm_orch.client.port import GetGroup, GetLog, GroupPage, LogPage, OrderPage
 from robot_swarm_orch.client.replica_reads import ANY_REPLICA
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
-from robot_swarm_orch.gateway.webhooks.couriers import Couriers
+from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 from robot_swarm_orch.types import FleetView, Mode, Pose, Report
 
 SECRET = base64.b64encode(bytes(range(32))).decode()
@@ -170,8 +170,9 @@ class Post:
     def __init__(self, fleet, folder, loop=None, **receivers):
         self.counts = {}
         self.loop = loop or asyncio.new_event_loop()
-        self.couriers = Couriers(fleet, webhooks_file(folder, **receivers), str(folder / 'places'),
-                                 time.time, self._count)
+        self.couriers = Deliveries(fleet, webhooks_file(folder, **receivers),
+                                   str(folder / 'places'),
+                                   time.time, self._count)
         self.run(self._start())
 
     def _count(self, name):

@@ -12,9 +12,9 @@ from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.assignment.strategies import hungarian
 from robot_swarm_orch.coordinator.state import bars
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.orders import (
+from robot_swarm_orch.domain.orders import (
     BEHIND, BY_PEOPLE, CAN_TAKE, COMES_AFTER, NO_PLACE, NO_ROBOT, NOT_YET)
+from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.types import OrderState, OrderStatus, Reason
 
 CHOSEN = 'nearest of 12 idle robots, 34 s away; runner-up r004 41 s'

@@ -9,7 +9,7 @@ import pytest
 from robot_swarm_orch.insight.picture import Process
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.parts import part_named, ways_in
+from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import FleetView, Grant, GrantStatus, LastPlace, Mode, Reason
 
 

@@ -8,7 +8,7 @@ from robot_swarm_orch.errors import ConfigError
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.nodes.judging import judge  # noqa: E402,I100
+from robot_swarm_orch.nodes.launch_checks import judge  # noqa: E402,I100
 from robot_swarm_orch.nodes.launch_inputs import check_inputs  # noqa: E402
 
 

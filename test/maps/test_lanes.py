@@ -4,7 +4,7 @@
 
 from hypothesis import given, strategies as st
 import numpy as np
-from robot_swarm_orch.maps.lanes import parts, roadmap
+from robot_swarm_orch.maps.lane_extraction import parts, roadmap
 
 GAP = 5
 

@@ -19,10 +19,10 @@ from robot_swarm_orch import bringup
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Traffic
-from robot_swarm_orch.nodes.process.sealing import Guard
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.process.signed_endpoints import Guard
+from robot_swarm_orch.security.key_files import KeyFiles
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.trust.key_files import KeyFiles
 import yaml
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))

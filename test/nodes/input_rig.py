@@ -19,23 +19,23 @@ from nav_msgs.msg import Odometry as OdometryMsg
 import numpy as np
 from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch import types as t
-from robot_swarm_orch.bids import CallForBids
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.atlas import Atlas, Chart
+from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.routes.planning import Planner
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import (
     fill_odometry, read_motion, write_load_reading, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg
 from robot_swarm_orch.nodes.params import EdgeParams
-from robot_swarm_orch.nodes.robot.fleet_ears import FleetEars
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.telemetry.event_log import EventLog
+from robot_swarm_orch.util.metrics import Metrics
 from sensor_msgs.msg import BatteryState, LaserScan
 from std_msgs.msg import Header
 
@@ -99,10 +99,10 @@ class InputRig(Rig):
         self.clock_ahead_s, self.clock_stands_s, self.sight = 1000.0, None, None
         self.reasons = []
         super().__init__(line_site(30), config, 0)
-        self.ears = FleetEars(
+        self.ears = FleetSubscriptions(
             None, self.boxes, self.wire, ('r1',), SimpleNamespace(
                 received_bytes=self.box('robot_state').all_raw), PeerTable(config.peer_forget_s),
-            None, Atlas(Chart(self.site, Planner(self.site, config)), None))
+            None, SiteVersions(SiteVersion(self.site, Planner(self.site, config)), None))
         self.event_log = EventLog('rig')
         fleet = SimpleNamespace(report=self.box('report'), ack=self.box('ack'),
                                 bid=self.box('bid'), news=Box(), zones=Box())

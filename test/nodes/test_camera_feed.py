@@ -12,9 +12,9 @@ import pytest
 pytest.importorskip('rclpy', reason='rclpy is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.nodes.simulation import camera_feed  # noqa: E402
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 PATIENCE_S = 10.0
 

@@ -19,7 +19,7 @@ from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.camera_wire import read_detections  # noqa: E402
-from robot_swarm_orch.onnx_runtime import LANE_MODEL  # noqa: E402
+from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL  # noqa: E402
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState, Reason  # noqa: E402

@@ -9,7 +9,7 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import serialize_message  # noqa: E402,I100
 from robot_swarm_orch.nodes import topics  # noqa: E402
-from robot_swarm_orch.nodes.coordinator import robot_talk as module  # noqa: E402
+from robot_swarm_orch.nodes.coordinator import robot_topics as module  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Report  # noqa: E402
 
@@ -36,8 +36,8 @@ def leader(monkeypatch):
         show_life=lambda: None,
         hear_ack=lambda now_s, ack: heard.append(ack),
         hear_bid=lambda now_s, bid: heard.append(bid))
-    talk = module.RobotTalk(None, SimpleNamespace(inbox=inbox, frames=None), wire, replica,
-                            SimpleNamespace(ack=lambda ack: None), ())
+    talk = module.RobotTopics(None, SimpleNamespace(inbox=inbox, frames=None), wire, replica,
+                              SimpleNamespace(ack=lambda ack: None), ())
     return SimpleNamespace(
         heard=heard, wire=wire, read=lambda: talk.hear(1.0),
         come=lambda reports=(), acks=(), bids=(): come.update({

@@ -6,7 +6,7 @@ import pytest
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.robot.drivers import make_driver
+from robot_swarm_orch.nodes.robot.plugin_loader import make_driver
 
 CONFIG = RobotConfig()
 

@@ -13,9 +13,9 @@ from robot_swarm_orch import msg as messages  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import GROWN, message_of  # noqa: E402
-from robot_swarm_orch.nodes.messages.report_glance import sound  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.report_glance import sound  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
 
 SENT = {

@@ -17,7 +17,7 @@ from rcl_interfaces.msg import Parameter, ParameterValue  # noqa: E402
 from rcl_interfaces.srv import SetParameters  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
-from robot_swarm_orch.nodes.robot.rivals import has_two_voices  # noqa: E402
+from robot_swarm_orch.nodes.robot.competing_publishers import has_two_voices  # noqa: E402
 from robot_swarm_orch.types import Reason  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))

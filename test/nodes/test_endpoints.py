@@ -13,13 +13,13 @@ import rclpy  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from rclpy.qos import ReliabilityPolicy  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.latched_inbox import LatchedInbox  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.qos import overridden_qos, profile  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 
 pytestmark = pytest.mark.dds

@@ -15,8 +15,9 @@ from rclpy.serialization import deserialize_message, serialize_message  # noqa: 
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import MovementAuthority, RobotState  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa: E402
-from robot_swarm_orch.nodes.messages.fleet_bytes import sound_grant, sound_state  # noqa: E402
-from robot_swarm_orch.nodes.messages.lease_bytes import LeaseReader  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.fleet_bytes import (  # noqa: E402
+    sound_grant, sound_state)
+from robot_swarm_orch.nodes.messages.packed.lease_bytes import LeaseReader  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
     read_battery, read_battery_bytes)
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402

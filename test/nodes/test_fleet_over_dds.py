@@ -14,11 +14,11 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from lifecycle_msgs.msg import Transition  # noqa: E402,I100
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
 from rclpy.qos import QoSProfile, ReliabilityPolicy  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.srv import Operate, SubmitOrder  # noqa: E402
 from robot_swarm_orch.types import (  # noqa: E402
     EmergencyStop, Mode, Order, OrderKind, OrderState, Reason)
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100

@@ -20,31 +20,31 @@ from robot_swarm_orch.coordinator.replica import Replica  # noqa: E402
 from robot_swarm_orch.edge.agent import RobotAgent  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
 from robot_swarm_orch.edge.peers import PeerTable  # noqa: E402
-from robot_swarm_orch.edge.routes.planning import Planner  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.msg import Frame  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
-from robot_swarm_orch.nodes.coordinator import robot_talk  # noqa: E402
+from robot_swarm_orch.nodes.coordinator import robot_topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process import frames as module  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.frames import Frames  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
-from robot_swarm_orch.nodes.process.sealing import Guard  # noqa: E402
-from robot_swarm_orch.nodes.robot.fleet_ears import FleetEars  # noqa: E402
+from robot_swarm_orch.nodes.process.signed_endpoints import Guard  # noqa: E402
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions  # noqa: E402
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics  # noqa: E402
 from robot_swarm_orch.nodes.simulation.settings import SimParams  # noqa: E402
 from robot_swarm_orch.nodes.simulation.simulated_robot import SimulatedRobot  # noqa: E402
 from robot_swarm_orch.raft import MemoryStore  # noqa: E402
+from robot_swarm_orch.routing.planning import Planner  # noqa: E402
+from robot_swarm_orch.security.key_authority import found  # noqa: E402
+from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.sim.world import World  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
 from robot_swarm_orch.telemetry.trail import CoordinatorTrail  # noqa: E402
-from robot_swarm_orch.trust.authority import found  # noqa: E402
-from robot_swarm_orch.trust.key_files import KeyFiles  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 pytestmark = pytest.mark.dds
 SITE = 'warehouse'
@@ -83,7 +83,7 @@ class Processes:
 @pytest.fixture
 def processes(monkeypatch):
     monkeypatch.setattr(module, 'CHECK_PERIOD_S', 0.0)
-    monkeypatch.setattr(robot_talk, 'READING_S', inf)
+    monkeypatch.setattr(robot_topics, 'READING_S', inf)
     made = Processes()
     yield made
     made.close()
@@ -115,8 +115,8 @@ def drive(processes, groups):
                             sim_wire.header) for index, robot in enumerate(world.robots)]
     replica = Replica(CoordinatorConfig(node_id='c1', voters=('c1',)), site, config,
                       MemoryStore(), Random(1), placement=placement)
-    talk = robot_talk.RobotTalk(node, lead, lead_wire, replica, CoordinatorTrail(log),
-                                world.robots)
+    talk = robot_topics.RobotTopics(node, lead, lead_wire, replica, CoordinatorTrail(log),
+                                    world.robots)
     leases = lead.outlet(node, topics.LEASE)
     peers, planner = PeerTable(), Planner(site, config)
     shared = SimpleNamespace(
@@ -124,7 +124,7 @@ def drive(processes, groups):
             name: edge.outlet(node, topic) for name, topic in (
                 ('report', topics.ROBOT_REPORT), ('ack', topics.COMMAND_ACK),
                 ('bid', topics.BID), ('news', topics.FLOOR_NEWS))})
-    ears = FleetEars(node, edge, wire, world.robots, shared.zones, peers, None, None)
+    ears = FleetSubscriptions(node, edge, wire, world.robots, shared.zones, peers, None, None)
     host = SimpleNamespace(event_log=log, times=lambda: (now_s, round(now_s * 1e9)))
     options = EdgeParams(robots=world.robots, pose_source='odom', odom_is_map_pose=True)
     robots = [HostedRobot(RobotAgent(robot, site, config, number + 1, MemoryJournal(), planner,

@@ -15,19 +15,19 @@ from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
 from robot_swarm_orch.edge.agent import Outputs  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
-from robot_swarm_orch.edge.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.errors import StorageError  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
-from robot_swarm_orch.nodes.messages import cdr  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed import cdr  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import fill_odometry, read_motion  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.body_host import BodyHost  # noqa: E402
-from robot_swarm_orch.nodes.robot.fleet_ears import Shared  # noqa: E402
 from robot_swarm_orch.nodes.robot.fleet_robot import tick_together  # noqa: E402
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared  # noqa: E402
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot  # noqa: E402
 from robot_swarm_orch.nodes.robot.robot_health import samples_of  # noqa: E402
+from robot_swarm_orch.stops.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 
 
@@ -340,7 +340,7 @@ def test_a_standing_robot_tells_its_neighbours_less_often_and_a_starting_one_at_
 
 
 def test_a_process_of_robots_says_when_it_cannot_see_who_else_drives_them(monkeypatch):
-    """Behind a discovery server; docs/network.md."""
+    """Behind a discovery server; docs/how_to/network.md."""
     host = SimpleNamespace(_hosted=(), clock=SimpleNamespace(now_s=lambda: 0.0))
     monkeypatch.setenv('ROS_DISCOVERY_SERVER', '10.0.0.11:11811')
     monkeypatch.setenv('ROS_SUPER_CLIENT', 'TRUE')

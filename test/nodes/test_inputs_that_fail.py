@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Every input of a robot falls silent and sends nonsense: what `docs/safety.md` says is what happens.
+Each row of the table of failing inputs in docs/concepts/safety.md, tried on a real node.
 
 The table there has a row for each topic of `nodes/topics.py` that robots hear. Each reason that it
 names is brought about here, by the input that it is about, and no other.
@@ -23,13 +23,13 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402,I100
 from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
-from robot_swarm_orch.edge.sight.options import DetectorOptions  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
-from robot_swarm_orch.nodes.robot.model_keeper import ModelKeeper  # noqa: E402
-from robot_swarm_orch.rollout import Model, Plan, to_text  # noqa: E402
+from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
+from robot_swarm_orch.perception.model_rollout import Model, Plan, to_text  # noqa: E402
+from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from std_msgs.msg import Bool, Header  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
@@ -158,7 +158,7 @@ def unsigned_plan(rig, key):
         signers = Path(folder) / 'signers'
         signers.write_text('ssh-ed25519 ' + b64encode(
             b'\0\0\0\x0bssh-ed25519\0\0\0\x20' + bytes(32)).decode())
-        keeper = ModelKeeper(
+        keeper = ModelManager(
             SimpleNamespace(endpoints=rig.boxes, wire=rig.wire, site_id='north'), None, {}, None,
             DetectorOptions(camera_signers=str(signers)), rig.config, Path(folder))
         rig.box(key).send(write_model_word(ModelWord(to_text(plan), 'by nobody')))
@@ -180,8 +180,8 @@ def clock_set(rig, key):
 def answered(**fields):
     """Let a robot that is unsure of its lane get an answer that makes no sense."""
     def answer(rig, key):
+        from robot_swarm_orch.evaluation.trials.offload_rig import person
         from robot_swarm_orch.nodes.robot.offload import Offload
-        from robot_swarm_orch.nodes.trials.offload_rig import person
         offload = Offload('r1', CAMERA, DetectorOptions(), '', None, SimpleNamespace(
             endpoints=rig.boxes, wire=rig.wire, metrics=Metrics(), event_log=rig.event_log))
         picture = t.Image(np.zeros((48, 64, 3), np.uint8), 'rgb8', 0.0)

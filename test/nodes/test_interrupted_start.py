@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 import pytest
-from robot_swarm_orch.kinds import KINDS
+from robot_swarm_orch.domain.node_kinds import KINDS
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
@@ -55,7 +55,7 @@ def test_the_scripts_of_colcon_and_pip_end_quietly(tmp_path):
         assert interrupted(tmp_path, 'robot_swarm_orch.errors', str(script)) == (0, '')
 
 
-@pytest.mark.parametrize('module', ['argparse', 'robot_swarm_orch.cli.fleet', 'rclpy'])
+@pytest.mark.parametrize('module', ['argparse', 'robot_swarm_orch.cli.operate.fleet', 'rclpy'])
 def test_a_command_ends_quietly(tmp_path, module):
     assert interrupted(tmp_path, module, '-m', 'robot_swarm_orch.cli', 'leader', '--site',
                        'nowhere', '--timeout', '60') == (128 + signal.SIGINT, '')

@@ -10,7 +10,7 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.errors import OtherSite
-from robot_swarm_orch.nodes.coordinator.kept_site import KeptSite
+from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.raft import MemoryStore
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / 'coordinator'))
@@ -34,15 +34,15 @@ def make():
 
 
 def test_it_goes_on_with_the_site_that_is_kept_beside_the_log(tmp_path, make):
-    kept = KeptSite(tmp_path)
+    kept = StoredSite(tmp_path)
     assert kept.opened(OLD, make).site is OLD and not kept.trouble
     assert kept.opened(NEW, make).site.hash == OLD.hash
     assert 'swarm site apply' in kept.trouble
-    again = KeptSite(tmp_path)
+    again = StoredSite(tmp_path)
     assert again.opened(OLD, make).site is OLD and not again.trouble
 
 
 def test_without_the_old_site_it_says_what_to_do(tmp_path, make):
     make(OLD)
     with pytest.raises(OtherSite, match='the old site file, then `swarm site apply FILE`'):
-        KeptSite(tmp_path).opened(NEW, make)
+        StoredSite(tmp_path).opened(NEW, make)

@@ -10,7 +10,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.errors import WireError  # noqa: E402,I100
 from robot_swarm_orch.msg import LookRequest  # noqa: E402
-from robot_swarm_orch.nodes.messages.look_wire import (  # noqa: E402
+from robot_swarm_orch.nodes.messages.offload_wire import (  # noqa: E402
     Answer, read_answer, read_question, write_answer)
 from std_msgs.msg import Header  # noqa: E402
 

@@ -12,16 +12,17 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('cryptography', reason='cryptography is not installed')
 from robot_swarm_orch.config import RobotConfig  # noqa: E402,I100
-from robot_swarm_orch.edge.sight.options import DetectorOptions  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import (  # noqa: E402
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.robot.lane_camera import eye_of, load_lane_model  # noqa: E402
-from robot_swarm_orch.nodes.robot.model_keeper import ModelKeeper  # noqa: E402
-from robot_swarm_orch.rollout import Model, next_plan, Rollout, to_text, way_back  # noqa: E402
-from robot_swarm_orch.signatures import private_key, signature_of  # noqa: E402
+from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
+from robot_swarm_orch.perception.model_rollout import (  # noqa: E402
+    Model, next_plan, Rollout, to_text, way_back)
+from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa: E402
+from robot_swarm_orch.security.file_signatures import private_key, signature_of  # noqa: E402
 from robot_swarm_orch.types import Image, Motion, Odometry, Pose  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from model_files import digest_of, key_pair, lane_model  # noqa: E402,I100
@@ -71,9 +72,9 @@ class Hall:
         host = SimpleNamespace(
             endpoints=self.air, wire=Wire('north'), site_id='north', metrics=Metrics(),
             event_log=SimpleNamespace(event=lambda *words, **more: None))
-        keeper = ModelKeeper(host, robot, {robot: camera}, self.own,
-                             DetectorOptions(camera_signers=str(self.signers)), config,
-                             self.folder / robot)
+        keeper = ModelManager(host, robot, {robot: camera}, self.own,
+                              DetectorOptions(camera_signers=str(self.signers)), config,
+                              self.folder / robot)
         self.robots[robot] = SimpleNamespace(camera=camera, keeper=keeper, host=host)
 
     def say(self, plan, key=None):

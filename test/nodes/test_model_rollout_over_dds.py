@@ -25,7 +25,7 @@ from rclpy.clock import Clock  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import read_model_word  # noqa: E402
-from robot_swarm_orch.signatures import sign  # noqa: E402
+from robot_swarm_orch.security.file_signatures import sign  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 from sensor_msgs.msg import Image  # noqa: E402
 

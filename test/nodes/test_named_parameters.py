@@ -9,12 +9,12 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.config import CoordinatorConfig  # noqa: E402
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS, greedy  # noqa: E402
+from robot_swarm_orch.domain.node_kinds import KINDS  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
-from robot_swarm_orch.kinds import KINDS  # noqa: E402
 from robot_swarm_orch.nodes.parameter_forms import check_form, check_policies  # noqa: E402
 from robot_swarm_orch.nodes.params import fits  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
-from robot_swarm_orch.onnx_runtime import open_session  # noqa: E402
+from robot_swarm_orch.perception.onnx_runtime import open_session  # noqa: E402
 
 NONSENSE = 'no such/thing:' + '?' * 300
 OPENED_AT_START = {

@@ -6,7 +6,7 @@ from pathlib import Path
 import re
 
 import pytest
-from robot_swarm_orch.edge.seams import TURNING_MPS
+from robot_swarm_orch.edge.plugins import TURNING_MPS
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.robot.nav2_rules import (
     abort_message, goal_ids, PLUGIN_IDS, published_limit_mps)

@@ -13,7 +13,7 @@ pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
-from robot_swarm_orch.nodes.trials.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
+from robot_swarm_orch.evaluation.trials.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
 
 pytestmark = pytest.mark.dds
 PATIENCE_S = 120.0

@@ -7,7 +7,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk  # noqa: E402
-from robot_swarm_orch.nodes.coordinator.order_door import OrderDoor  # noqa: E402
+from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
@@ -50,8 +50,8 @@ class Taken:
 def door():
     """Return a door with queues for what comes and goes."""
     wire, replica = Wire('s', 10), Taken()
-    made = OrderDoor(replica, wire, FrontDesk(replica, wire, None, None), Queue(), Queue(),
-                     Queue())
+    made = OrderTopics(replica, wire, FrontDesk(replica, wire, None, None), Queue(), Queue(),
+                       Queue())
     made.replica, made.wire = replica, wire
     return made
 

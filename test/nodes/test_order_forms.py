@@ -8,10 +8,10 @@ from tempfile import TemporaryDirectory
 
 import pytest
 from robot_swarm_orch.cli import parser
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state.order_forms import order_asked, order_placed, record_of
+from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.types import content_digest, Leg, Order, OrderKind
-from robot_swarm_orch.work import Work
+from robot_swarm_orch.util.codec import pack, unpack
 
 ORDER = Order(
     'o1', 't1', OrderKind.MOVE, 'a', 'b', 'pallet', 7, 2e9, ('c',), ('d',),
@@ -36,8 +36,8 @@ def through_a_message(order):
 def over_http(order):
     """Let a client hand in what it was told of an order."""
     pytest.importorskip('fastapi', reason='fastapi is not installed')
-    from robot_swarm_orch.gateway.given_orders import GivenOrder
-    from robot_swarm_orch.gateway.told_orders import tell_order
+    from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
+    from robot_swarm_orch.gateway.schemas.order_responses import tell_order
     told = tell_order(order).model_dump(exclude={'client'})
     return GivenOrder.model_validate(told).value(
         told['order_id'], order.trace_id, tell_order(order).client)
@@ -45,7 +45,7 @@ def over_http(order):
 
 def by_command(order):
     pytest.importorskip('rclpy', reason='rclpy is not installed')
-    from robot_swarm_orch.nodes.client.order_verbs import _order_of
+    from robot_swarm_orch.cli.verbs.order_verbs import _order_of
     made = _order_of(parser().parse_args([
         'order', order.drop, '--id', order.order_id, '--pick', order.pick, '--load', order.load_id,
         '--priority', str(order.priority), '--deadline', '1000', '--alternate',

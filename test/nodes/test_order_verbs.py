@@ -5,14 +5,14 @@
 from types import SimpleNamespace
 
 import pytest
+from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import OrderKind
 from robot_swarm_orch.types import Order, OrderState, OrderStatus
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.nodes.client.fleet_client import where_else  # noqa: E402,I100
-from robot_swarm_orch.nodes.client.order_verbs import (  # noqa: E402,I100
+from robot_swarm_orch.cli.verbs.order_verbs import (  # noqa: E402,I100
     _Follower, OPEN, sentence, states_of, table)
+from robot_swarm_orch.nodes.client.fleet_client import where_else  # noqa: E402,I100
 
 
 def test_without_options_open_orders_are_shown_in_doubt_among_them():

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A late or long tick is counted, an ordinary one is not."""
 
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes.process import pacing
+from robot_swarm_orch.util.metrics import Metrics
 
 
 def run(monkeypatch, ticks, period_s=0.1):

@@ -13,9 +13,9 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 import rclpy  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
+from robot_swarm_orch.domain.node_kinds import KINDS  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
 from robot_swarm_orch.gateway.settings import GatewayConfig  # noqa: E402
-from robot_swarm_orch.kinds import KINDS  # noqa: E402
 from robot_swarm_orch.nodes import params  # noqa: E402
 
 pytestmark = pytest.mark.dds

@@ -9,10 +9,10 @@ import pytest
 from robot_swarm_orch.cli import parser
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.parts import part_named, ways_in
+from robot_swarm_orch.site.named_areas import part_named, ways_in
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.nodes.client import part_verbs  # noqa: E402, I100
+from robot_swarm_orch.cli.verbs import bulk_verbs  # noqa: E402, I100
 
 SITE = load_site({'warehouse': {'columns': 2, 'blocks': 1, 'block_cells': 5}, 'areas': {
     'dock': {'polygon': [[-1, -1], [3, -1], [3, 6], [-1, 6]]}}})
@@ -23,8 +23,8 @@ def listed(monkeypatch, capsys, *words, site=SITE):
     view = SimpleNamespace(paused=('dock',), blocked_edges=ways_in(
         SITE, part_named('aisle_02', SITE).nodes))
     client = SimpleNamespace(site_id='hall', view=lambda timeout_s: view)
-    monkeypatch.setattr(part_verbs, 'site_of_fleet', lambda client, options: site)
-    assert part_verbs.show_parts(client, parser().parse_args(['close', *words])) == 0
+    monkeypatch.setattr(bulk_verbs, 'site_of_fleet', lambda client, options: site)
+    assert bulk_verbs.show_parts(client, parser().parse_args(['close', *words])) == 0
     return capsys.readouterr().out
 
 

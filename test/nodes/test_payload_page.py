@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The payload node that `docs/my_robot.md` shows does what the page asks of one."""
+"""The payload node that the manual shows does what the page asks of one."""
 
 from math import nan
 from pathlib import Path
@@ -14,7 +14,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 import rclpy  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
-from robot_swarm_orch.edge.lease import LeaseClock  # noqa: E402
+from robot_swarm_orch.edge.reservation.lease import LeaseClock  # noqa: E402
 from robot_swarm_orch.edge.task_runner import TaskRunner  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
     read_load_reading, write_load_request)

@@ -11,7 +11,7 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
-from robot_swarm_orch.nodes.messages.report_glance import glance, head, sound  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.report_glance import glance, head, sound  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 

@@ -11,8 +11,8 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import RaftMessage, TaskOrder, TaskStatus  # noqa: E402
-from robot_swarm_orch.nodes.messages.envelopes import Envelopes  # noqa: E402
-from robot_swarm_orch.nodes.messages.order_bytes import ORDER  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.order_bytes import ORDER  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.raft_bytes import Envelopes  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, TimeoutNow  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus  # noqa: E402

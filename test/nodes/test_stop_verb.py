@@ -10,8 +10,8 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import parser  # noqa: E402
+from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402,I100
-from robot_swarm_orch.nodes.client.stop_verbs import send_stop  # noqa: E402
 from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
 from robot_swarm_orch.stops.overview import HeldStop  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402

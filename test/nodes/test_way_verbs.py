@@ -7,7 +7,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.nodes.client.way_verbs import read_ways  # noqa: E402, I100
+from robot_swarm_orch.cli.verbs.way_verbs import read_ways  # noqa: E402, I100
 
 SITE = load_site({
     'nodes': {'a': [0, 0], 'b-1': [4, 0], 'c': [4, 4]},

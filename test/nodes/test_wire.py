@@ -13,10 +13,10 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch import msg as messages, types as t  # noqa: E402
-from robot_swarm_orch.bids import Bid, CallForBids  # noqa: E402
+from robot_swarm_orch.domain.bids import Bid, CallForBids  # noqa: E402
+from robot_swarm_orch.domain.orders import OrderFacts, OrderKind  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire  # noqa: E402
-from robot_swarm_orch.orders import OrderFacts, OrderKind  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, Vote  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.stops.relay import StopState  # noqa: E402

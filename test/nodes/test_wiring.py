@@ -19,9 +19,10 @@ from robot_swarm_orch.edge.task_runner import Phase  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
-from robot_swarm_orch.nodes.robot.wiring import ANSWER_S, GRACE_S, wiring_of  # noqa: E402
+from robot_swarm_orch.nodes.robot.connection_checks import (  # noqa: E402
+    ANSWER_S, GRACE_S, wiring_of)
 
 pytestmark = pytest.mark.dds
 

@@ -11,10 +11,10 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.parameter import Parameter  # noqa: E402,I100
+from robot_swarm_orch.domain.action_parameters import Work  # noqa: E402
 from robot_swarm_orch.msg import LoadCommand  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.types import Leg, Mode, Order, OrderKind, OrderState  # noqa: E402
-from robot_swarm_orch.work import Work  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The commands of docs/operations.md on real processes over real DDS."""
+"""The commands of docs/how_to/operate.md on real processes over real DDS."""
 
 from dataclasses import replace
 import json

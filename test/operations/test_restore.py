@@ -6,10 +6,10 @@ from random import Random
 
 from coordinator_bench import Group, move, ROBOT
 import pytest
-from robot_swarm_orch.backup import restore
+from robot_swarm_orch.cli.administer.backup import restore
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.coordinator.restore import restored
+from robot_swarm_orch.coordinator.replication.restore import restored
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.types import Enrolment, GrantStatus, Mode, OrderState

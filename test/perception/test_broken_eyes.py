@@ -17,15 +17,16 @@ pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
-from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
-from robot_swarm_orch.metrics import Metrics  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.camera_wire import write_image  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg  # noqa: E402
 from robot_swarm_orch.nodes.robot import lane_camera  # noqa: E402
 from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera, load_model  # noqa: E402
+from robot_swarm_orch.perception.onboard.options import (  # noqa: E402
+    DetectorOptions, EffortOptions)
 from robot_swarm_orch.types import Image, Reason  # noqa: E402
+from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent.parent / 'nodes'))

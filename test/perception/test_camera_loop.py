@@ -12,7 +12,7 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.perception import LaneModel, LaneWatch
+from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture, View
 from robot_swarm_orch.sim.hardware.obstacles import Lane, lane_is_blocked, Obstacle
 from robot_swarm_orch.types import CommandKind, Image, Pose, Reason
@@ -26,7 +26,7 @@ class Street:
     def __init__(self, config=CONFIG, session=None, camera=None, site=None):
         self.session, self.camera = session, camera
         if camera is not None:
-            onnx_runtime = pytest.importorskip('robot_swarm_orch.onnx_runtime')
+            onnx_runtime = pytest.importorskip('robot_swarm_orch.perception.onnx_runtime')
             session = onnx_runtime.open_session(onnx_runtime.LANE_MODEL)
         self.watch = LaneWatch(LaneModel(session, perf_counter), config)
         self.rig, self.things, self.sight = Rig(site or line_site(), config, 0), (), None

@@ -9,12 +9,12 @@ from hypothesis import given, strategies as st
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.sight.detector import Detector, Thing
-from robot_swarm_orch.edge.sight.ground import Mount, on_floor
-from robot_swarm_orch.edge.sight.lane_guard import LaneGuard
-from robot_swarm_orch.edge.sight.options import DetectorOptions
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.onnx_runtime import open_session
+from robot_swarm_orch.perception.onboard.detector import Detector, Thing
+from robot_swarm_orch.perception.onboard.ground_projection import Mount, on_floor
+from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
+from robot_swarm_orch.perception.onnx_runtime import open_session
 from robot_swarm_orch.types import Image, Motion, Odometry, Pose
 
 onnx = pytest.importorskip('onnx', reason='onnx is not installed')

@@ -7,9 +7,9 @@ from dataclasses import replace
 from fake_session import FakeSession, METADATA
 from hypothesis import given, settings, strategies as st
 import pytest
-from robot_swarm_orch.edge.perception import LaneModel, LaneWatch
-from robot_swarm_orch.edge.sight.effort import CALM_MAX_S, CALM_S, Effort, REST_S
-from robot_swarm_orch.edge.sight.ladder import Ladder
+from robot_swarm_orch.perception.onboard.cpu_budget import CALM_MAX_S, CALM_S, CpuBudget, REST_S
+from robot_swarm_orch.perception.onboard.model_fallback import ModelFallback
+from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
 from test_perception import CONFIG, image, odometry
 
 LOOK_S, PERIOD_S = 0.05, 1.0
@@ -32,7 +32,7 @@ def run(effort, took_s, seconds, now_s=0.0):
 @given(st.integers(1, 4), st.lists(st.tuples(
     st.floats(0.0, 0.2), st.floats(0.01, 30.0)), max_size=60))
 def test_steps_up_come_after_calm_alone_and_one_at_a_time(models, looks):
-    effort, now_s, missed_s, up_s = Effort(models, LOOK_S), 0.0, None, None
+    effort, now_s, missed_s, up_s = CpuBudget(models, LOOK_S), 0.0, None, None
     for took_s, later_s in looks:
         now_s += later_s
         before = effort.step
@@ -52,7 +52,7 @@ def test_steps_up_come_after_calm_alone_and_one_at_a_time(models, looks):
 def test_a_robot_does_not_waver_between_a_model_that_is_too_slow_and_one_that_is_not(models, data):
     """In two hours it tries the better one ten times or so, and each try is short."""
     first_quick = data.draw(st.integers(0, models))
-    effort = Effort(models, LOOK_S)
+    effort = CpuBudget(models, LOOK_S)
     changes = run(effort, lambda step: SLOW_S if step < first_quick else QUICK_S, 7200.0)
     tries = [now_s for now_s, step in changes if step < first_quick]
     assert len([now_s for now_s in tries if now_s > 60.0]) <= 6 + 7200.0 / CALM_MAX_S
@@ -63,7 +63,7 @@ def test_a_robot_does_not_waver_between_a_model_that_is_too_slow_and_one_that_is
 @settings(max_examples=40)
 @given(st.integers(1, 4), st.lists(st.sampled_from([SLOW_S, QUICK_S]), max_size=40))
 def test_lack_of_time_always_ends_on_the_last_step_and_calm_on_the_first(models, before):
-    effort = Effort(models, LOOK_S)
+    effort = CpuBudget(models, LOOK_S)
     for number, took_s in enumerate(before):
         effort.note(took_s, 0.1 * number)
     run(effort, lambda _: SLOW_S, 30.0, now_s=20.0)
@@ -76,7 +76,7 @@ def test_lack_of_time_always_ends_on_the_last_step_and_calm_on_the_first(models,
 @given(st.floats(0.05, 1.0), st.lists(st.floats(0.001, 0.5), min_size=1, max_size=40))
 def test_what_is_left_out_never_makes_the_last_look_older_than_that(stale_s, gaps):
     """An image that comes so long after the last look is always looked at."""
-    effort, now_s, looked_s = Effort(1, LOOK_S, stale_s), 0.0, None
+    effort, now_s, looked_s = CpuBudget(1, LOOK_S, stale_s), 0.0, None
     for number in range(3):
         effort.note(SLOW_S, 0.1 * number)
     assert effort.is_rare
@@ -89,7 +89,7 @@ def test_what_is_left_out_never_makes_the_last_look_older_than_that(stale_s, gap
 
 
 def test_one_slow_look_now_and_then_changes_nothing():
-    effort = Effort(2, LOOK_S)
+    effort = CpuBudget(2, LOOK_S)
     for number in range(1000):
         assert effort.note(SLOW_S if number % 10 == 0 else QUICK_S, 0.1 * number) == 0
 
@@ -106,7 +106,7 @@ class Eyes:
         config = replace(CONFIG, **changes)
         watches = [LaneWatch(LaneModel(session, lambda: 0.0), config)
                    for session in self.sessions]
-        self.ladder = Ladder(watches, Effort(2, LOOK_S), self._clock)
+        self.ladder = ModelFallback(watches, CpuBudget(2, LOOK_S), self._clock)
         self._asked = 0
 
     def _clock(self):

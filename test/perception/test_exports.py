@@ -5,10 +5,10 @@
 import numpy as np
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.edge.sight.options import DetectorOptions
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.onnx_runtime import model_file, open_session
-from robot_swarm_orch.perception.loading import load_model
+from robot_swarm_orch.perception.model_loading import load_model
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
+from robot_swarm_orch.perception.onnx_runtime import model_file, open_session
 from robot_swarm_orch.types import Image
 
 onnx = pytest.importorskip('onnx', reason='onnx is not installed')

@@ -7,16 +7,16 @@ import json
 from time import perf_counter
 
 import pytest
-from robot_swarm_orch.edge.sight.detector import Detector
-from robot_swarm_orch.edge.sight.options import DetectorOptions
+from robot_swarm_orch.perception.offload.inference import Inference  # noqa: E402
+from robot_swarm_orch.perception.onboard.detector import Detector
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
-from robot_swarm_orch.sim.hardware.floor_judge import judge
+from robot_swarm_orch.sim.hardware.detector_evaluation import judge
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, FloorSamples, hall, HELD_OUT
 
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
-from robot_swarm_orch.onnx_runtime import (  # noqa: E402,I100
+from robot_swarm_orch.perception.onnx_runtime import (  # noqa: E402,I100
     model_file, open_session, OWN_DETECTORS)
-from robot_swarm_orch.perception.eye import Eye  # noqa: E402
 
 # Halls that neither training nor card has seen, and how many pictures are drawn of each.
 HALLS, PICTURES = (HELD_OUT + 500, HELD_OUT + 501), 120
@@ -53,7 +53,7 @@ def test_each_model_is_small_and_the_one_on_its_card(name):
     assert len(data) < BYTES_MAX
     assert hashlib.sha256(data).hexdigest() == card(name)['sha256']
     assert detector(name).classes == CLASSES
-    assert Eye(name, DetectorOptions()).name == detector(name).name, 'perception nodes know it too'
+    assert Inference(name, DetectorOptions()).name == detector(name).name
 
 
 @pytest.mark.parametrize('name', OWN_DETECTORS)

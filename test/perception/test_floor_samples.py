@@ -4,9 +4,9 @@
 
 import numpy as np
 import pytest
-from robot_swarm_orch.edge.sight.detector import Thing
+from robot_swarm_orch.perception.onboard.detector import Thing
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
-from robot_swarm_orch.sim.hardware.floor_judge import Judgement
+from robot_swarm_orch.sim.hardware.detector_evaluation import Judgement
 from robot_swarm_orch.sim.hardware.floor_samples import FloorSamples, hall, HELD_OUT, Truth
 
 

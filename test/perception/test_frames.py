@@ -4,7 +4,7 @@
 
 import numpy as np
 import pytest
-from robot_swarm_orch.edge.sight.frames import why_blind
+from robot_swarm_orch.perception.onboard.frozen_images import why_blind
 from robot_swarm_orch.types import Image
 
 SCENE = np.random.default_rng(2).integers(20, 220, (480, 640, 3), np.uint8)

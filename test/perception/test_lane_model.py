@@ -10,8 +10,8 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.bringup import default_site_file
-from robot_swarm_orch.edge.perception import LaneModel
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.onboard.perception import LaneModel
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
 from robot_swarm_orch.sim.hardware.lane_samples import SampleMaker
 from robot_swarm_orch.sim.hardware.obstacles import Lane
@@ -19,7 +19,7 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Image
 
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
-from robot_swarm_orch.onnx_runtime import LANE_MODEL, open_session  # noqa: E402,I100
+from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL, open_session  # noqa: E402,I100
 
 # No seed of the training, see training/train_lane.py.
 SEED = 900_001

@@ -9,9 +9,9 @@ import sys
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.sight.heads import Head
-from robot_swarm_orch.edge.sight.lane_guard import LaneGuard
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
+from robot_swarm_orch.perception.onboard.output_decoding import OutputDecoder
 
 sys.path.insert(0, str(Path(__file__).parent))
 from test_detector import detector, look, model_file, NAMES, PICTURE  # noqa: E402,I100
@@ -95,7 +95,7 @@ def test_a_model_that_would_miss_the_person_is_rejected_when_it_is_loaded(tmp_pa
 
 @pytest.mark.parametrize('box, message', [(FRACTIONS, 'not in pixels'), (CENTRE, 'two corners')])
 def test_a_model_with_no_boxes_on_a_blank_image_is_rejected_at_its_first_box(box, message):
-    head = Head('final', False, 3)
+    head = OutputDecoder('final', False, 3)
     head.check_blank(np.zeros((1, 0, 6), np.float32), is_guess=True)
     with pytest.raises(ConfigError, match=message):
         head.read(rows(*box, 0.9, 0), 0.35, 0.5)

@@ -10,8 +10,8 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.perception import check_lane, LaneModel, LaneWatch
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.onboard.perception import check_lane, LaneModel, LaneWatch
 from robot_swarm_orch.types import Image, Motion, Odometry, Pose
 
 CONFIG = RobotConfig(camera=True)

@@ -3,7 +3,7 @@
 """Questions go to workers by their deadlines, and none is answered twice or in vain."""
 
 from hypothesis import given, settings, strategies as st
-from robot_swarm_orch.perception.placing import Job, Placing, WAITING_MAX
+from robot_swarm_orch.perception.offload.scheduler import Job, Scheduler, WAITING_MAX
 
 
 def work(takes_s, jobs, batch=4):
@@ -12,7 +12,7 @@ def work(takes_s, jobs, batch=4):
 
     takes_s: of each worker for a picture. jobs: (when it comes, how long it may take).
     """
-    placing, now_s, busy, answered = Placing(len(takes_s), batch), 0.0, {}, {}
+    placing, now_s, busy, answered = Scheduler(len(takes_s), batch), 0.0, {}, {}
     coming = sorted((at_s, at_s + left_s, number) for number, (at_s, left_s) in enumerate(jobs))
     while coming or busy or placing.waiting:
         while coming and coming[0][0] <= now_s:
@@ -42,7 +42,7 @@ def test_every_question_is_given_out_once_or_dropped(takes_s, jobs):
 
 
 def test_quick_workers_are_kept_for_what_cannot_wait():
-    placing = Placing(2, 1)
+    placing = Scheduler(2, 1)
     for worker, took_s in ((0, 0.001), (1, 0.02)) * 10:
         placing.ended(worker, took_s, 1)
     placing.put([Job(0.1, 'slow'), Job(0.105, 'slow too')])
@@ -52,7 +52,7 @@ def test_quick_workers_are_kept_for_what_cannot_wait():
 
 
 def test_a_worker_that_was_slow_once_is_tried_again():
-    placing = Placing(1, 1)
+    placing = Scheduler(1, 1)
     for _ in range(5):
         placing.ended(0, 1.0, 1)
     tries = 0
@@ -63,7 +63,7 @@ def test_a_worker_that_was_slow_once_is_tried_again():
 
 
 def test_of_too_many_questions_the_oldest_are_dropped():
-    placing = Placing(1, WAITING_MAX)
+    placing = Scheduler(1, WAITING_MAX)
     placing.put([Job(10.0 + number, number) for number in range(WAITING_MAX + 5)])
     assert placing.dropped == 5 and placing.next(0.0) == (0, list(range(5, WAITING_MAX + 5)))
 

@@ -6,10 +6,10 @@ from types import SimpleNamespace
 
 from hypothesis import given, strategies as st
 import pytest
-from robot_swarm_orch.edge.sight.successor import LOOKS_ALONG, Successor, Terms
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.rollout import (
+from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, next_plan, Plan, read_plan, Rollout, Stage, to_text, way_back)
+from robot_swarm_orch.perception.onboard.model_swap import LOOKS_ALONG, ModelSwap, SwapCriteria
 from robot_swarm_orch.types import Motion, Odometry, Pose, Sight
 
 ROBOTS = ('r1', 'r2', 'r3', 'r4')
@@ -102,7 +102,7 @@ def test_the_stage_is_told_in_words():
 
 DRIVES = Odometry(Pose(0.0, 0.0, 0.0), Motion(1.0, 0.0), 0.0)
 STANDS = Odometry(Pose(0.0, 0.0, 0.0), Motion(0.0, 0.0), 0.0)
-TERMS = Terms(100, 0.1, 0.02, 0.025)
+TERMS = SwapCriteria(100, 0.1, 0.02, 0.025)
 
 
 class Eye:
@@ -120,7 +120,7 @@ class Eye:
 
 def tried(new, old, seen=DRIVES, images=200):
     """Return a trial after some images."""
-    trial = Successor(new, old, TERMS)
+    trial = ModelSwap(new, old, TERMS)
     for _ in range(images):
         trial.look(None, seen)
     return trial
@@ -128,7 +128,7 @@ def tried(new, old, seen=DRIVES, images=200):
 
 def test_a_new_model_looks_along_before_the_robot_goes_by_it():
     old, new = Eye(), Eye(1.0)
-    both = Successor(new, old)
+    both = ModelSwap(new, old)
     assert [both.look(None, DRIVES).blocked for _ in range(LOOKS_ALONG + 2)] == [
         False] * LOOKS_ALONG + [True] * 2
     assert new.looked == LOOKS_ALONG + 2 and old.looked == LOOKS_ALONG

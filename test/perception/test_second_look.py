@@ -8,15 +8,15 @@ import cv2
 from hypothesis import given, settings, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.breaker import Breaker
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.sight.crop import PICTURE_BYTES, PICTURE_PX, Scissors, size_of
-from robot_swarm_orch.edge.sight.detector import Thing
-from robot_swarm_orch.edge.sight.offload_rules import read_rules, Rule, USUAL
-from robot_swarm_orch.edge.sight.options import DetectorOptions
-from robot_swarm_orch.edge.sight.second_look import heeded, SecondLook
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.onboard.crop import PICTURE_BYTES, PICTURE_PX, Scissors, size_of
+from robot_swarm_orch.perception.onboard.detector import Thing
+from robot_swarm_orch.perception.onboard.offload_client import heeded, OffloadClient
+from robot_swarm_orch.perception.onboard.offload_rules import read_rules, Rule, USUAL
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.types import Image, Pose, Sight
+from robot_swarm_orch.util.breaker import Breaker
 
 CONFIG, OPTIONS = RobotConfig(camera=True), DetectorOptions()
 WIDE, HIGH = 640, 480
@@ -111,7 +111,7 @@ def asked(look, now_s):
 
 def second_look(rule=USUAL[0]):
     """Return a robot's questions, given up for 2 s after three failures."""
-    return SecondLook([rule], Breaker(3, 2.0), 100)
+    return OffloadClient([rule], Breaker(3, 2.0), 100)
 
 
 def test_an_answer_counts_once_and_to_its_question_alone():

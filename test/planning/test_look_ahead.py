@@ -7,10 +7,10 @@ from math import inf, pi
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes import look_ahead
-from robot_swarm_orch.edge.routes.forecast import Forecast
-from robot_swarm_orch.edge.routes.look_ahead import Outlook
-from robot_swarm_orch.edge.routes.planning import drive_time_s, Planner
+from robot_swarm_orch.routing import look_ahead
+from robot_swarm_orch.routing.forecast import Forecast
+from robot_swarm_orch.routing.look_ahead import Outlook
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Ways
 

@@ -10,11 +10,11 @@ import random
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.bends import corner_time_s
-from robot_swarm_orch.edge.routes.planning import (
+from robot_swarm_orch.routing.corner_curves import corner_time_s
+from robot_swarm_orch.routing.planning import (
     build_up_time_s, drive_time_s, Planner, ramp_time_s, route_table, turn_time_s, turn_times_s,
     wrap_rad)
-from robot_swarm_orch.edge.routes.route_search import BucketSearch, WholeSearch
+from robot_swarm_orch.routing.route_search import BucketSearch, WholeSearch
 from robot_swarm_orch.site import load_site
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config' / 'site.yaml'

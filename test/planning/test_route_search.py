@@ -9,9 +9,9 @@ import random
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
-from robot_swarm_orch.edge.routes.route_search import BucketSearch, WholeSearch
 from robot_swarm_orch.errors import InvariantError
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.route_search import BucketSearch, WholeSearch
 from robot_swarm_orch.site import load_site
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config' / 'site.yaml'

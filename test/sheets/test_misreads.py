@@ -6,8 +6,8 @@ from datetime import datetime, timezone
 import time
 
 import pytest
+from robot_swarm_orch.domain.orders import Order, OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import Order, OrderKind
 from robot_swarm_orch.sheets.orders import COLUMNS, read_orders, rows_of
 from robot_swarm_orch.sheets.stock import read_stock
 from robot_swarm_orch.sheets.writing import write_table

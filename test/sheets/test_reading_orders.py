@@ -5,11 +5,11 @@
 from datetime import datetime
 
 import pytest
+from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import OrderKind
 from robot_swarm_orch.sheets.names import ORDERS, PLACES, STOCK
 from robot_swarm_orch.sheets.orders import read_orders, Settings
-from robot_swarm_orch.work import Work
 
 NOW = datetime(2026, 12, 21, 6, 0)
 TWO = [('008', 'shelf_1', 'dock_1', 200, datetime(2026, 12, 24, 14, 30), 12.5),

@@ -4,8 +4,8 @@
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.domain.loads import LoadPlace, LoadState
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.loads import LoadPlace, LoadState
 from robot_swarm_orch.sheets.stock import COLUMNS, read_stock, rows_of
 from robot_swarm_orch.sheets.writing import write_table
 

@@ -8,13 +8,13 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from hypothesis import example, given, settings, strategies as st
 import pytest
+from robot_swarm_orch.domain.orders import Order, OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.orders import Order, OrderKind
 from robot_swarm_orch.sheets.cells import guarded, letter, unguarded
 from robot_swarm_orch.sheets.orders import COLUMNS, read_orders, rows_of, Settings
 from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.sheets.xlsx_files import read_sheets
-from robot_swarm_orch.spelling import composed
+from robot_swarm_orch.util.spelling import composed
 
 openpyxl = pytest.importorskip('openpyxl', reason='openpyxl is not installed')
 

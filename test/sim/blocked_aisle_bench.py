@@ -36,7 +36,7 @@ class Silent(Cluster):
 def box_in_the_way(site, is_street=True):
     """Return a box halfway along the street, or aisle, that most shortest ways lead over."""
     from robot_swarm_orch.config import RobotConfig
-    from robot_swarm_orch.edge.routes.planning import Planner
+    from robot_swarm_orch.routing.planning import Planner
     planner, count = Planner(site, RobotConfig()), {}
     places = sorted({place.node for place in site.places.values()})
     for goal in places[::5]:

@@ -12,13 +12,13 @@ import sys
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.physics import check_physics, PHYSICS
-from robot_swarm_orch.sim.judges.checks import OverlapJudge
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.lock_sets import point_segment_m

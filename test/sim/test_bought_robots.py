@@ -6,11 +6,12 @@ from dataclasses import replace
 import random
 
 import pytest
-from robot_swarm_orch.sim.bought import MixedCluster
 from robot_swarm_orch.sim.cluster import ClusterOptions
-from robot_swarm_orch.sim.faults import FaultOptions
 from robot_swarm_orch.sim.network import NetworkOptions
-from robot_swarm_orch.sim.trial import COORDINATOR, ROBOT, run_trial, Trial, WAREHOUSE, WORLD
+from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
+from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.verification.trial import (
+    COORDINATOR, ROBOT, run_trial, Trial, WAREHOUSE, WORLD)
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.vda5050.virtual import Faults
 

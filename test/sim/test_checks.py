@@ -9,11 +9,11 @@ import pytest
 from robot_swarm_orch.coordinator.state.events import (
     AuthorityChanged, BootRegistered, Enrolled, SiteOpened, SiteProposed, SiteTaken, SiteTold)
 from robot_swarm_orch.edge.journal import Accepted, Finished, JournalState
-from robot_swarm_orch.sim.judges.battery_checks import BatteryJudge
-from robot_swarm_orch.sim.judges.checks import (
+from robot_swarm_orch.sim.checkers.battery_checks import BatteryJudge
+from robot_swarm_orch.sim.checkers.checks import (
     AckJudge, CommandJudge, CommitJudge, HoldJudge, HushJudge, InsideJudge, LeaderJudge,
     LeaseJudge, LimiterJudge, LoadJudge, LossJudge, MandateJudge, OrderJudge, OverlapJudge,
-    OwnerJudge, PrefixJudge, RestJudge, SentReports, TurnJudge, VoteJudge)
+    OwnerJudge, PrefixJudge, RestJudge, SentReports, SequenceChecker, VoteJudge)
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
@@ -164,7 +164,7 @@ def test_an_order_begun_before_another_is_done_or_before_its_time_is_found():
     orders = {'o1': order('o1'), 'o2': order('o2', after=('o1',)),
               'o3': order('o3', not_before_s=5.0)}
     for place, time_s, found in (('dock', 5.0, 0), ('shelf', 5.0, 1), ('dock', 4.0, 1)):
-        judge = TurnJudge()
+        judge = SequenceChecker()
         judge.begin(1.0, 'a', 'o1', orders)
         judge.feed(happen('drop', place=place))
         for order_id in ('o2', 'o3', 'o2'):

@@ -5,8 +5,8 @@
 from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
+from robot_swarm_orch.sim.checkers.door_checks import DoorChecker
 from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.judges.door_checks import DoorJudge
 from robot_swarm_orch.site import load_site
 
 
@@ -98,7 +98,7 @@ def test_nobody_is_in_a_closing_door_whatever_fails_and_whoever_leads(seed):
 
 
 def test_the_judge_sees_a_body_in_a_door_that_is_not_all_open():
-    judge = DoorJudge(np.asarray([0.5]))
+    judge = DoorChecker(np.asarray([0.5]))
     where, x, y = np.asarray([[0.0, 0.0]]), np.asarray([0.4]), np.asarray([0.0])
     judge.feed(1.0, [('gate', where, 1.0)], ['r1'], x, y)
     assert judge.violations == []

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.trial import ROBOT, WAREHOUSE
+from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 

@@ -5,8 +5,8 @@
 from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
+from robot_swarm_orch.sim.checkers.door_checks import LiftChecker
 from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.judges.door_checks import LiftJudge
 from robot_swarm_orch.site import load_site
 
 
@@ -75,7 +75,7 @@ def test_nobody_is_in_a_closing_lift_whatever_fails_and_whoever_leads(seed):
 
 
 def test_the_judge_sees_a_body_in_a_closing_door_and_in_an_empty_shaft():
-    judge = LiftJudge(np.asarray([0.5]))
+    judge = LiftChecker(np.asarray([0.5]))
     stops = {'ground': np.asarray([0.0, 0.0]), 'upper': np.asarray([0.0, 30.0])}
 
     def feed(x, y, opened):

@@ -6,8 +6,8 @@ from math import inf
 import random
 
 import pytest
-from robot_swarm_orch.sim.judges import linearizability
-from robot_swarm_orch.sim.judges.linearizability import Call, is_linearizable, order_violations
+from robot_swarm_orch.sim.checkers import linearizability
+from robot_swarm_orch.sim.checkers.linearizability import Call, is_linearizable, order_violations
 from robot_swarm_orch.types import OrderState
 
 UNKNOWN, ACCEPTED, DONE = OrderState.UNKNOWN, OrderState.ACCEPTED, OrderState.DONE

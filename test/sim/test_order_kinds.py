@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.trial import ROBOT, WAREHOUSE
+from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Cancellation, Leg, LoadAction, Order, OrderKind, OrderState
-from robot_swarm_orch.work import Work
 
 SITE = load_site({'warehouse': WAREHOUSE})
 SHELVES, DESK = SITE.storage, SITE.stations[0]

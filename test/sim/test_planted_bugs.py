@@ -9,7 +9,7 @@ than its own would be luck.
 """
 
 import pytest
-from robot_swarm_orch.coordinator.assignment.later import Later
+from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import events, fleet_state, order_acts, saga
@@ -17,14 +17,15 @@ from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.coordinator.state.slots import Slots
-from robot_swarm_orch.edge import agent, base
-from robot_swarm_orch.edge.lease import LeaseClock
-from robot_swarm_orch.edge.pose_gate import PoseGate
+from robot_swarm_orch.edge import agent
+from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
 from robot_swarm_orch.edge.program import RobotProgram
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import TaskRunner
+from robot_swarm_orch.edge.track import track_geometry
 from robot_swarm_orch.raft import FileStore, HardState
 from robot_swarm_orch.raft.leader import Leadership
-from robot_swarm_orch.sim.trial import run_trial, Trial
+from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.types import Motion, OrderState, OrderStatus
 
 SEEDS = 200
@@ -109,11 +110,11 @@ def report_of_an_earlier_incarnation_applied(monkeypatch):
 
 
 def node_freed_too_early(monkeypatch):
-    needed = base.Track.needed
+    needed = track_geometry.Track.needed
 
     def careless(self, x_m, y_m, committed):
         return needed(self, x_m, y_m, committed)[-1:]
-    monkeypatch.setattr(base.Track, 'needed', careless)
+    monkeypatch.setattr(track_geometry.Track, 'needed', careless)
 
 
 def stale_lease_accepted(monkeypatch):
@@ -171,8 +172,8 @@ def slots_given_twice(monkeypatch):
 
 
 def robot_ignores_the_end_of_its_base(monkeypatch):
-    to_stop = base.Base.to_stop_m
-    monkeypatch.setattr(base.Base, 'to_stop_m',
+    to_stop = track_geometry.Base.to_stop_m
+    monkeypatch.setattr(track_geometry.Base, 'to_stop_m',
                         lambda self, x_m, y_m: to_stop(self, x_m, y_m) + 2.5)
 
 
@@ -199,11 +200,11 @@ def refused_program_speaks_on(monkeypatch):
 
 
 def series_not_gone_on_with(monkeypatch):
-    next_ones = Later.next_ones
+    next_ones = ScheduledOrders.next_ones
 
     def forget(self):
         return [(order, events.OrderAmended(order.order_id)) for order, _ in next_ones(self)]
-    monkeypatch.setattr(Later, 'next_ones', forget)
+    monkeypatch.setattr(ScheduledOrders, 'next_ones', forget)
 
 
 BUGS = {

@@ -5,9 +5,9 @@
 import random
 
 import pytest
-from robot_swarm_orch.coordinator.state.versions import in_the_way
+from robot_swarm_orch.coordinator.state.site_versions import in_the_way
 from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.site_edits import SiteEdits
+from robot_swarm_orch.sim.verification.site_edits import SiteEdits
 from robot_swarm_orch.site import load_site, written_out
 from robot_swarm_orch.types import SiteChange
 

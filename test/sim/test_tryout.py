@@ -4,7 +4,7 @@
 
 import pytest
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.tryout import try_out
+from robot_swarm_orch.sim.site_trial import try_out
 from robot_swarm_orch.site import load_site
 
 # One aisle is the only way from the racks to the station, and back.

@@ -12,18 +12,18 @@ import sys
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.faults import (
+from robot_swarm_orch.sim.verification.faults import (
     ASKED_FOR, draw_schedule, FaultOptions, KINDS, PROFILES)
-from robot_swarm_orch.sim.injector import Injector
-from robot_swarm_orch.sim.trial import Outcome, run_trial, Trial
-from robot_swarm_orch.sim.verify import (
+from robot_swarm_orch.sim.verification.injector import Injector
+from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, Trial
+from robot_swarm_orch.sim.verification.verify import (
     failure_text, read_faults, replay_command, run_verify, shared_out, VerifyOptions)
 
 QUICK = FaultOptions(start_s=3.0, phase_s=(12.0, 14.0))
 _REPLAY = """
 import json, sys
-from robot_swarm_orch.sim.faults import FaultOptions
-from robot_swarm_orch.sim.trial import run_trial, Trial
+from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 out = run_trial(Trial(int(sys.argv[1]), 4, FaultOptions(phase_s=(8.0, 9.0))))
 print(json.dumps([out.digest, out.log, out.violations]))
 """
@@ -96,8 +96,9 @@ def test_a_failure_says_how_to_replay_it():
 
 def test_a_failing_seed_makes_the_exit_status_1(monkeypatch):
     bad = Outcome(1, 'none', violations=['a thing'])
-    monkeypatch.setattr('robot_swarm_orch.sim.verify.run_trial', lambda trial: replace(
-        run_trial(replace(trial, robots=2)), violations=bad.violations))
+    monkeypatch.setattr(
+        'robot_swarm_orch.sim.verification.verify.run_trial',
+        lambda trial: replace(run_trial(replace(trial, robots=2)), violations=bad.violations))
     out = io.StringIO()
     assert run_verify(VerifyOptions(1, profile='none', workers=1), out) == 1
     assert 'FAILED' in out.getvalue() and 'median' in out.getvalue()

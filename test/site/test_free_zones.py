@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site, PlaceKind, read_site
 
 EXAMPLE = Path(__file__).parents[2] / 'config' / 'free_zone_site.yaml'

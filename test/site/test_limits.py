@@ -6,10 +6,10 @@ import zlib
 
 import numpy as np
 import pytest
-from robot_swarm_orch import text_files, yaml_files
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.site import load_site, loading, lock_sets
-from robot_swarm_orch.yaml_files import told_yaml
+from robot_swarm_orch.util import text_files, yaml_files
+from robot_swarm_orch.util.yaml_files import told_yaml
 
 
 def chain(first, following, count):

@@ -4,8 +4,8 @@
 
 import pytest
 from robot_swarm_orch.coordinator.intake import of_its_kind, why_refused
+from robot_swarm_orch.domain.loads import LoadPlace, LoadState
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.loads import LoadPlace, LoadState
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Leg, Order, OrderKind
 
@@ -77,7 +77,7 @@ def test_a_place_takes_no_load_that_is_larger_than_it_says_whichever_way_round()
 
 def test_clients_are_told_what_kind_of_load_it_is_and_how_large():
     pytest.importorskip('pydantic', reason='pydantic is not installed')
-    from robot_swarm_orch.gateway.told_loads import tell_load
+    from robot_swarm_orch.gateway.schemas.load_responses import tell_load
     site = floor(pallet={'names': 'PAL-*', 'mass_kg': 800, 'size_m': [1.2, 0.8, 1.5]})
     told = [tell_load(LoadPlace(load_id, LoadState.STANDS, 'station_01'), site)
             for load_id in ('PAL-7', 'BOX-7')]

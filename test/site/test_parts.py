@@ -6,7 +6,7 @@ from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.parts import (
+from robot_swarm_orch.site.named_areas import (
     aisles_of, closed_parts, part_named, part_names, ways_in)
 
 HALL = load_site({'warehouse': {'columns': 8, 'blocks': 2, 'block_cells': 5}})

@@ -6,8 +6,8 @@ from copy import deepcopy
 
 import pytest
 from robot_swarm_orch.config import RobotConfig, why_too_large
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import packed
 from robot_swarm_orch.site.versions import first_drawing, next_drawing, site_of, Ways

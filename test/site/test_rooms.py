@@ -4,7 +4,7 @@
 
 from hypothesis import given, settings, strategies as st
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.rooms import against_outside_rooms
+from robot_swarm_orch.site.two_way_areas import against_outside_rooms
 
 
 def ladder(rungs, length):

@@ -6,8 +6,8 @@ from math import inf
 
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState

@@ -7,7 +7,7 @@ import random
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.streets import against_streets, bridges
 from scipy.sparse import csr_matrix

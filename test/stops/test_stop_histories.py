@@ -12,12 +12,12 @@ import random
 
 import pytest
 from robot_swarm_orch.edge.journal import MemoryJournal
-from robot_swarm_orch.edge.stop_latch import StopLatch
-from robot_swarm_orch.sim.judges.stop_checks import StopJudge
+from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.sim.network import Network, NetworkOptions
-from robot_swarm_orch.sim.stop_operators import StopOperators
 from robot_swarm_orch.sim.stop_topics import KINDS, StopTopics
+from robot_swarm_orch.sim.verification.stop_operators import StopOperators
 from robot_swarm_orch.stops import stop_set
+from robot_swarm_orch.stops.stop_latch import StopLatch
 
 ROBOTS, COORDINATORS = ('r1', 'r2', 'r3'), ('c1', 'c2')
 TICK_S, ACTS_S, LATE_S = 0.1, 5.0, 4.0
@@ -31,7 +31,7 @@ class History:
         self.network = Network(seed, NetworkOptions(
             delay_s_mean=self.rng.choice((0.002, 0.2)), loss_ratio=self.rng.choice((0.0, 0.4)),
             duplicate_ratio=0.1, hold_ratio=self.rng.choice((0.0, 0.3)), hold_s_max=LATE_S))
-        self.topics, self.judge = StopTopics(self.network, ROBOTS), StopJudge()
+        self.topics, self.judge = StopTopics(self.network, ROBOTS), StopChecker()
         self.journals = {name: MemoryJournal() for name in ROBOTS}
         self.latches = {name: StopLatch() for name in ROBOTS}
         for name in COORDINATORS:

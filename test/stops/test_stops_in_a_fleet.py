@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.edge.journal import FileJournal, Latch
-from robot_swarm_orch.edge.stop_latch import StopLatch
 from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.faults import FaultOptions
-from robot_swarm_orch.sim.trial import run_trial, Trial
+from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.stops.overview import StopOverview
 from robot_swarm_orch.stops.relay import PERIOD_S, relayed, StopAnnouncer, StopState
+from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import EmergencyStop, Reason
 

@@ -9,9 +9,9 @@ from urllib.request import urlopen
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.telemetry import exporter
 from robot_swarm_orch.telemetry.exporter import Collector, Exporter
+from robot_swarm_orch.util.metrics import Metrics
 
 pytest.importorskip('prometheus_client', reason='prometheus_client is not installed')
 from prometheus_client.parser import text_string_to_metric_families  # noqa: E402,I100

@@ -31,7 +31,7 @@ def metrics_in(query):
 
 
 def test_the_page_shows_the_table_of_the_code():
-    """Run `python -m robot_swarm_orch.telemetry.families docs/observability.md` after changes."""
+    """Run `python -m robot_swarm_orch.telemetry.families docs/how_to/monitor.md` after changes."""
     page = PAGE.read_text(encoding='utf-8')
     assert families.BEGIN in page and page == families.with_table(page)
 

@@ -8,9 +8,9 @@ from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
 import pytest
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.telemetry.exporter import Collector, Exporter
 from robot_swarm_orch.telemetry.probes import HANGS_S, LIVE, READY, Standing
+from robot_swarm_orch.util.metrics import Metrics
 
 OK, NO = HTTPStatus.OK, HTTPStatus.SERVICE_UNAVAILABLE
 

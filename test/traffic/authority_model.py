@@ -29,10 +29,10 @@ from itertools import combinations, permutations, product
 from typing import NamedTuple
 
 from authority_rules import duplicate, grant_of, HOMES, NAMES, Robot, SITE, whole
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
-from robot_swarm_orch.edge.authority import Heard
+from robot_swarm_orch.edge.reservation.authority import Heard
 from robot_swarm_orch.types import COUNTER_MASK, incarnation_of, Mode
+from robot_swarm_orch.util.codec import pack, unpack
 
 MOST_BOOTS = 5
 

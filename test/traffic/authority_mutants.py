@@ -15,7 +15,7 @@ import broken_books as books
 import broken_keepers as keepers
 import broken_rules as rules
 from robot_swarm_orch.coordinator.state.keeper import Keeper
-from robot_swarm_orch.edge.authority import AuthorityBook
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 
 
 class Mutant(NamedTuple):

@@ -87,7 +87,7 @@ def forall(body):
 
 
 def invariant(s):
-    """Return the claims by name; docs/safety.md says them in words."""
+    """Return the claims by name; docs/concepts/safety.md says them in words."""
     imp, both, no = z3.Implies, z3.And, z3.Not
     claims = {
         'A held nodes are owned': lambda r, c, q: imp(

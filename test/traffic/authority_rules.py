@@ -10,7 +10,7 @@ of, and what a robot does around its book, is said here again, in as few words a
 from typing import NamedTuple
 
 from robot_swarm_orch.coordinator.state.keeper import Keeper
-from robot_swarm_orch.edge.authority import AuthorityBook, Heard
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.types import Grant, GrantStatus, Mode
 
 SITE = 77

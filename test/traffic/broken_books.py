@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from robot_swarm_orch.edge.authority import AuthorityBook, Heard
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.types import Mode
 
 

@@ -3,10 +3,10 @@
 """Real agents and a real coordinator on a grid, judged by the clearance, not by contact alone."""
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacle
-from robot_swarm_orch.sim.judges.checks import OverlapJudge
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 

@@ -3,9 +3,10 @@
 """
 Heirs and vows in small, for a search through everything that can happen (`authority_model.py`).
 
-The real `Keeper`, `AuthorityBook` and `Vows` run against a network that keeps every word for ever.
-r0 begins with the node that both want. That has two halves, and a body is in all that its robot
-may be in. Whenever the node is free in the log a third robot could have it: no body may be there.
+The real `Keeper`, `AuthorityBook` and `ClearanceGuarantees` run against a network that keeps every
+word for ever. r0 begins with the node that both want. That has two halves, and a body is in all
+that its robot may be in. Whenever the node is free in the log a third robot could have it: no body
+may be there.
 """
 
 from functools import lru_cache
@@ -15,11 +16,11 @@ from typing import NamedTuple
 
 from authority_model import Pool
 from authority_rules import duplicate, HOMES, NAMES, Robot, SITE
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state.keeper import Keeper
-from robot_swarm_orch.edge.authority import AuthorityBook
-from robot_swarm_orch.edge.vows import Vows
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook
+from robot_swarm_orch.edge.reservation.clearance_guarantees import ClearanceGuarantees
 from robot_swarm_orch.types import Grant, Mode
+from robot_swarm_orch.util.codec import pack, unpack
 
 NODE = 0
 OUT, NEAR, FAR = frozenset(), frozenset({'near'}), frozenset({'far'})
@@ -30,7 +31,7 @@ class Parts(NamedTuple):
 
     keeper: type = Keeper
     book: type = AuthorityBook
-    vows: type = Vows
+    vows: type = ClearanceGuarantees
 
 
 class State(NamedTuple):

@@ -11,7 +11,7 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
-from robot_swarm_orch.coordinator.right_of_way.reach import Reach
+from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.records import RobotRecord
 from robot_swarm_orch.errors import SiteError
@@ -90,7 +90,7 @@ class _Parts:
 
     @cached_property
     def reach(self):
-        return Reach(self.site)
+        return Reachability(self.site)
 
 
 def test_a_robot_without_work_leaves_an_area_at_once_and_parks_outside():

@@ -6,8 +6,8 @@ from authority_model import search
 from authority_rules import Budget
 import pytest
 from robot_swarm_orch.coordinator.state.keeper import Keeper
-from robot_swarm_orch.edge.authority import AuthorityBook
-from robot_swarm_orch.edge.vows import Vows
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook
+from robot_swarm_orch.edge.reservation.clearance_guarantees import ClearanceGuarantees
 from succession_model import Model, Parts
 
 SEARCHES = {
@@ -115,15 +115,15 @@ class IsFreeOnceItHasLetGo(AuthorityBook):
         self.vows.bound.clear()
 
 
-class IsSetFreeByOldGrants(Vows):
+class IsSetFreeByOldGrants(ClearanceGuarantees):
 
     def hear(self, grant):
         self.as_of = 0
         super().hear(grant)
 
 
-class JoinsUnbound(Vows):
-    join = Vows.hear
+class JoinsUnbound(ClearanceGuarantees):
+    join = ClearanceGuarantees.hear
 
 
 MUTANTS = {

@@ -10,7 +10,7 @@ from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.parts import part_named, ways_in
+from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import Blockage
 
 COLUMNS, PITCH_M = 5, 2.0

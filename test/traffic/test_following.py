@@ -14,10 +14,10 @@ from hypothesis import given, settings, strategies as st
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.following import room_behind_m
-from robot_swarm_orch.edge.roadmap import Roadmap
+from robot_swarm_orch.edge.reservation.moving_block import room_behind_m
 from robot_swarm_orch.edge.safety import Limiter
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.lock_sets import point_segment_m

@@ -3,9 +3,9 @@
 """The keeper's laws under any log at all, and its acts one by one."""
 
 from hypothesis import given, settings, strategies as st
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.types import first_seq
+from robot_swarm_orch.util.codec import pack, unpack
 
 NODES = 6
 NAMES = ('r0', 'r1', 'r2')

@@ -8,16 +8,16 @@ from grid_fleet import Fleet, street
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
-from robot_swarm_orch.coordinator.right_of_way.hindrances import Hindrances
+from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
+from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
-from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
-from robot_swarm_orch.coordinator.right_of_way.wish import Obstacle
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.roadmap import roadmap_of
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import Obstacle
 from robot_swarm_orch.edge.routes import navigator, way_finder
-from robot_swarm_orch.edge.routes.look_ahead import LookAhead
 from robot_swarm_orch.edge.routes.navigator import Navigator
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.look_ahead import LookAhead
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Blockage, FleetView, Odometry, Pose, STANDSTILL, Ways
 
@@ -82,7 +82,7 @@ def haunted(monkeypatch):
         ahead = fleet.robots['r0'].agent.track
         ahead = () if ahead is None else ahead.nodes[2:12][::-1]
         return Ways(ahead * 3, bytes((0, *[len(ahead)] * 3)), (0.0,) * 4)
-    monkeypatch.setattr(WayBook, 'of', towards_it)
+    monkeypatch.setattr(PlannedRoutes, 'of', towards_it)
     return fleet
 
 
@@ -107,7 +107,7 @@ def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatc
     route = agent.track.nodes
     shut = {(a, b) for a in range(len(HALL)) for b in fleet.site.successors[a]
             if 22 <= HALL[a][0] == HALL[b][0] < 28} - set(zip(route, route[1:]))
-    monkeypatch.setattr(WayBook, 'of', lambda *_, of=WayBook.of: (
+    monkeypatch.setattr(PlannedRoutes, 'of', lambda *_, of=PlannedRoutes.of: (
         of(*_) if agent.way._blocked_edges else Ways((), bytes(1), (0.0,))))
     fleet.operate(Blockage((), tuple(sorted(shut)), True))
     fleet.until(lambda: agent.way._blocked_edges)
@@ -120,10 +120,10 @@ def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatc
 def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch, thinks_again):
     fleet = Fleet(street(12) + street(12, 1), [((0, 0), (11, 0))], against_cost_s=0.01)
     others = []
-    monkeypatch.setattr(WayBook, 'of', lambda *_: Ways(
+    monkeypatch.setattr(PlannedRoutes, 'of', lambda *_: Ways(
         tuple(others), bytes((0, len(others))), (0.0, 0.0)))
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [0])
-    monkeypatch.setattr(Hindrances, 'why_not', lambda self, wish, why_not=Hindrances.why_not: (
+    monkeypatch.setattr(GrantRule, 'why_not', lambda self, wish, why_not=GrantRule.why_not: (
         Obstacle(0, 'ring') if node(fleet, 1, 0) in wish.next_unit else why_not(self, wish)))
     if not thinks_again:
         monkeypatch.setattr(way_finder, '_STUCK_S', 1e9)

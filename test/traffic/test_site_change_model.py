@@ -3,9 +3,9 @@
 """
 A change of the site in small: a search through everything that can happen to two robots.
 
-The real acts of the log (`state/versions.py`) and the rule by which robots go over (`Charts`) run
-against a network that keeps every word for ever and may deliver any, at any time, or never. While
-a robot drives by the old version, none may drive on the new streets.
+The real acts of the log (`coordinator/state/site_versions.py`) and the rule by which robots go
+over (`VersionCache`) run against a network that keeps every word for ever and may deliver any, at
+any time, or never. While a robot drives by the old version, none may drive on the new streets.
 """
 
 from collections import deque
@@ -14,11 +14,11 @@ from types import SimpleNamespace
 from typing import NamedTuple
 
 import pytest
-from robot_swarm_orch.coordinator.state import events, robot_acts, versions
+from robot_swarm_orch.coordinator.state import events, robot_events, site_versions
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.records import Effects, RobotRecord
-from robot_swarm_orch.coordinator.state.versions import Versions
-from robot_swarm_orch.edge.atlas import Chart, Charts
+from robot_swarm_orch.coordinator.state.site_versions import Versions
+from robot_swarm_orch.edge.site_versions import SiteVersion, VersionCache
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.types import Mode
 
@@ -55,8 +55,8 @@ class Rules:
     joins_anew = True
     shape_that_comes = SHARED
 
-    open_up = staticmethod(versions.open_up)
-    register_boot = staticmethod(robot_acts.register_boot)
+    open_up = staticmethod(site_versions.open_up)
+    register_boot = staticmethod(robot_events.register_boot)
 
     @staticmethod
     def taken(robot, boot_id, boots):
@@ -90,7 +90,8 @@ def start():
     for number, name in enumerate(NAMES):
         state.keeper.enrol(name, number)
         state.keeper.register_boot(name, 1)
-    assert not versions.propose(state, events.SiteProposed(FIRST, SECOND, NEW.hash), Effects())
+    assert not site_versions.propose(
+        state, events.SiteProposed(FIRST, SECOND, NEW.hash), Effects())
     robot = Robot(1, Mode.AUTOMATIC, 'old', '')
     return State(plain_of(state), (robot, robot), frozenset(), frozenset())
 
@@ -115,7 +116,7 @@ def after_log(rules, state):
         log = applied(state.log, act, event)
         if log is not None and log != state.log:
             yield what, state._replace(log=log, words=state.words | {stage_of(log)})
-    yield from done('the fleet is told', versions.tell, events.SiteTold())
+    yield from done('the fleet is told', site_versions.tell, events.SiteTold())
     yield from done('the new version is open', rules.open_up, events.SiteOpened())
     boots = state.log[0][5]
     for robot, boot_id, mode, site_hash in state.reports:
@@ -124,7 +125,7 @@ def after_log(rules, state):
             yield from done(f'{name} is let in with boot {boot_id}', rules.register_boot,
                             events.BootRegistered(name, boot_id, site_hash))
         if site_hash == NEW.hash and boots[robot] == boot_id:
-            yield from done(f'{name} is noted to have gone over', versions.take,
+            yield from done(f'{name} is noted to have gone over', site_versions.take,
                             events.SiteTaken(rules.taken(name, boot_id, boots)))
 
 
@@ -140,8 +141,9 @@ def after_robot(rules, state, number):
     for word in state.words - {robot.heard}:
         yield f'{NAMES[number]} hears: {word}', now(robot._replace(heard=word))
     if robot.heard:
-        charts = Charts(Chart(NEW if robot.heard == 'new' else OLD, None),
-                        Chart(rules.shape_that_comes, None) if robot.heard == 'told' else None)
+        charts = VersionCache(SiteVersion(NEW if robot.heard == 'new' else OLD, None),
+                              SiteVersion(rules.shape_that_comes, None)
+                              if robot.heard == 'told' else None)
         chart = charts.next_for(SITES[robot.site], robot.mode, lambda site: True)
         is_anew = robot.mode == Mode.JOINING and rules.joins_anew
         if chart is not None and robot.boot_id + is_anew <= BOOTS_IN_ALL:
@@ -193,12 +195,12 @@ def open_at_once(state, event, effects):
     """Open the new version without asking who knows it."""
     state.versions.taken = {name: state.keeper.boots[number]
                             for number, name in enumerate(NAMES)}
-    return versions.open_up(state, event, effects)
+    return site_versions.open_up(state, event, effects)
 
 
 def register_any(state, event, effects):
     """Let a boot in by whatever site it drives."""
-    return robot_acts.register_boot(
+    return robot_events.register_boot(
         state, events.BootRegistered(event.robot, event.boot_id), effects)
 
 

@@ -5,7 +5,7 @@
 import random
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.right_of_way.survey import Survey
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -20,7 +20,7 @@ def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
         'edges': [[f'{c},{r}', f'{c + dc},{r + dr}'] for c in range(SIDE) for r in range(SIDE)
                   for dc, dr in ((1, 0), (0, 1)) if c + dc < SIDE and r + dr < SIDE]
     }), random.Random(1)
-    look, remembered = Survey.look, []
+    look, remembered = NextUnits.look, []
 
     def found(wish):
         return wish.end, wish.count, wish.unit, wish.next_unit, round(wish.ahead_m, 9)
@@ -33,7 +33,7 @@ def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
         wish.told = None
         assert (set(look(survey, wish, aim)), found(wish)) == first
         return freed
-    monkeypatch.setattr(Survey, 'look', look_twice)
+    monkeypatch.setattr(NextUnits, 'look', look_twice)
     starts = rng.sample(range(site.real_count), 6)
     errands = Errands({f'r{number}': iter([rng.randrange(site.real_count) for _ in range(50)])
                        for number in range(6)})

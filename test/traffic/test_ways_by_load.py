@@ -5,10 +5,10 @@
 from grid_fleet import Fleet, street
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
-from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
 from robot_swarm_orch.coordinator.right_of_way.units import Units
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 
 # Two ways of one length from a to d, by b or by c; from x and y others join them.
@@ -21,7 +21,7 @@ A, B, C, D, X, Y = range(6)
 def words(ways_at, seconds):
     """Return what a leader tells of the loads in each second."""
     now = [0]
-    loads = StreetLoads(Units(SITE), lambda: ways_at(now[0]))
+    loads = Congestion(Units(SITE), lambda: ways_at(now[0]))
     return [loads.word(float(now[0])) for now[0] in range(seconds)]
 
 

@@ -5,10 +5,10 @@
 from dataclasses import replace
 from functools import lru_cache
 
-from robot_swarm_orch.trust.keys import Secret
-from robot_swarm_orch.trust.ring import Ring
-from robot_swarm_orch.trust.roster import lock, Member, Roster
-from robot_swarm_orch.trust.seals import Opener, Proof, Rule, Sealer
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.keys import Secret
+from robot_swarm_orch.security.message_authentication import Proof, Rule, Signer, Verifier
+from robot_swarm_orch.security.roster import lock, Member, Roster
 
 ROLES = {'c1': 'coordinator', 'c2': 'coordinator', 'r1': 'robot', 'r2': 'robot',
          'ann': 'operator'}
@@ -39,27 +39,27 @@ RULES = {
 
 @lru_cache(maxsize=None)
 def _usual_ring(names):
-    return Ring([SECRETS[name] for name in names], ROSTER)
+    return Keyring([SECRETS[name] for name in names], ROSTER)
 
 
 def ring(*names, roster=ROSTER):
     """Return the ring of a process that speaks for some members."""
     if roster is ROSTER:
         return _usual_ring(names)
-    return Ring([SECRETS[name] for name in names], roster)
+    return Keyring([SECRETS[name] for name in names], roster)
 
 
 def ring_of(secret, role, roster=ROSTER):
     """Return the ring of somebody who put himself on a roster of his own making."""
-    return Ring([secret], replace(roster, members=(
+    return Keyring([secret], replace(roster, members=(
         *roster.members, Member(secret.name, role, secret.public))))
 
 
 def sealer(own, topic, to='', session=7):
     """Return the sealer of a process on a topic."""
-    return Sealer(own, topic, RULES[topic], to, session)
+    return Signer(own, topic, RULES[topic], to, session)
 
 
 def opener(own, topic, since_ns=0):
     """Return the opener of a process on a topic."""
-    return Opener(own, topic, RULES[topic], 'Word', since_ns)
+    return Verifier(own, topic, RULES[topic], 'Word', since_ns)

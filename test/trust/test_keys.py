@@ -10,13 +10,13 @@ import subprocess
 import pytest
 from robot_swarm_orch.bringup import default_site_file, processes, simulated_fleet
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.demo.keys import with_keys
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.signatures import BEGIN, NAMESPACE, private_key, public_line
-from robot_swarm_orch.trust.authority import Authority, found, SPREADS_S
-from robot_swarm_orch.trust.key_files import KeyFiles, KEYS, SETTLES_S
-from robot_swarm_orch.trust.keys import read_secret
-from robot_swarm_orch.trust.ring import Ring
+from robot_swarm_orch.evaluation.demo.keys import with_keys
+from robot_swarm_orch.security.file_signatures import BEGIN, NAMESPACE, private_key, public_line
+from robot_swarm_orch.security.key_authority import found, KeyAuthority, SPREADS_S
+from robot_swarm_orch.security.key_files import KeyFiles, KEYS, SETTLES_S
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.keys import read_secret
 
 
 @pytest.fixture
@@ -93,7 +93,7 @@ def test_a_process_finds_its_key_or_says_which_one_is_missing(folder):
 def test_a_new_key_speaks_once_the_others_know_it(folder):
     files = KeyFiles(str(folder), 'hall', ['r1'])
     old = files.ring.own[0].id
-    Authority(folder).rotate(['r1'], until_s=1000.0)
+    KeyAuthority(folder).rotate(['r1'], until_s=1000.0)
     assert files.look(10.0) and files.ring.own[0].id == old
     assert len(files.ring.roster.of('r1')) == 2
     assert not files.look(11.0)
@@ -104,7 +104,7 @@ def test_a_new_key_speaks_once_the_others_know_it(folder):
 def test_a_revoked_member_is_unknown_to_the_others_and_says_so_itself(folder):
     others, thief = (KeyFiles(str(folder), 'hall', [name]) for name in ('c1', 'r2'))
     shutil.copy(folder / 'r2.key', folder / 'kept')
-    Authority(folder).revoke(['r2'], now_s=10.0)
+    KeyAuthority(folder).revoke(['r2'], now_s=10.0)
     os.rename(folder / 'kept', folder / 'r2.key')
     assert others.look(10.0) and thief.look(10.0)
     assert others.ring.member(thief.ring.own[0].id, 10.0) is None and not others.trouble
@@ -113,8 +113,8 @@ def test_a_revoked_member_is_unknown_to_the_others_and_says_so_itself(folder):
 
 def test_neighbours_know_each_other_however_fast_members_are_revoked(folder):
     files = KeyFiles(str(folder), 'hall', ['r1'])
-    Authority(folder).revoke(['r2'], now_s=10.0)
-    Authority(folder).revoke(['c1'], now_s=20.0)
+    KeyAuthority(folder).revoke(['r2'], now_s=10.0)
+    KeyAuthority(folder).revoke(['c1'], now_s=20.0)
     files.look(20.0)
     first, second = (files.ring.common_now(now_s)[0] for now_s in (20.0, 20.0 + SPREADS_S))
     assert first != second and len(files.ring.roster.common) == 2
@@ -122,7 +122,7 @@ def test_neighbours_know_each_other_however_fast_members_are_revoked(folder):
 
 def test_files_that_are_half_copied_change_nothing(folder):
     files, text = KeyFiles(str(folder), 'hall', ['r1']), (folder / 'roster').read_text()
-    Authority(folder).issue('robot', ['r3'])
+    KeyAuthority(folder).issue('robot', ['r3'])
     new = (folder / 'roster').read_text()
     (folder / 'roster').write_text(new[:len(new) // 2])
     assert files.look(10.0) and 'new keys are not used' in files.trouble
@@ -151,7 +151,7 @@ def opened_by(secret, *rosters):
 
 @pytest.mark.parametrize('act', ['nothing', 'revoke early', 'revoke late', 'issue', 'rotate'])
 def test_an_expired_key_opens_no_common_key_that_is_used_afterwards(folder, act):
-    authority, (old, _) = Authority(folder), read_secret(folder / 'r1.key')
+    authority, (old, _) = KeyAuthority(folder), read_secret(folder / 'r1.key')
     rosters = [authority.roster]
     authority.rotate(['r2'], 9000.0, 1000.0)  # schedules a change while the old key has no end
     rosters.append(authority.roster)
@@ -161,18 +161,18 @@ def test_an_expired_key_opens_no_common_key_that_is_used_afterwards(folder, act)
      'revoke late': lambda: authority.revoke(['r2'], 7000.0),
      'issue': lambda: authority.issue('robot', ['r3']),
      'rotate': lambda: authority.rotate(['c1'], 20_000.0, 7000.0)}[act]()
-    rosters.append(Authority(folder).roster)
+    rosters.append(KeyAuthority(folder).roster)
     new, c1 = (KeyFiles(str(folder), 'hall', [name]).ring for name in ('r1', 'c1'))
     for now_s in (7000.0, 8000.0, 9000.0, 30_000.0):
         assert new.common_now(now_s) == c1.common_now(now_s)
         assert new.common_now(now_s)[1] not in opened_by(old, *rosters)
     if act in ('nothing', 'revoke early', 'issue'):  # until it ends, the old key works
-        assert Ring([old], rosters[-1]).common_now(5999.0) == new.common_now(5999.0)
+        assert Keyring([old], rosters[-1]).common_now(5999.0) == new.common_now(5999.0)
     assert '"format": 1' in (folder / 'roster').read_text()
 
 
 def test_a_revoked_key_opens_no_common_key_that_a_rotation_had_scheduled(folder):
-    authority, (stolen, _) = Authority(folder), read_secret(folder / 'r2.key')
+    authority, (stolen, _) = KeyAuthority(folder), read_secret(folder / 'r2.key')
     authority.rotate(['r1'], 6000.0, 1000.0)
     known = opened_by(stolen, authority.roster)
     authority.revoke(['r2'], 2000.0)
@@ -182,6 +182,6 @@ def test_a_revoked_key_opens_no_common_key_that_a_rotation_had_scheduled(folder)
 
 def test_a_key_that_ends_at_once_leaves_time_to_distribute_the_roster(folder):
     before = KeyFiles(str(folder), 'hall', ['c1']).ring.common_now(1200.0)
-    Authority(folder).rotate(['r1'], 1200.0, 1200.0)
+    KeyAuthority(folder).rotate(['r1'], 1200.0, 1200.0)
     ring = KeyFiles(str(folder), 'hall', ['c1']).ring
     assert ring.common_now(1199.0 + SPREADS_S) == before != ring.common_now(1200.0 + SPREADS_S)

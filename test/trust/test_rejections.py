@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from members import MEMBERS, NOW_NS, ring, ring_of, ROSTER, STRANGER
 import pytest
-from robot_swarm_orch.trust.rejections import why_robot_is_rejected, why_user_is_rejected
-from robot_swarm_orch.trust.seals import Proof, Rule, Sealer
+from robot_swarm_orch.security.message_authentication import Proof, Rule, Signer
+from robot_swarm_orch.security.rejections import why_robot_is_rejected, why_user_is_rejected
 
 PLAIN, NOW_S = b'c1 text ', NOW_NS * 1e-9
 LEASE = Rule(Proof.TAGS, frozenset(('coordinator',)), frozenset(('robot', 'client', 'operator')))
@@ -22,7 +22,7 @@ def changed(name, **values):
 
 
 def lease(roster=ROSTER):
-    return Sealer(ring('c1', roster=roster), 'lease', LEASE, '', 7).seal(PLAIN, NOW_NS)
+    return Signer(ring('c1', roster=roster), 'lease', LEASE, '', 7).seal(PLAIN, NOW_NS)
 
 
 @pytest.mark.parametrize('heard, own, why', [
@@ -38,7 +38,7 @@ def test_the_key_of_a_command(heard, own, why):
 
 
 def test_the_key_of_a_robot():
-    report = Sealer(ring('r1'), 'report', REPORT, '', 7).seal(b'r1 text ', NOW_NS)
+    report = Signer(ring('r1'), 'report', REPORT, '', 7).seal(b'r1 text ', NOW_NS)
     assert why_robot_is_rejected(lease(), report) == why_robot_is_rejected(PLAIN, PLAIN) == ''
     assert 'revoked' in why_robot_is_rejected(lease(changed('r1')), report)
     assert 'has no key' in why_robot_is_rejected(lease(), PLAIN)

@@ -13,14 +13,14 @@ import rclpy  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
+from robot_swarm_orch.nodes.process.authentication_rules import RULES  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
-from robot_swarm_orch.nodes.process.seal_rules import RULES  # noqa: E402
-from robot_swarm_orch.nodes.process.sealing import Guard, guarded, NO_KEYS  # noqa: E402
-from robot_swarm_orch.trust.authority import found  # noqa: E402
-from robot_swarm_orch.trust.key_files import KeyFiles  # noqa: E402
-from robot_swarm_orch.trust.roster import IN_COMMON  # noqa: E402
-from robot_swarm_orch.trust.seals import Proof  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
+from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guarded, NO_KEYS  # noqa: E402
+from robot_swarm_orch.security.key_authority import found  # noqa: E402
+from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
+from robot_swarm_orch.security.message_authentication import Proof  # noqa: E402
+from robot_swarm_orch.security.roster import IN_COMMON  # noqa: E402
 
 MEMBERS = {'coordinator': 'c1', 'robot': 'r1', 'operator': 'ann', 'client': 'wms',
            'device': 'gate'}

@@ -10,8 +10,8 @@ from members import (
     MEMBERS, NOW_NS, opener, ring, ring_of, ROSTER, sealer, SECRETS, STRANGER)
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.trust.ring import Ring
-from robot_swarm_orch.trust.seals import Refused, WINDOW_S, without_seal
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.message_authentication import Refused, WINDOW_S, without_seal
 
 # Who says a word on a topic, and who hears it.
 WAYS = {'report': ('r1', 'c1'), 'lease': ('c1', 'r1'), 'state': ('r1', 'r2'),
@@ -119,7 +119,7 @@ def test_whoever_is_not_on_the_roster_is_a_stranger_whatever_his_own_one_says():
 
 
 def test_a_robot_can_not_speak_as_leader_or_as_another_robot():
-    thief = Ring([SECRETS['r2']], replace(ROSTER, members=tuple(
+    thief = Keyring([SECRETS['r2']], replace(ROSTER, members=tuple(
         replace(member, role='coordinator') if member.name == 'r2' else member
         for member in MEMBERS)))
     assert refused(ring('r1'), 'lease', sealer(thief, 'lease').seal(b'lease', NOW_NS)) == 'role'

@@ -22,14 +22,14 @@ from lifecycle_msgs.msg import Transition  # noqa: E402
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
 from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
+from robot_swarm_orch.nodes.process.authentication_rules import RULES  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
-from robot_swarm_orch.nodes.process.ends import Traffic  # noqa: E402
-from robot_swarm_orch.nodes.process.seal_rules import RULES  # noqa: E402
-from robot_swarm_orch.nodes.process.sealing import Guard, NO_KEYS  # noqa: E402
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
+from robot_swarm_orch.nodes.process.signed_endpoints import Guard, NO_KEYS  # noqa: E402
 from robot_swarm_orch.raft.messages import Vote  # noqa: E402
+from robot_swarm_orch.security.key_authority import found, KeyAuthority  # noqa: E402
+from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
-from robot_swarm_orch.trust.authority import Authority, found  # noqa: E402
-from robot_swarm_orch.trust.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.types import (  # noqa: E402
     Command, CommandKind, EmergencyStop, Grant, GrantStatus, Lease, Mode, Order, OrderKind,
     OrderState, Reason)
@@ -181,7 +181,7 @@ def test_calls_without_keys_change_nothing_and_hear_why(watcher):
 
 def test_keys_are_changed_while_the_fleet_works(fleet, watcher):
     """Coordinator and robot go over to their new keys, and nobody is started again."""
-    authority = Authority(fleet.folder / 'keys')
+    authority = KeyAuthority(fleet.folder / 'keys')
     authority.rotate(['c1', 'r001'], until_s=2e9)
     new = {authority.roster.of(name)[0].id for name in ('c1', 'r001')}
     plain, seen = Endpoints(watcher.node, 'ring', Traffic()), set()
@@ -197,7 +197,7 @@ def test_keys_are_changed_while_the_fleet_works(fleet, watcher):
 
 
 def test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher):
-    authority, key = Authority(fleet.folder / 'keys'), fleet.folder / 'keys' / 'r002.key'
+    authority, key = KeyAuthority(fleet.folder / 'keys'), fleet.folder / 'keys' / 'r002.key'
     if authority.roster.of('r002'):
         shutil.copy(key, fleet.folder / 'stolen.key')
         authority.revoke(['r002'], now_s=0.0)

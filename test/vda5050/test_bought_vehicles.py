@@ -11,7 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('paho.mqtt', reason='paho-mqtt is not installed')
 from bought_rig import BoughtFleet, MODULES, MOSQUITTO  # noqa: E402,I100
 from fleet_rig import running, Watcher  # noqa: E402,I100
-from robot_swarm_orch.sim.judges.checks import HoldJudge  # noqa: E402
+from robot_swarm_orch.sim.checkers.checks import HoldJudge  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
 pytestmark = [

@@ -13,15 +13,15 @@ import pytest
 
 pytest.importorskip('paho.mqtt.enums', reason='paho-mqtt 2 is not installed')
 from robot_swarm_orch.about import default_site_file  # noqa: E402,I100
+from robot_swarm_orch.devices.mqtt_client import MqttClient  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
-from robot_swarm_orch.nodes.vda5050.broker import Broker  # noqa: E402
 from robot_swarm_orch.nodes.vda5050.virtual_fleet import VirtualFleet  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
-from robot_swarm_orch.vda5050.letters import Letter  # noqa: E402
-from robot_swarm_orch.vda5050.reading import LARGEST_BYTES  # noqa: E402
-from robot_swarm_orch.vda5050.robot_words import factsheet  # noqa: E402
+from robot_swarm_orch.vda5050.json_fields import LARGEST_BYTES  # noqa: E402
+from robot_swarm_orch.vda5050.message_writer import MqttMessage  # noqa: E402
 from robot_swarm_orch.vda5050.roster import read_roster  # noqa: E402
 from robot_swarm_orch.vda5050.settings import MasterConfig  # noqa: E402
+from robot_swarm_orch.vda5050.state_messages import factsheet  # noqa: E402
 
 MOSQUITTO = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin')
 SECURITY = glob('/usr/lib/*/mosquitto_dynamic_security.so')
@@ -62,7 +62,7 @@ def until(holds, patience_s=60.0):
 def test_a_connection_comes_back_and_says_nothing_that_is_out_of_date(tmp_path, version):
     server = Server(tmp_path, 'allow_anonymous true')
     config = MasterConfig(broker_port=server.port, mqtt_version=version)
-    broker, heard = Broker(config, [('a/b', 'a/c')]), []
+    broker, heard = MqttClient(config, [('a/b', 'a/c')]), []
 
     def hears(payload):
         heard.extend(broker.heard())
@@ -70,16 +70,16 @@ def test_a_connection_comes_back_and_says_nothing_that_is_out_of_date(tmp_path, 
     broker.start()
     try:
         until(lambda: broker.is_there)
-        until(lambda: broker.send(Letter('a/b', b'one')) or hears(b'one'))
+        until(lambda: broker.send(MqttMessage('a/b', b'one')) or hears(b'one'))
         assert heard[-1].topic == 'a/b' and heard[-1].came_s <= time.monotonic()
         server.kill()
         until(lambda: not broker.is_there)
         assert f'127.0.0.1:{server.port}' in broker.trouble(time.monotonic())
-        broker.send(Letter('a/b', b'old'))
+        broker.send(MqttMessage('a/b', b'old'))
         server.start()
         until(lambda: broker.is_there)
         assert not broker.trouble(time.monotonic())
-        until(lambda: broker.send(Letter('a/c', b'new')) or hears(b'new'))
+        until(lambda: broker.send(MqttMessage('a/c', b'new')) or hears(b'new'))
         assert b'old' not in [one.payload for one in heard]
         assert (broker.connects, broker.lost) == (2, 1)
     finally:
@@ -90,7 +90,7 @@ def test_a_connection_comes_back_and_says_nothing_that_is_out_of_date(tmp_path, 
 @needs_mosquitto
 def test_a_broker_that_refuses_this_client_is_named_with_its_reason(tmp_path):
     server = Server(tmp_path, 'allow_anonymous false')
-    broker = Broker(MasterConfig(broker_port=server.port), [('a',)])
+    broker = MqttClient(MasterConfig(broker_port=server.port), [('a',)])
     broker.start()
     try:
         until(lambda: 'refuses this client: Not authorized' in broker.trouble(0.0))
@@ -106,7 +106,7 @@ def test_a_subscription_that_the_broker_rejects_is_reported(tmp_path):
     rules.write_text('{"defaultACLAccess": {"subscribe": false}}')
     server = Server(tmp_path, 'allow_anonymous true', f'user {getpass.getuser()}',
                     f'plugin {SECURITY[0]}', f'plugin_opt_config_file {rules}')
-    broker = Broker(MasterConfig(broker_port=server.port), [('a/state',)])
+    broker = MqttClient(MasterConfig(broker_port=server.port), [('a/state',)])
     broker.start()
     try:
         until(lambda: 'rejects 1 subscriptions, such as a/state' in broker.trouble(0.0))
@@ -116,7 +116,7 @@ def test_a_subscription_that_the_broker_rejects_is_reported(tmp_path):
 
 
 def test_an_exception_in_the_network_thread_is_reported():
-    broker = Broker(MasterConfig(broker='a..b'), [])  # no look-up: the name cannot be encoded
+    broker = MqttClient(MasterConfig(broker='a..b'), [])  # no look-up: the name cannot be encoded
     broker.start()
     try:
         until(lambda: 'the MQTT client failed (Unicode' in broker.trouble(0.0))
@@ -126,19 +126,19 @@ def test_an_exception_in_the_network_thread_is_reported():
 
 @needs_mosquitto
 def test_the_network_thread_reconnects_after_an_exception(tmp_path, monkeypatch):
-    server, take = Server(tmp_path, 'allow_anonymous true'), Broker._take
+    server, take = Server(tmp_path, 'allow_anonymous true'), MqttClient._take
 
     def fragile(self, client, data, message):
         take(self, client, data, message)
         assert message.payload != b'fatal'
-    monkeypatch.setattr(Broker, '_take', fragile)
-    broker = Broker(MasterConfig(broker_port=server.port), [('a',)])
+    monkeypatch.setattr(MqttClient, '_take', fragile)
+    broker = MqttClient(MasterConfig(broker_port=server.port), [('a',)])
     broker.start()
     try:
         until(lambda: broker.is_there)
-        broker.send(Letter('a', b'fatal'))
+        broker.send(MqttMessage('a', b'fatal'))
         until(lambda: broker.connects == 2 and broker.is_there)
-        broker.send(Letter('a', b'next'))
+        broker.send(MqttMessage('a', b'next'))
         until(lambda: b'next' in [one.payload for one in broker.heard()])
     finally:
         broker.stop()
@@ -149,13 +149,13 @@ def test_the_network_thread_reconnects_after_an_exception(tmp_path, monkeypatch)
 def test_a_retained_state_is_ignored_and_a_long_message_is_cut(tmp_path):
     server, heard = Server(tmp_path, 'allow_anonymous true'), []
     config = MasterConfig(broker_port=server.port)
-    vehicle = Broker(config, [('sheet',)])
-    master = Broker(config, [('state',), ('sheet',)], live_only=['state'])
+    vehicle = MqttClient(config, [('sheet',)])
+    master = MqttClient(config, [('state',), ('sheet',)], live_only=['state'])
     vehicle.start()
     try:
         until(lambda: vehicle.is_there)
-        vehicle.send(Letter('state', b'old', 1, True))
-        vehicle.send(Letter('sheet', b'x' * 2 * LARGEST_BYTES, 1, True))
+        vehicle.send(MqttMessage('state', b'old', 1, True))
+        vehicle.send(MqttMessage('sheet', b'x' * 2 * LARGEST_BYTES, 1, True))
         until(vehicle.heard)
         master.start()
         until(lambda: heard.extend(master.heard()) or heard)
@@ -168,9 +168,9 @@ def test_a_retained_state_is_ignored_and_a_long_message_is_cut(tmp_path):
 
 def test_files_that_cannot_be_read_are_named():
     with pytest.raises(ConfigError, match='cannot read the password file /nowhere'):
-        Broker(MasterConfig(user='me', password_file='/nowhere'), [])
+        MqttClient(MasterConfig(user='me', password_file='/nowhere'), [])
     with pytest.raises(ConfigError, match='see tls_ca_file'):
-        Broker(MasterConfig(tls=True, tls_ca_file='/nowhere'), [])
+        MqttClient(MasterConfig(tls=True, tls_ca_file='/nowhere'), [])
 
 
 def test_virtual_vehicles_offer_the_actions_that_they_were_started_with(tmp_path):

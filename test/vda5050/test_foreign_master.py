@@ -12,7 +12,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('paho.mqtt', reason='paho-mqtt is not installed')
 from bought_rig import BoughtFleet, HERE, MODULES, MOSQUITTO  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
-from robot_swarm_orch.demo.truth import read_truth  # noqa: E402
+from robot_swarm_orch.evaluation.demo.truth import read_truth  # noqa: E402
 
 pytestmark = [
     pytest.mark.dds,

@@ -3,7 +3,7 @@
 """Laws of released nodes, whatever becomes of the messages: lost, doubled, late, overtaken."""
 
 from hypothesis import given, settings, strategies as st
-from robot_swarm_orch.vda5050.released import Action, QUIET_S, Released, Stop
+from robot_swarm_orch.vda5050.released_base import Action, QUIET_S, Released, Stop
 from robot_swarm_orch.vda5050.state import ActionState, State
 
 

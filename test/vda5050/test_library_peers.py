@@ -22,7 +22,7 @@ import pytest
 
 pytest.importorskip('paho.mqtt.enums', reason='paho-mqtt 2 is not installed')
 from edge_rig import line_site, Rig  # noqa: E402,I100
-from robot_swarm_orch.nodes.vda5050.broker import Broker  # noqa: E402
+from robot_swarm_orch.devices.mqtt_client import MqttClient  # noqa: E402
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Mode, Outcome  # noqa: E402
 from robot_swarm_orch.vda5050.dialects import Address  # noqa: E402
 from robot_swarm_orch.vda5050.options import VehicleOptions  # noqa: E402
@@ -71,7 +71,7 @@ class LibraryRig(Rig):
         self.script, self.sent = script, []
         self.address = Address('uagv', '2.0', 'RobotCompany', serial)
         super().__init__(line_site(), CONFIG, 0)
-        self.broker = Broker(MasterConfig(broker_port=script.port), [self.vehicle.topics])
+        self.broker = MqttClient(MasterConfig(broker_port=script.port), [self.vehicle.topics])
 
     def boot(self):
         """Start the master control, anew after the first time."""
@@ -234,8 +234,8 @@ class LibraryRobot(Obedient):
         super().__init__()
         self.agent.address = replace(ADDRESS, version='2.0')  # the library takes no other
         self.forks, self._output = Unweighed(), output
-        self.broker = Broker(MasterConfig(broker_port=port),
-                             [(ADDRESS.topic('order'), ADDRESS.topic('instantActions'))])
+        self.broker = MqttClient(MasterConfig(broker_port=port),
+                                 [(ADDRESS.topic('order'), ADDRESS.topic('instantActions'))])
         tell = self.agent.tell
 
         def publish(now_s, utc):

@@ -8,11 +8,11 @@ from math import inf, nan
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.spelling import is_id
 from robot_swarm_orch.types import Motion
+from robot_swarm_orch.util.spelling import is_id
 from robot_swarm_orch.vda5050.factsheet import factsheet_of
-from robot_swarm_orch.vda5050.robot_words import factsheet
 from robot_swarm_orch.vda5050.settings import ObedienceConfig
+from robot_swarm_orch.vda5050.state_messages import factsheet
 from robot_swarm_orch.vda5050.virtual_body import VirtualForks
 from test_obeying import ADDRESS, CORNER, edge, node, Obedient
 

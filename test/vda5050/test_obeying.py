@@ -13,7 +13,7 @@ from robot_swarm_orch.edge.journal import MemoryJournal
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.types import EmergencyStop, LoadAction, Pose, Reason, Scan
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.obeying import ObeyingAgent
+from robot_swarm_orch.vda5050.vehicle_agent import VehicleAgent
 from robot_swarm_orch.vda5050.virtual_body import VirtualBody, VirtualForks
 
 CONFIG = RobotConfig()
@@ -46,7 +46,7 @@ class Obedient:
         self.config, self.now_s, self.sent = config, 100.0, []
         self.knows_place = knows_place
         self.journal = journal or MemoryJournal()
-        self.agent = ObeyingAgent('r1', ADDRESS, config, 'map', self.journal)
+        self.agent = VehicleAgent('r1', ADDRESS, config, 'map', self.journal)
         self.body, self.forks = VirtualBody(config, Pose(0.0, 0.0, 0.0)), VirtualForks()
         self.agent.hear_broker(True)
         self.ranges, self.told, self.manual, self.stops = CLEAR, {}, False, ()

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The benchmark of VDA 5050 breaks its bounds where it must."""
 
-from robot_swarm_orch.bench.vda5050 import vda_lines, vda_report, VdaOptions
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.evaluation.bench.services.vda5050 import vda_lines, vda_report, VdaOptions
+from robot_swarm_orch.util.metrics import Metrics
 
 
 def figures(cpu_s=20.0, late_s=0.05, held_twice=0):

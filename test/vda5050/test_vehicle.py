@@ -7,8 +7,8 @@ import json
 
 from edge_rig import corner_site, line_site
 import pytest
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadStatus, Mode, Outcome

@@ -6,7 +6,7 @@ Which idle robot carries out which waiting order.
 All idle robots and all waiting orders are looked at together. What a pair costs is the robot's
 travel time to the order's first place, less the order's bonus (`backlog.py`). Travel times come
 from the robot's own bid, if there is a fresh one, else from one distance table per place
-(`edge/routes/planning.py`), looked up for all robots at once; of a place whose table nobody has
+(`routing/planning.py`), looked up for all robots at once; of a place whose table nobody has
 made yet they are as the crow flies. Who may do what, and has the battery for it, is
 `Candidate.may`'s to say. How the least total is found is the business of the `strategies.py`.
 """

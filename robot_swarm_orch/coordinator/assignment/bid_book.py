@@ -10,7 +10,7 @@ for an answer: where no fresh one is there, the leader's own estimate counts.
 
 from math import inf
 
-from robot_swarm_orch.bids import CALLED_MAX, CallForBids, GOALS_MAX
+from robot_swarm_orch.domain.bids import CALLED_MAX, CallForBids, GOALS_MAX
 
 FRESH_S = 2.0
 """An offer counts for this long, if the robot is still where it made it [s]."""

@@ -24,7 +24,7 @@ from math import hypot
 
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.orders import BEHIND, BY_PEOPLE
+from robot_swarm_orch.domain.orders import BEHIND, BY_PEOPLE
 from robot_swarm_orch.types import NO_PLACE, OrderKind
 
 MISSES = 3

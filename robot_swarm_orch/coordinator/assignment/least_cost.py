@@ -15,11 +15,11 @@ Each lane has a price, between the bonuses of the last order in use and the next
 lane costs its travel time less that price. Each robot is in a lane that is cheapest for it. Robots
 that can do nothing stand aside, in a lane of their own that costs more than any way could save.
 Among equals the lane and the robot with the smaller number win. Machine code where Numba is
-installed (`compiled.py`).
+installed (`util/compiled.py`).
 """
 
 import numpy as np
-from robot_swarm_orch.compiled import compiled
+from robot_swarm_orch.util.compiled import compiled
 
 _AT_ONCE = 16  # robots that are taken in between two looks at the clock
 

@@ -16,10 +16,10 @@ time for, and shares what they leave out as `greedy` does.
 from heapq import heapify, heappop, heapreplace
 
 import numpy as np
-from robot_swarm_orch.compiled import IS_COMPILED
 from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.least_cost import least_cost_lanes
 from robot_swarm_orch.coordinator.assignment.market import IMPOSSIBLE, Market
+from robot_swarm_orch.util.compiled import IS_COMPILED
 from scipy.optimize import linear_sum_assignment
 
 EPSILON_S = 0.01

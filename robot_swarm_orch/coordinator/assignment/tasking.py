@@ -19,9 +19,9 @@ from robot_swarm_orch.coordinator.assignment.charging import plan_charging
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
 from robot_swarm_orch.coordinator.assignment.energy import Energy
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
-from robot_swarm_orch.coordinator.assignment.later import Later
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
+from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS
 from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
@@ -55,8 +55,8 @@ class Tasking:
         self._call = None
         self._charging = frozenset()  # robots that got no order since they charge
         self._bare_until_s = {}  # robot without a payload device -> when it is tried again
-        self._later = Later(state, parts.site, parts.robot.speed_mps, parts.ros_time,
-                            self._nodes_of)
+        self._later = ScheduledOrders(state, parts.site, parts.robot.speed_mps, parts.ros_time,
+                                      self._nodes_of)
         self._backlog = Backlog(self._lane_of)
         for order_id in state.waiting:
             self._put(state.live[order_id])
@@ -78,7 +78,7 @@ class Tasking:
                     self._later.forget(order_id)
 
     def next_ones(self) -> list:
-        """Return repeated orders that may begin once their next ones are placed (`Later`)."""
+        """Return repeated orders that may begin once their next ones are placed."""
         return self._later.next_ones()
 
     def _put(self, order):

@@ -11,10 +11,10 @@ the newest in full and the others in short form, so they are copied from there.
 from dataclasses import dataclass, replace
 from typing import Iterator, Tuple
 
-from robot_swarm_orch.codec import unpack
-from robot_swarm_orch.coordinator.state.ended import FrozenEnded
+from robot_swarm_orch.coordinator.state.ended_orders import FrozenEnded
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.types import Leg, OrderKind
+from robot_swarm_orch.util.codec import unpack
 
 SHORT = 'short'
 """Subject in the table `named` of orders whose client, loads, places and group are not known."""

@@ -15,19 +15,19 @@ from functools import lru_cache
 from typing import Dict, Iterator, List, Optional, Tuple
 import zlib
 
-from robot_swarm_orch.codec import unpack
 from robot_swarm_orch.coordinator.event_log.chronicle_file import (
     NAME, open_to_read, size_bytes, told)
-from robot_swarm_orch.coordinator.event_log.hour_fold import Applied
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.load_history import LoadHistory
 from robot_swarm_orch.coordinator.event_log.log_clock import SAME_MS
-from robot_swarm_orch.coordinator.event_log.named_orders import NamedOrders
 from robot_swarm_orch.coordinator.event_log.order_details import unpacked
+from robot_swarm_orch.coordinator.event_log.order_search import OrderFinder
 from robot_swarm_orch.coordinator.event_log.wording import (
     event_at, events_of, gap_line, line_of, who_of)
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
-from robot_swarm_orch.orders import LogLine, OrderEvent
+from robot_swarm_orch.domain.orders import LogLine, OrderEvent
 from robot_swarm_orch.raft import Entry
+from robot_swarm_orch.util.codec import unpack
 
 LINES_MAX = 500
 _FOR_EVER = (1 << 63) - 1
@@ -62,7 +62,7 @@ def robot_subject(robot: str) -> str:
     return f'robot {robot}'
 
 
-class Chronicle(NamedOrders, LoadHistory):
+class Chronicle(OrderFinder, LoadHistory):
     """
     An event log to read; close it after use, or use it as a context manager.
 

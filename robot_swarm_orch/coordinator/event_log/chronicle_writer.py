@@ -11,12 +11,12 @@ the size is reached and no later snapshot is there, the oldest tenth goes as it 
 from dataclasses import dataclass
 import zlib
 
-from robot_swarm_orch.codec import pack, unpack
-from robot_swarm_orch.coordinator.event_log import chronicle_file, load_history, named_orders
+from robot_swarm_orch.coordinator.event_log import chronicle_file, load_history, order_search
 from robot_swarm_orch.coordinator.event_log.backfill import SHORT, StateNote
 from robot_swarm_orch.coordinator.event_log.chronicle import (
     Chronicle, order_subject, robot_subject)
 from robot_swarm_orch.coordinator.event_log.notes import Note, SnapshotNote
+from robot_swarm_orch.util.codec import pack, unpack
 
 _GONE_AT_ONCE = 5000
 """Entries that one call of `prune` removes at most, so that nobody waits for it long."""
@@ -57,7 +57,7 @@ class ChronicleWriter(Chronicle):
             return
         with chronicle_file.told(self.path):
             self._db.execute('BEGIN IMMEDIATE')
-            self._db.executemany(_NAMED, named_orders.rows_of(
+            self._db.executemany(_NAMED, order_search.rows_of(
                 (index, unpack(record)) for index, record in self._rows(
                     'SELECT idx, record FROM ended')))
             self._db.execute('COMMIT')
@@ -110,7 +110,7 @@ class ChronicleWriter(Chronicle):
             (order.order_id, note.index, int(order.state), order.robot,
              order.client, pack(order))
             for note in entries for order in note.ended))
-        many(_NAMED, named_orders.rows_of((note.index, order)
+        many(_NAMED, order_search.rows_of((note.index, order)
                                           for note in entries for order in note.ended))
         many(f'INSERT OR IGNORE INTO moved VALUES ({", ".join("?" * 10)})',
              load_history.rows_of(entries))
@@ -141,7 +141,7 @@ class ChronicleWriter(Chronicle):
             if self._db.execute('INSERT OR IGNORE INTO ended VALUES (?, ?, ?, ?, ?, ?)', (
                     order.order_id, order.index, int(order.state), order.robot, order.client,
                     pack(order))).rowcount:
-                subjects = named_orders.subjects_of(order) if order.trace_id else ('', SHORT)
+                subjects = order_search.subjects_of(order) if order.trace_id else ('', SHORT)
                 self._db.executemany(_NAMED, (
                     (subject, order.placed_ms, order.order_id, order.index)
                     for subject in subjects))

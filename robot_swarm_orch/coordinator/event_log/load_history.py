@@ -10,7 +10,7 @@ the fleet's sight, as at a station: those are not in the fleet state any more.
 from dataclasses import replace
 from typing import Any, Callable, Iterable, List, Optional
 
-from robot_swarm_orch.loads import load_key, LoadPlace, LoadState
+from robot_swarm_orch.domain.loads import load_key, LoadPlace, LoadState
 
 MOVES_KEPT = 1_000_000
 HISTORY_MAX = 100

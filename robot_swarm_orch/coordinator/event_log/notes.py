@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.event_log.order_details import Detail, OrderDetails
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
-from robot_swarm_orch.loads import LoadPlace
+from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.raft import Snapshot
 
 BOUND_BYTES = 32 * 1024 * 1024

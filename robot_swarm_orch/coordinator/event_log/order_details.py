@@ -11,12 +11,12 @@ from collections import OrderedDict
 from dataclasses import replace
 from typing import Any, Dict, Iterable, List, NamedTuple, Tuple
 
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
-from robot_swarm_orch.coordinator.event_log.named_orders import facts_at, with_facts
+from robot_swarm_orch.coordinator.event_log.order_search import facts_at, with_facts
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.records import Effects
-from robot_swarm_orch.orders import OrderStatus
+from robot_swarm_orch.domain.orders import OrderStatus
+from robot_swarm_orch.util.codec import pack, unpack
 
 RECENT_MAX = 10_000
 """Number of statuses that are kept until the leader has published them."""

@@ -9,11 +9,11 @@ they were committed. So the result is the state that every replica had, digest f
 
 from typing import Callable, Optional
 
-from robot_swarm_orch.codec import unpack
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import NORMAL
+from robot_swarm_orch.util.codec import unpack
 
 Watcher = Callable[[object, object, object, FleetState], None]
 

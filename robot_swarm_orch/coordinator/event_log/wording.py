@@ -10,13 +10,13 @@ from dataclasses import fields, is_dataclass
 import json
 from typing import Dict
 
-from robot_swarm_orch.codec import unpack
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.raft import CONFIG, NORMAL
 from robot_swarm_orch.raft.members import unpack_members
 from robot_swarm_orch.types import CommandKind, Outcome
+from robot_swarm_orch.util.codec import unpack
 
 TEXT_MAX = 256
 _JSON_MAX = 1 << 20  # clients reject a longer line

@@ -4,8 +4,8 @@
 
 from typing import Dict, Iterable, List, Optional, Set
 
-from robot_swarm_orch.coordinator.right_of_way.by_hand import ByHand
-from robot_swarm_orch.coordinator.right_of_way.wish import Wish
+from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 
 NOBODY = -1
@@ -15,7 +15,7 @@ NOBODY = -1
 class Claims:
     """What is given, freed and promised in one decision, on top of what the keeper knows."""
 
-    def __init__(self, keeper: Keeper, by_hand: ByHand, wishes: Dict[int, Wish]):
+    def __init__(self, keeper: Keeper, by_hand: ManualMode, wishes: Dict[int, ReservationRequest]):
         """Know nothing but what is owned; `wishes` stays the traffic policy's, by robot."""
         self._keeper, self._by_hand, self._wishes = keeper, by_hand, wishes
         self._given: Dict[int, int] = {}

@@ -4,7 +4,7 @@
 Doors, gates and lifts on the way of robots, as the leader's traffic policy has them opened.
 
 A node in a doorway is given only while the newest word of its door says that it is open, and that
-word is fresh (`asking.py`). A door that is silent, faulty or unknown is shut.
+word is fresh (`coordinator/device_polling.py`). A door that is silent, faulty or unknown is shut.
 
 A door is asked to open in time for a robot that comes, and for as long as anybody owns a node in
 the doorway: that stands in the log, so a new leader asks for the same at once. Of doors that
@@ -21,7 +21,7 @@ from math import hypot, inf
 from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.asking import Asking, FAULT_COUNTS_S
+from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.right_of_way.lifts import (
     entry_of, level_for_comers, level_for_rider, owner_of)
 from robot_swarm_orch.site import Site
@@ -63,7 +63,7 @@ class Devices:
                  now_s: float):
         """Know nothing yet: all doors are shut."""
         self._config, self._speed_mps = config, robot.speed_mps
-        self._since_s, self._asking = now_s, Asking(term, _ASK_S)
+        self._since_s, self._asking = now_s, DevicePolling(term, _ASK_S)
         self._doors: Dict[str, _Door] = {}
         self.closed: FrozenSet[int] = frozenset()  # doorways that robots had better go round
         self.change_site(site)

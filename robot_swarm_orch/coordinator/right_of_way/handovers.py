@@ -19,7 +19,7 @@ from math import inf
 from typing import Dict, Iterable, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.asking import Asking, FAULT_COUNTS_S
+from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.site import Site
@@ -69,7 +69,7 @@ class Handovers:
 
     def __init__(self, site: Site, term: int, config: CoordinatorConfig, now_s: float):
         """Know nothing yet: none is ready."""
-        self._config, self._since_s, self._asking = config, now_s, Asking(term, _ASK_S)
+        self._config, self._since_s, self._asking = config, now_s, DevicePolling(term, _ASK_S)
         self._devices: Dict[str, _Device] = {}
         self.change_site(site)
 

@@ -15,7 +15,7 @@ task lends its priority to the holder of a lock: the next gap then travels all t
 from math import inf
 from typing import Dict, List, Mapping
 
-from robot_swarm_orch.coordinator.right_of_way.wish import Wish
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.types import Nodes, Reason
 
 _TELL_S = 1.0
@@ -38,7 +38,7 @@ _TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan'))
 class Queues:
     """Follows who waits for whom."""
 
-    def __init__(self, wishes: Dict[int, Wish]):
+    def __init__(self, wishes: Dict[int, ReservationRequest]):
         """Look at what the traffic policy knows, as it changes."""
         self._wishes, self._told_s = wishes, -inf
 
@@ -66,7 +66,7 @@ class Queues:
                 if wish.obstacle is not None and now_s - wish.moved_s > _MOVES_S
                 and now_s - wish.since_s <= _PATIENT_S and self._moves(now_s, wish)]
 
-    def _moves(self, now_s: float, wish: Wish) -> bool:
+    def _moves(self, now_s: float, wish: ReservationRequest) -> bool:
         """Return whether the head of a robot's queue gets on; a ring has no head."""
         seen = set()
         while wish.obstacle is not None:
@@ -78,7 +78,7 @@ class Queues:
         return now_s - wish.moved_s <= (_WORKS_S if works else _MOVES_S)
 
 
-def _gap_for(wish: Wish) -> Nodes:
+def _gap_for(wish: ReservationRequest) -> Nodes:
     """Return the nodes that others have to leave for a robot; () if it waits for no traffic."""
     if wish.obstacle is None or wish.obstacle.kind not in _TRAFFIC:
         return ()

@@ -10,8 +10,8 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     nobody's way. So nobody waits on a junction, and nobody enters an edge without its lock set.
     One exception keeps traffic close: the first nodes of a unit are given when whoever holds the
     others has authority to leave them. They are promised to the follower, and it goes first.
-    Of the first of them it becomes the heir, and moves up behind its owner (`heirs.py`). But
-    nobody follows onto a node for which another has waited longer, or a convoy would keep it.
+    Of the first of them it becomes the heir, and moves up behind its owner (`next_holders.py`).
+    But nobody follows onto a node for which another has waited longer, or a convoy would keep it.
 2.  *Look-ahead.* A robot gets units until the way ahead of it suffices for cruising speed: the
     braking distance, plus what it covers while reports, commits and grants travel. No more, so
     that the space between robots stays everybody's.
@@ -30,7 +30,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 7.  *Pauses.* A robot that people have paused is given nothing, nor is one in an area that is
     paused, or about to enter it: it comes to rest at the end of its base and keeps what it owns.
 8.  *By hand.* What the body of a robot touches that a person drives is given to nobody else
-    (`by_hand.py`). Given back, it is given the node that it stands on, wherever that is.
+    (`manual_mode.py`). Given back, it is given the node that it stands on, wherever that is.
 9.  *Back.* Who stands before something that bars its way is given the node behind it, and so is
     who has to leave a one-way street against its direction, one node after the other.
 10. *Doors.* A doorway is given only while its door says that it is open, and with what lies behind
@@ -38,7 +38,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 11. *Pushing.* Robots that wait for each other all the same, or for one who has nothing to do, are
     told to make way (`pushing.py`); newcomers are not (`pauses.py`).
 
-What keeps a robot from its next unit is said by one rule (`hindrances.py`). Nodes are given by it,
+What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
 
 A row is due when it would free a node, give one, or when the robot still wants a node that it owns
@@ -49,20 +49,20 @@ from math import hypot
 
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
-from robot_swarm_orch.coordinator.right_of_way.by_hand import ByHand
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
+from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
+from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
-from robot_swarm_orch.coordinator.right_of_way.heirs import Heirs
-from robot_swarm_orch.coordinator.right_of_way.hindrances import Hindrances
-from robot_swarm_orch.coordinator.right_of_way.limits import Limits
+from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
+from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
+from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
-from robot_swarm_orch.coordinator.right_of_way.rings import Rings
-from robot_swarm_orch.coordinator.right_of_way.street_loads import StreetLoads
-from robot_swarm_orch.coordinator.right_of_way.survey import Survey
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.units import Units
-from robot_swarm_orch.coordinator.right_of_way.ways import WayBook
-from robot_swarm_orch.coordinator.right_of_way.wish import Wish
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.types import incarnation_of, Reason
 
@@ -104,22 +104,22 @@ class Traffic:
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
         self._following_m = _FOLLOWING_S * robot.speed_mps
         self._units = units or Units(site)
-        self._survey = Survey(site, keeper, self._units)
+        self._survey = NextUnits(site, keeper, self._units)
         self._areas = Areas(site, keeper.owner)
-        self._by_hand = ByHand(site)
+        self._by_hand = ManualMode(site)
         self._devices = devices or Devices(site, 0, robot, coordinator, 0.0)
-        limits = self._limits = Limits(site, keeper, pauses or Pauses(), self._areas,
-                                       self._devices)
+        limits = self._limits = Restrictions(site, keeper, pauses or Pauses(), self._areas,
+                                             self._devices)
         self._advisor = Advisor(site, limits.open_neighbours, cost_s, admit, limits.barred_to)
         self._junction = self._units.junction
         self._wishes = {}
         self._claims = Claims(keeper, self._by_hand, self._wishes)
-        self._rings = Rings(keeper, self._by_hand, self._wishes, self._claims)
-        self._hindrances = Hindrances(site, keeper, self._survey, self._claims, self._rings,
-                                      self._areas, limits, self._advisor)
-        self.heirs = Heirs(site, keeper, self._wishes, self._claims, self._survey)
-        self.ways = WayBook(site, robot, self._units, self._survey, self._wishes)
-        self.queues, self.loads = Queues(self._wishes), StreetLoads(self._units, self.ways.edges)
+        self._rings = WaitCycles(keeper, self._by_hand, self._wishes, self._claims)
+        self._hindrances = GrantRule(site, keeper, self._survey, self._claims, self._rings,
+                                     self._areas, limits, self._advisor)
+        self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
+        self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
+        self.queues, self.loads = Queues(self._wishes), Congestion(self._units, self.ways.edges)
         self._push_s = 0.0
         self._told = []
         self._since_s = None
@@ -136,7 +136,7 @@ class Traffic:
         """Note the newest AUTOMATIC report of a robot's present incarnation."""
         wish = self._wishes.get(number)
         if wish is None:
-            wish = self._wishes[number] = Wish(number)
+            wish = self._wishes[number] = ReservationRequest(number)
         wish.hear(now_s, report, priority)
         self._advisor.hear(now_s, number, report.held)
         if number in self._by_hand.nodes and any(

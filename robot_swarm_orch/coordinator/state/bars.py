@@ -10,8 +10,7 @@ told of the very rules by which robots are chosen.
 from collections import Counter
 from typing import NamedTuple
 
-from robot_swarm_orch.orders import (
-    AT_WORK, BEHIND_OTHERS, CAN_TAKE, CHARGING, NO_ROBOT)
+from robot_swarm_orch.domain.orders import AT_WORK, BEHIND_OTHERS, CAN_TAKE, CHARGING, NO_ROBOT
 
 _TEXT_MAX = 256  # of the reason in a status
 

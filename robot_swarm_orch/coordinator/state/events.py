@@ -14,10 +14,10 @@ second: there they go by their number in the order of first enrolment.
 from dataclasses import dataclass
 from typing import Any, Tuple
 
-from robot_swarm_orch.codec import register
 from robot_swarm_orch.coordinator.state.legs import Leg
+from robot_swarm_orch.domain.action_parameters import PLAIN, Work
 from robot_swarm_orch.site.versions import Drawing
-from robot_swarm_orch.work import PLAIN, Work
+from robot_swarm_orch.util.codec import register
 
 Row = Tuple[int, int, Tuple[int, ...], Tuple[int, ...]]
 """(robot number, seq of its report, nodes kept, nodes granted in driving order)."""
@@ -435,7 +435,7 @@ class RobotsDrove:
 @dataclass(frozen=True, slots=True)
 class SiteProposed:
     """
-    A person's act: the fleet is to go over to another version of its site (`versions.py`).
+    A person's act: the fleet is to go over to another version of its site (`site_versions.py`).
 
     now: the version in force. coming: the one to come, hash: of its roadmap. gone: nodes that it
     has not. closing: ways (from, to) that it has not, but for those that lead out of such nodes.

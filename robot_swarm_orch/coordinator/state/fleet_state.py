@@ -12,21 +12,21 @@ batch. Positions, batteries and the like are not in the log: the leader knows th
 from hashlib import blake2b
 from itertools import islice
 
-from robot_swarm_orch.codec import pack, unpack
 from robot_swarm_orch.coordinator.state import (
-    alarms, bars, commands, events, order_acts, renaming, robot_acts, saga, versions)
+    alarms, bars, commands, events, order_acts, renaming, robot_events, saga, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
-from robot_swarm_orch.coordinator.state.ended import EndedOrders
+from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.order_book import OrderBook
+from robot_swarm_orch.coordinator.state.order_dependencies import Dependencies, tell_followers
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Change, Effects
+from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.coordinator.state.slots import Slots
-from robot_swarm_orch.coordinator.state.ties import tell_followers, Ties
-from robot_swarm_orch.coordinator.state.versions import Versions
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Counters
+from robot_swarm_orch.util.codec import pack, unpack
 
 DIGEST_EVERY = 256
 """Replicas compare their states after each entry whose index is a multiple of this."""
@@ -60,7 +60,7 @@ class FleetState(OrderBook):
         self.slots = Slots()
         self.pauses = Pauses()
         self.alarms = Alarms()
-        self.ties = Ties()
+        self.ties = Dependencies()
         self.versions = Versions()
         self.done = 0
         self.failed = 0
@@ -255,7 +255,7 @@ class FleetState(OrderBook):
         if len(plain) > 8:
             state.cancelled, slots, pauses, *more = plain[8:]
             ties, sites, raised = (*more, None, None, None)[:3]
-            state.ties = Ties.from_plain(() if ties is None else (ties,), state.live)
+            state.ties = Dependencies.from_plain(() if ties is None else (ties,), state.live)
             state.versions = Versions.from_plain(() if sites is None else (sites,))
             state.alarms = Alarms(*raised or ())
             state.slots = Slots.from_plain(slots, live)
@@ -277,20 +277,20 @@ def _compare(state, event, effects) -> str:
 
 
 _APPLY = {
-    events.SiteLaid: robot_acts.lay_site,
-    events.Enrolled: robot_acts.enrol,
-    events.Cleared: robot_acts.clear,
-    events.BootRegistered: robot_acts.register_boot,
-    events.AuthorityChanged: robot_acts.change_authority,
-    events.RobotLost: robot_acts.lose,
-    events.RobotFound: robot_acts.find,
+    events.SiteLaid: robot_events.lay_site,
+    events.Enrolled: robot_events.enrol,
+    events.Cleared: robot_events.clear,
+    events.BootRegistered: robot_events.register_boot,
+    events.AuthorityChanged: robot_events.change_authority,
+    events.RobotLost: robot_events.lose,
+    events.RobotFound: robot_events.find,
     events.OrderPlaced: order_acts.place,
     events.TaskAssigned: order_acts.assign,
     events.CommandSent: commands.send,
     events.CommandAcked: commands.answer,
     events.Settled: order_acts.settle,
-    events.WayBlocked: robot_acts.block,
-    events.WayUnblocked: robot_acts.unblock,
+    events.WayBlocked: robot_events.block,
+    events.WayUnblocked: robot_events.unblock,
     events.OrdersForgotten: order_acts.forget,
     events.StateDigest: _compare,
     events.OrderCancelled: order_acts.cancel,
@@ -306,17 +306,17 @@ _APPLY = {
     events.DeadlinesMissed: order_acts.miss_deadlines,
     events.SlotsLaid: order_acts.lay_slots,
     events.SlotSet: order_acts.set_slot,
-    events.PauseSet: robot_acts.pause,
-    events.DrainSet: robot_acts.drain,
-    events.ManualSet: robot_acts.take_over,
+    events.PauseSet: robot_events.pause,
+    events.DrainSet: robot_events.drain,
+    events.ManualSet: robot_events.take_over,
     events.AlarmRaised: alarms.begin,
     events.AlarmEnded: alarms.end,
     events.PanelsHeard: alarms.hear,
     events.Noted: lambda state, event, effects: '',
     events.RobotsDrove: lambda state, event, effects: '',
     events.PlacesRenamed: renaming.rename,
-    events.SiteProposed: versions.propose,
-    events.SiteTold: versions.tell,
-    events.SiteTaken: versions.take,
-    events.SiteOpened: versions.open_up,
+    events.SiteProposed: site_versions.propose,
+    events.SiteTold: site_versions.tell,
+    events.SiteTaken: site_versions.take,
+    events.SiteOpened: site_versions.open_up,
 }

@@ -21,7 +21,7 @@ ago: there may be a million of them, and no entry to come is about them.
 from io import BytesIO
 from itertools import chain, islice
 
-from robot_swarm_orch.codec import array_header, pack
+from robot_swarm_orch.util.codec import array_header, pack
 
 SLICE = 500
 """Orders that are packed in one go: they take some microseconds each."""

@@ -7,7 +7,7 @@ This is the safety core of the fleet. Every replica folds the same log into it, 
 integers and sorted order only: no clock, no float, no order of a set. Nothing here knows routes,
 distances or priorities; whatever the leader's policy proposes, a node is owned by one robot.
 
-The rules (docs/architecture.md, "How a robot may move"):
+The rules (docs/concepts/architecture.md, "How a robot may move"):
 
 - A row `(robot, seq, keep, grant)` speaks of the robot's report `seq`. A seq that is not above
   `last_seq` of the robot is old news and the row is skipped; so is one of another incarnation.
@@ -19,8 +19,9 @@ The rules (docs/architecture.md, "How a robot may move"):
   starts an incarnation that nobody has: the old boot is fenced.
 
 A node that is owned may have one *heir*, who gets it the moment that it is let go, and so may move
-up behind its owner (`edge/following.py`). Only the heir's own word ends that sooner: a row that
-does not keep the node, or declines; or a clearance that says that its body is not there.
+up behind its owner (`edge/reservation/moving_block.py`). Only the heir's own word ends that
+sooner: a row that does not keep the node, or declines; or a clearance that says that its body is
+not there.
 
 Blocked nodes belong to the robot whose body blocks them. They are never granted. Enrolling that
 robot on one of them, or clearing it again, frees the others.
@@ -33,8 +34,8 @@ say, so the leader sees to them (`traffic.py`).
 
 from hashlib import blake2b
 
-from robot_swarm_orch.codec import pack
 from robot_swarm_orch.types import first_seq, incarnation_of
+from robot_swarm_orch.util.codec import pack
 
 NOBODY = 0
 """The boot id of a robot that has no registered boot."""

@@ -10,9 +10,9 @@ has the fields of `types.Order`, such as `records.OrderRecord`.
 
 from typing import Tuple
 
-from robot_swarm_orch.codec import register
+from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.types import Leg, OrderKind
-from robot_swarm_orch.work import Work
+from robot_swarm_orch.util.codec import register
 
 register(40, grown=(1,))(Leg)
 register(66)(Work)

@@ -13,7 +13,7 @@ from typing import AbstractSet, Any, Dict, Iterator, Optional, Sequence, Set
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.loads import LoadPlace, LoadState
+from robot_swarm_orch.domain.loads import LoadPlace, LoadState
 from robot_swarm_orch.types import OrderKind
 
 _BY_STATE = {

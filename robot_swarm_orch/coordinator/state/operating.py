@@ -5,18 +5,18 @@
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.order_acts import unknown_words
-from robot_swarm_orch.site.parts import part_named, part_names
-from robot_swarm_orch.spelling import did_you_mean
+from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import (
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
     Pause, Settlement, SlotWord, Stranding, Takeover)
+from robot_swarm_orch.util.spelling import did_you_mean
 
 
 def event_of(act, site):
     """
-    Return (event, '') of an act (`acts.py`), or (None, why it can't be done).
+    Return (event, '') of an act (`domain/operator_commands.py`), or (None, why it can't be done).
 
-    Acts on the group of coordinators are not the fleet's (`group.py`).
+    Acts on the group of coordinators are not the fleet's (`coordinator/replication/group.py`).
     """
     why_not = _WHY_NOT.get(type(act), _nothing)(act, site)
     make = _EVENTS.get(type(act))

@@ -11,11 +11,11 @@ who may say what, and when.
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
+from robot_swarm_orch.coordinator.state.order_dependencies import hand_on
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
-from robot_swarm_orch.coordinator.state.ties import hand_on
-from robot_swarm_orch.loads import LoadState
+from robot_swarm_orch.domain.loads import LoadState
 from robot_swarm_orch.types import Leg, OrderKind
 
 

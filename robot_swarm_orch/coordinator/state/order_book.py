@@ -12,12 +12,12 @@ from itertools import count
 import re
 from typing import Optional
 
-from robot_swarm_orch.coordinator.state import saga, ties
+from robot_swarm_orch.coordinator.state import order_dependencies, saga
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.load_places import note_step
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
-from robot_swarm_orch.orders import COMES_AFTER
+from robot_swarm_orch.domain.orders import COMES_AFTER
 from robot_swarm_orch.types import OrderKind, OrderStatus
 
 ATTEMPTS = 5
@@ -56,7 +56,7 @@ class OrderBook:
         """Let a new order wait for a robot."""
         self.live[order.order_id] = order
         self.waiting[order.order_id] = None
-        ties.begin(self, order)
+        order_dependencies.begin(self, order)
         effects.marks.append(('accepted', order.order_id))
         self.touch(order, effects)
 

@@ -4,9 +4,10 @@
 The forms that an order takes in a coordinator, side by side: handed in, in the log, in the state.
 
 A new field of `types.Order` goes through all three. Outside there are its message
-(`nodes/messages/order_wire.py`), what HTTP takes and tells (`gateway/given.py`, `told.py`), and
-the options of `swarm order` (`nodes/client/order_verbs.py`). test/nodes/test_order_forms.py takes
-an order through each of them, and names the one that forgets a field.
+(`nodes/messages/order_wire.py`), what HTTP takes and tells (`gateway/schemas/given.py`,
+`gateway/schemas/told.py`), and the options of `swarm order` (`cli/verbs/order_verbs.py`).
+test/nodes/test_order_forms.py takes an order through each of them, and names the one that forgets
+a field.
 """
 
 from robot_swarm_orch.coordinator.state.events import OrderPlaced

@@ -5,12 +5,12 @@
 from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Tuple, Union
 
-from robot_swarm_orch.codec import register
 from robot_swarm_orch.coordinator.state.legs import leg_under_way
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.loads import LoadPlace
+from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
+from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
-from robot_swarm_orch.work import Parameters, PLAIN, Work
+from robot_swarm_orch.util.codec import register
 
 
 _WORKS = (CommandKind.INSPECT, CommandKind.ACT, CommandKind.REPEATABLE_ACT)
@@ -167,7 +167,7 @@ class OrderRecord:
         return '', leg.work.drop_parameters if is_drop else ()
 
     def short(self) -> tuple:
-        """Return what is kept of it long after its end; see `ended.py`."""
+        """Return what is kept of it long after its end; see `ended_orders.py`."""
         reason = '' if self.state == State.DONE else self.reason or self.why
         return (self.content, int(self.kind), int(self.state), self.index, self.changed_ms,
                 self.robot, reason, self.is_late)

@@ -1,10 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The saga's transition table as a Mermaid state diagram, for `docs/orders.md`.
+The saga's transition table as a Mermaid state diagram, for `docs/reference/orders.md`.
 
-`python -m robot_swarm_orch.coordinator.state.saga_diagram docs/orders.md` writes it into that
-page.
+`python -m robot_swarm_orch.coordinator.state.saga_diagram docs/reference/orders.md` writes it into
+that page.
 """
 
 from pathlib import Path

@@ -18,7 +18,7 @@ the way to a charger or parking place, or there.
 """
 
 from robot_swarm_orch.coordinator.state.saga import SETTING_DOWN, State
-from robot_swarm_orch.orders import HOLDS
+from robot_swarm_orch.domain.orders import HOLDS
 from robot_swarm_orch.types import OrderKind
 
 _ON_THE_WAY = frozenset((

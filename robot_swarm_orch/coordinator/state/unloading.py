@@ -13,11 +13,11 @@ so every release folds them alike.
 
 from typing import Callable
 
-from robot_swarm_orch.acts import Unloading
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import bars, events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.operator_commands import Unloading
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
 

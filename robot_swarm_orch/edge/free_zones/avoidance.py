@@ -29,9 +29,9 @@ from zlib import crc32
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.edge.free_zones.free_gate import Gate
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, Neighbours
-from robot_swarm_orch.edge.kinematics import stoppable_speed_mps
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 # Progress is judged over about this long [s]; less than this share of what was wanted is stuck.

@@ -21,11 +21,11 @@ from typing import Optional
 import numpy as np
 
 from robot_swarm_orch.config import LAPSE_S, RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import stop_distance_m, wrap_rad
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider, toward
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, RADIUS, SPEED, X, Y
-from robot_swarm_orch.edge.kinematics import stop_distance_m, wrap_rad
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, STANDSTILL
 
 # This part of the error bound counts as arrived.

@@ -73,7 +73,7 @@ class Gate:
         Work by the limits in `config`, which are those of the fleet too.
 
         The first gate of a process takes long: it brings in Numba, and where the disk has no
-        compiled code yet, compiles (`compiled.py`). So gates are made before robots drive.
+        compiled code yet, compiles (`util/compiled.py`). So gates are made before robots drive.
         """
         from robot_swarm_orch.edge.free_zones import free_ways
         self.config = config

@@ -7,7 +7,7 @@ The arithmetic of the gate of free zones: own ways to standstill, and where neig
 it could matter before the robot stands, and each way only until it meets one. A word is one
 column of `neighbours.Neighbours.table`: x, y, cos, sin, speed, yaw rate, radius, born, rest.
 
-All is machine code where Numba is installed (`compiled.py`). Bringing that in takes long, so
+All is machine code where Numba is installed (`util/compiled.py`). Bringing that in takes long, so
 `free_gate.Gate` imports this module when one is made. Nothing here is taken from other files:
 compiled code that lies on disk is made anew when this file has changed, not when another has.
 """
@@ -16,7 +16,7 @@ from math import ceil, copysign, cos, sin
 
 import numpy as np
 
-from robot_swarm_orch.compiled import compiled, IS_COMPILED
+from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
 
 # What `passing` takes of a `RobotConfig`, in this order.
 LIMITS = ('speed_mps', 'acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2',

@@ -15,14 +15,14 @@ A half-plane is (nx, ny, c): it permits v with n . v >= c; n is a unit vector. V
 m and m/s, in one common frame. A word is one column of `neighbours.Neighbours.table`: x, y, cos,
 sin, speed, yaw rate, radius, born, rest.
 
-All is machine code where Numba is installed (`compiled.py`). Bringing that in takes long, so
+All is machine code where Numba is installed (`util/compiled.py`). Bringing that in takes long, so
 `avoidance.Avoider` imports this module when one is made. Nothing here is taken from other files:
 compiled code that lies on disk is made anew when this file has changed, not when another has.
 """
 
 from math import cos, sin, sqrt
 
-from robot_swarm_orch.compiled import compiled
+from robot_swarm_orch.util.compiled import compiled
 
 # A neighbour is thought to drive on as it said for at most this long [s].
 _DRIVES_ON_S = 1.0

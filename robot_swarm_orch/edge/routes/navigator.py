@@ -3,20 +3,20 @@
 """
 One robot's route, by what its leader tells of the others: how full streets are, and who comes.
 
-Where the leader tells the ways of all, the robot looks ahead (`look_ahead.py`) when it sets out,
-and again each time that it has got somewhat nearer to its goal. So while it drives it changes its
-mind a finite number of times: by the clock, it could put off a meeting for ever by driving round a
-block. What it has been given already stays part of its way.
+Where the leader tells the ways of all, the robot looks ahead (`routing/look_ahead.py`) when it
+sets out, and again each time that it has got somewhat nearer to its goal. So while it drives it
+changes its mind a finite number of times: by the clock, it could put off a meeting for ever by
+driving round a block. What it has been given already stays part of its way.
 """
 
 from bisect import bisect_left
 from math import inf
 from typing import Collection, Mapping, Optional, Sequence, Tuple
 
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.kinematics import speeding_up_s
-from robot_swarm_orch.edge.routes.look_ahead import Outlook, Table
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.domain.kinematics import speeding_up_s
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.look_ahead import Outlook, Table
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import FleetView, Nodes, Odometry, Ways
 
 InTheWay = Tuple[Mapping[int, float], Collection[Tuple[int, int]]]

@@ -12,11 +12,11 @@ from collections import deque
 from typing import Callable, Collection, FrozenSet, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.floor_news import Notebook, PERSON
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.roadmap import Edge, Roadmap
 from robot_swarm_orch.edge.safety import BLIND
+from robot_swarm_orch.edge.track.roadmap import Edge, Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.obstacle_reports import OwnObstacles, PERSON
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Odometry, Reason, Safety
 
@@ -42,7 +42,7 @@ _TRAP_MAX = 30
 class Obstacles:
     """What one robot knows to lie in the way."""
 
-    def __init__(self, robot: str, config: RobotConfig, peers: PeerTable, notes: Notebook):
+    def __init__(self, robot: str, config: RobotConfig, peers: PeerTable, notes: OwnObstacles):
         """Know of nothing; `notes` is what this robot and others have seen on the floor."""
         self.edges: FrozenSet[Tuple[int, int]] = frozenset()
         """Ways that are barred, each in both directions."""

@@ -12,13 +12,13 @@ from random import Random
 from typing import Container, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.edge.base import Track
-from robot_swarm_orch.edge.floor_news import Board, Notebook
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.advice import Advice
 from robot_swarm_orch.edge.routes.navigator import Navigator
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
-from robot_swarm_orch.edge.routes.planning import Planner
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard, OwnObstacles
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import FleetView, Odometry, Reason, Safety
 
 # What driving into a node costs while somebody stands in it, and while people have blocked it [s].
@@ -36,14 +36,15 @@ class WayFinder:
     """Leads the track of one robot."""
 
     def __init__(self, robot: str, config: RobotConfig, planner: Planner, peers: PeerTable,
-                 rng: Random, notes: Optional[Notebook] = None):
+                 rng: Random, notes: Optional[OwnObstacles] = None):
         """
         Know of nothing that is blocked; `rng` spreads the patience of robots that wait.
 
         notes: what this robot and others have seen on the floor; None: nothing.
         """
         self.advice = Advice()
-        self.obstacles = Obstacles(robot, config, peers, notes or Notebook(robot, Board()))
+        self.obstacles = Obstacles(robot, config, peers, notes
+                                   or OwnObstacles(robot, ObstacleBoard()))
         self.no_way = False
         self._robot, self._config = robot, config
         self._navigator, self._peers, self._rng = Navigator(robot, planner), peers, rng

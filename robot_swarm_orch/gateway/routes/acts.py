@@ -11,19 +11,19 @@ import re
 from typing import Annotated
 
 from fastapi import Body, FastAPI, Path, Request
-from robot_swarm_orch.acts import (
+from robot_swarm_orch.client.port import ListOrders, NoConsensus
+from robot_swarm_orch.domain.operator_commands import (
     Blockage, Clearance, Drain, Enrolment, Pause, Settlement, SlotWord, Stranding, Takeover,
     Unloading)
-from robot_swarm_orch.client.port import ListOrders, NoConsensus
-from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
-from robot_swarm_orch.gateway.given import (
-    GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays, NAME, ROBOT_ID)
+from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.gateway.told import (
+from robot_swarm_orch.gateway.schemas.given import (
+    GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays, NAME, ROBOT_ID)
+from robot_swarm_orch.gateway.schemas.told import (
     ENDED, tell_last_place, tell_pose, ToldAct, ToldConfirmation)
-from robot_swarm_orch.orders import OrderState
+from robot_swarm_orch.gateway.settings import ROLES
 
 Robot = Annotated[str, Path(pattern=ROBOT_ID, description='id of the robot', examples=['r001'])]
 Area = Annotated[str, Path(

@@ -5,11 +5,11 @@
 from typing import Any
 
 from fastapi import Body, FastAPI, Request
-from robot_swarm_orch.gateway.door.gate import Gate, needs
-from robot_swarm_orch.gateway.given import GivenAlarm, GivenAlarmEnd
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.routes.acts import operate
+from robot_swarm_orch.gateway.schemas.given import GivenAlarm, GivenAlarmEnd
+from robot_swarm_orch.gateway.schemas.told import ToldAct
 from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.gateway.told import ToldAct
 from robot_swarm_orch.types import Alarm, AlarmEnd
 
 _OPERATOR, _ADMIN = ROLES[1:]

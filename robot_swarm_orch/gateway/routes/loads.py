@@ -12,17 +12,17 @@ from typing import Annotated, Callable, Dict, List, Optional
 
 from fastapi import FastAPI, Path, Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.acts import SlotWord
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
-from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
-from robot_swarm_orch.gateway.given import GivenSlots, GivenStock, NAME
+from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.operator_commands import SlotWord
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.told import answer, tell_places, ToldPlaces
-from robot_swarm_orch.gateway.told_loads import (
+from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
+from robot_swarm_orch.gateway.schemas.load_responses import (
     tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldSlots)
-from robot_swarm_orch.loads import LoadSearch
-from robot_swarm_orch.spelling import composed, did_you_mean
+from robot_swarm_orch.gateway.schemas.told import answer, tell_places, ToldPlaces
+from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 SHELF_S = 1.0
 _AT_ONCE = 50  # acts that wait for their commit together

@@ -9,26 +9,26 @@ from typing import Annotated, Optional
 from fastapi import FastAPI, Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort
-from robot_swarm_orch.gateway.door.gate import needs
-from robot_swarm_orch.gateway.film import Film
-from robot_swarm_orch.gateway.floor import tell_site
-from robot_swarm_orch.gateway.heat import Heat
+from robot_swarm_orch.gateway.fleet_history import recall
+from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.recall import recall
-from robot_swarm_orch.gateway.sheet import Sheet
-from robot_swarm_orch.gateway.told import (
+from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldCaller, ToldHeat, ToldMoment, ToldWait)
+from robot_swarm_orch.gateway.site_map import tell_site
+from robot_swarm_orch.gateway.static_content import StaticContent
+from robot_swarm_orch.gateway.wait_heatmap import Heatmap
 from robot_swarm_orch.site import Site
 
 # So much of the past is told at once [s]: a few hundred frames.
 PIECE_MAX_S = 60.0
 
 
-def add_map_routes(app: FastAPI, site: Site, film: Film, heat: Heat, port: FleetPort,
+def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap, port: FleetPort,
                    is_demo: bool = False) -> None:
     """Add the routes to an application."""
-    plan = Sheet.of(json.dumps(tell_site(site), separators=(',', ':')).encode(),
-                    'application/json')
+    plan = StaticContent.of(json.dumps(tell_site(site), separators=(',', ':')).encode(),
+                            'application/json')
 
     @app.get('/me', tags=['sights'], response_model=ToldCaller, openapi_extra=needs('viewer'))
     async def get_me(request: Request) -> Response:

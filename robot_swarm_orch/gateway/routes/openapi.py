@@ -9,10 +9,10 @@ import json
 from fastapi import FastAPI, Request
 from fastapi.openapi.utils import get_openapi
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse
-from robot_swarm_orch.gateway.door.gate import ANYBODY, needs
-from robot_swarm_orch.gateway.door.shield import STOP_PATH, VERSION
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
+from robot_swarm_orch.gateway.middleware.shield import STOP_PATH, VERSION
 from robot_swarm_orch.gateway.problems import KINDS, MEDIA_TYPE
-from robot_swarm_orch.gateway.told import Problem
+from robot_swarm_orch.gateway.schemas.told import Problem
 
 TITLE = 'robot_swarm_orch gateway'
 _ABOUT = """\

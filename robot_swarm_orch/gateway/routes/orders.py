@@ -6,22 +6,22 @@ from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, FastAPI, Header, Path, Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.acts import Amendment, Cancellation
 from robot_swarm_orch.client.port import GetLog, GetOrder
-from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
-from robot_swarm_orch.gateway.given import (
-    ANY_ORDER_ID, GivenChange, Moment, NAME, ORDER_ID, ROBOT_ID)
-from robot_swarm_orch.gateway.given_orders import GivenOrders, OneOrMany
-from robot_swarm_orch.gateway.hand_in import (
-    check_order, hand_in_many, judge, places_for, what_changes)
+from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
+from robot_swarm_orch.domain.orders import OrderSearch, OrderState
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
+from robot_swarm_orch.gateway.order_submission import (
+    check_order, hand_in_many, judge, places_for, what_changes)
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.told import answer, STATES, ToldAct, ToldStatus
-from robot_swarm_orch.gateway.told_orders import (
+from robot_swarm_orch.gateway.schemas.given import (
+    ANY_ORDER_ID, GivenChange, Moment, NAME, ORDER_ID, ROBOT_ID)
+from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders, OneOrMany
+from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
-from robot_swarm_orch.orders import OrderSearch, OrderState
-from robot_swarm_orch.spelling import composed, did_you_mean
+from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldAct, ToldStatus
+from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
                               examples=['wms-4711'])]

@@ -11,12 +11,12 @@ from fastapi import FastAPI, Query
 from fastapi.responses import Response
 from pydantic import BaseModel, BeforeValidator, create_model, Field
 from robot_swarm_orch.client.port import FleetPort, GetReport
-from robot_swarm_orch.figures import (
+from robot_swarm_orch.domain.report_fields import (
     bounds, GROUPS, PERIODS, Report, SPANS_MAX, told, WORDS)
-from robot_swarm_orch.gateway.door.gate import needs
-from robot_swarm_orch.gateway.given import Moment
+from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.told import answer
+from robot_swarm_orch.gateway.schemas.given import Moment
+from robot_swarm_orch.gateway.schemas.told import answer
 
 _ZONE = r'^[A-Za-z][A-Za-z0-9_+/-]{0,63}$'
 

@@ -6,11 +6,11 @@ from typing import Annotated, Optional
 
 from fastapi import FastAPI, Path, Query
 from robot_swarm_orch.client.port import GetLog
-from robot_swarm_orch.gateway.door.gate import ANYBODY, Gate, needs
-from robot_swarm_orch.gateway.given import ANY_ORDER_ID, ROBOT_ID
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY, Gate, needs
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.told import (
+from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, ROBOT_ID
+from robot_swarm_orch.gateway.schemas.told import (
     answer, tell_fleet, tell_log, tell_robot, ToldFleet, ToldHealth, ToldLog, ToldRobot,
     ToldRobots, ToldWhy)
 

@@ -9,11 +9,11 @@ from fastapi import FastAPI
 from fastapi.responses import Response
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.simulation import NOT_SIMULATED
-from robot_swarm_orch.gateway.door.gate import Gate, needs
-from robot_swarm_orch.gateway.given import Given
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.schemas.given import Given
+from robot_swarm_orch.gateway.schemas.told import answer, moment
 from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.gateway.told import answer, moment
 from robot_swarm_orch.simtime.state import ClockState, Command, SPEED_MAX, SPEED_MIN
 
 PATH = '/simulation'

@@ -7,17 +7,17 @@ from typing import Callable, List, Optional
 from fastapi import FastAPI, Request
 from fastapi.responses import Response
 from pydantic import BaseModel, Field
-from robot_swarm_orch.acts import SiteChange
-from robot_swarm_orch.gateway.door.gate import Gate, needs, what_of
-from robot_swarm_orch.gateway.given import GivenSite
+from robot_swarm_orch.domain.operator_commands import SiteChange
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.problems import of_reason
-from robot_swarm_orch.gateway.studio import Refused, Studio
-from robot_swarm_orch.gateway.told import answer, moment, ToldAct
+from robot_swarm_orch.gateway.schemas.given import GivenSite
+from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
+from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
-from robot_swarm_orch.site_worker import plan_question
+from robot_swarm_orch.site.worker_protocol import plan_question
 from starlette.concurrency import run_in_threadpool
 
 
@@ -56,14 +56,14 @@ class ToldPlan(BaseModel):
 
 def add_site_routes(app: FastAPI, gate: Gate, site: Site,
                     heard: Callable[[], Optional[SiteWord]],
-                    studio: Optional[Studio] = None) -> None:
+                    studio: Optional[SiteWorkers] = None) -> None:
     """
     Add the routes to an application.
 
     heard() returns the leader's newest word on the site. Until there is one, the gateway's own
     counts. Site files are parsed by the studio's worker process, never in the gateway.
     """
-    workers = studio or Studio()
+    workers = studio or SiteWorkers()
 
     def word() -> SiteWord:
         return heard() or SiteWord(0, site.hash, first_drawing(site))

@@ -13,15 +13,15 @@ from typing import Annotated, Iterable, List, Optional
 
 from fastapi import Body, FastAPI, Request
 from robot_swarm_orch.client.simulation import is_paused, PAUSED
-from robot_swarm_orch.gateway.door.gate import Gate, needs
-from robot_swarm_orch.gateway.door.shield import STOP_PATH
-from robot_swarm_orch.gateway.door.strict_json import BadJson, parse
-from robot_swarm_orch.gateway.given import GivenStop, ROBOT_ID
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.shield import STOP_PATH
+from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.gateway.told import (
+from robot_swarm_orch.gateway.schemas.given import GivenStop, ROBOT_ID
+from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
+from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.stops.overview import affecting, HeldStop, summary
 from robot_swarm_orch.stops.stop_set import is_fleet_id
 from robot_swarm_orch.types import EmergencyStop

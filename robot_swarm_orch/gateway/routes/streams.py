@@ -15,14 +15,14 @@ from typing import Annotated, Optional
 from fastapi import FastAPI, Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
 from robot_swarm_orch.client.simulation import is_paused
-from robot_swarm_orch.gateway.door.gate import BEARER_PROTOCOL, Gate, needs, protocols
-from robot_swarm_orch.gateway.door.shield import refuse
 from robot_swarm_orch.gateway.events import Hub, Reader
-from robot_swarm_orch.gateway.film import Film
-from robot_swarm_orch.gateway.given import EVENT_ID
+from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, needs, protocols
+from robot_swarm_orch.gateway.middleware.shield import refuse
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
-from robot_swarm_orch.gateway.told import tell_fleet, tell_robot
+from robot_swarm_orch.gateway.schemas.given import EVENT_ID
+from robot_swarm_orch.gateway.schemas.told import tell_fleet, tell_robot
 from starlette.websockets import WebSocketDisconnect
 
 KEEP_ALIVE_S = 15.0
@@ -31,7 +31,7 @@ PROTOCOL = 'swarm.v1'
 TOO_SLOW, EXPIRED, CLOSING, ONLY_LISTENS = 4008, 4001, 1001, 1003
 
 
-def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: Film) -> None:
+def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProducer) -> None:
     """Add the routes to an application."""
     @app.get(EVENTS_PATH, tags=['streams'], response_class=StreamingResponse,
              responses={200: {'description': 'Server-sent events: order, leader, gap',

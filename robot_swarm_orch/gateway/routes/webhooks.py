@@ -4,12 +4,12 @@
 
 from fastapi import FastAPI
 from fastapi.responses import Response
-from robot_swarm_orch.gateway.door.gate import needs
-from robot_swarm_orch.gateway.told import answer, ToldWebhook, ToldWebhooks
-from robot_swarm_orch.gateway.webhooks.couriers import Couriers
+from robot_swarm_orch.gateway.middleware.gate import needs
+from robot_swarm_orch.gateway.schemas.told import answer, ToldWebhook, ToldWebhooks
+from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 
 
-def add_webhook_routes(app: FastAPI, couriers: Couriers) -> None:
+def add_webhook_routes(app: FastAPI, couriers: Deliveries) -> None:
     """Add the route to an application."""
     @app.get('/webhooks', tags=['sights'], response_model=ToldWebhooks,
              openapi_extra=needs('viewer'))

@@ -7,8 +7,8 @@ from math import inf
 from random import Random
 from typing import Deque, Optional, Sequence
 
-from robot_swarm_orch.client.repeating import pause_s
-from robot_swarm_orch.gateway.webhooks.letters import Letter
+from robot_swarm_orch.client.retries import pause_s
+from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 
 AGAIN_S, AGAIN_MAX_S = 1.0, 300.0
 """The first wait after a failure, and the longest; drawn at random from 0 up to it."""
@@ -24,12 +24,12 @@ class Backlog:
 
     def __init__(self, after: int, rng: Random, last_id: str = ''):
         """Begin behind an entry of the log; last_id: see `last_id`."""
-        self.read_upto, self._last = after, Letter(after + 1, last_id, b'')
+        self.read_upto, self._last = after, EventMessage(after + 1, last_id, b'')
         self.trouble, self.tries, self.due_s = '', 0, -inf
-        self._letters: Deque[Letter] = deque()
+        self._letters: Deque[EventMessage] = deque()
         self._rng = rng
 
-    def add(self, letters: Sequence[Letter], upto: int) -> None:
+    def add(self, letters: Sequence[EventMessage], upto: int) -> None:
         """Take in the letters of a page of the log, which ends with the entry `upto`."""
         ids = [letter.id for letter in letters]
         self._letters += letters[ids.index(self._last.id) + 1:] if (
@@ -37,7 +37,7 @@ class Backlog:
         self.read_upto = upto
 
     @property
-    def next(self) -> Optional[Letter]:
+    def next(self) -> Optional[EventMessage]:
         """Return the letter whose turn it is, None if there is none."""
         return self._letters[0] if self._letters else None
 

@@ -15,12 +15,12 @@ from typing import Any, Callable, Dict, List, Union
 
 from pydantic import ValidationError
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
-from robot_swarm_orch.gateway.given_orders import GivenOrder
-from robot_swarm_orch.gateway.hand_in import check_order, judge
+from robot_swarm_orch.gateway.order_submission import check_order, judge
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
+from robot_swarm_orch.gateway.schemas.told import moment
 from robot_swarm_orch.gateway.supervision import Trouble
-from robot_swarm_orch.gateway.told import moment
-from robot_swarm_orch.gateway.webhooks.letters import Letter
+from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Message, Source, Untaken
 
@@ -84,7 +84,7 @@ class Intake:
         await message.let_go()
         self._count('gateway_broker_orders')
 
-    async def _hand_in(self, body: bytes) -> List[Letter]:
+    async def _hand_in(self, body: bytes) -> List[EventMessage]:
         """Hand in what a message holds; return what is to be said of the orders refused."""
         try:
             if len(body) > _BODY_MAX:
@@ -97,7 +97,7 @@ class Intake:
             return [self._refusal(body, '', f'it is no order: {error}')]
         return [refusal for one in many for refusal in await self._hand_in_one(one)]
 
-    async def _hand_in_one(self, given: Any) -> List[Letter]:
+    async def _hand_in_one(self, given: Any) -> List[EventMessage]:
         name = str(given.get('order_id', '')) if isinstance(given, dict) else ''
         try:
             asked = GivenOrder.model_validate(given)
@@ -120,11 +120,11 @@ class Intake:
             return [self._refusal(b'', name, problem.detail)]
         return []
 
-    def _refusal(self, what: bytes, order_id: str, why: str) -> Letter:
+    def _refusal(self, what: bytes, order_id: str, why: str) -> EventMessage:
         """Return the letter that says why an order was not taken."""
         data: Dict[str, Union[str, None]] = {'order_id': order_id, 'state': 'refused',
                                              'reason': why}
         body = json.dumps({'type': REFUSED, 'timestamp': moment(self._port.time_s()),
                            'data': data}, separators=(',', ':')).encode()
-        return Letter(0, f'refused-{blake2b(what + body, digest_size=8).hexdigest()}', body,
-                      REFUSED)
+        return EventMessage(0, f'refused-{blake2b(what + body, digest_size=8).hexdigest()}', body,
+                            REFUSED)

@@ -10,10 +10,10 @@ from typing import Collection, Dict, List, NamedTuple, Optional
 from robot_swarm_orch.client.port import FleetPort, GetLog, GetOrder, LogPage
 from robot_swarm_orch.client.replica_reads import (
     EventLogUnavailable, from_any_replica, is_pending)
-from robot_swarm_orch.gateway.told_orders import status_of, with_order_terms
-from robot_swarm_orch.gateway.webhooks.letters import (
-    changes_in, Letter, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
-from robot_swarm_orch.orders import OrderStatus
+from robot_swarm_orch.domain.orders import OrderStatus
+from robot_swarm_orch.gateway.schemas.order_responses import status_of, with_order_terms
+from robot_swarm_orch.gateway.webhooks.event_messages import (
+    changes_in, EventMessage, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
 from robot_swarm_orch.types import FleetView, Report
 
 LINES, PAGE_EVERY_S = 100, 0.2
@@ -30,7 +30,7 @@ _LEADER_S = 0.5
 class Read(NamedTuple):
     """Letters of a page of the log, its last entry, and whether no more was known of then."""
 
-    letters: List[Letter]
+    letters: List[EventMessage]
     upto: int
     is_end: bool
 
@@ -114,7 +114,7 @@ class LogReader:
             raise EventLogUnavailable(f"entries {first} to {last} are missing in the leader's "
                                       'event log; waiting for a follower that has them')
 
-    async def _letters(self, page: LogPage, wanted: Collection[str]) -> List[Letter]:
+    async def _letters(self, page: LogPage, wanted: Collection[str]) -> List[EventMessage]:
         changes = [change for change in changes_in(page) if type_of(change[1]) in wanted]
         logged = statuses_in(page)
         names = list(dict.fromkeys(order_id for order_id, event in changes

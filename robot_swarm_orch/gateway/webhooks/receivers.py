@@ -11,10 +11,10 @@ from typing import Any, FrozenSet, Mapping, Tuple
 from urllib.parse import urlsplit
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.told import STATES
-from robot_swarm_orch.secret_files import is_private
-from robot_swarm_orch.spelling import did_you_mean
-from robot_swarm_orch.yaml_files import read_yaml
+from robot_swarm_orch.gateway.schemas.told import STATES
+from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.util.spelling import did_you_mean
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 EVENTS = tuple(f'order.{state}' for state in STATES if state not in ('unknown', 'refused'))
 """Types of events that a receiver may choose from; a `gap` is told to all."""

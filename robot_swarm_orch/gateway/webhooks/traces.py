@@ -11,7 +11,7 @@ from hashlib import blake2b
 import re
 from typing import Any, Dict, List, Sequence, Tuple
 
-from robot_swarm_orch.orders import Order, OrderEvent, OrderState
+from robot_swarm_orch.domain.orders import Order, OrderEvent, OrderState
 
 SCOPE = 'robot_swarm_orch'
 ALWAYS_PRIORITY = 200

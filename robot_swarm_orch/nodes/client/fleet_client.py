@@ -29,9 +29,9 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Traffic
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.nodes.process.sealing import guard_of_user
+from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
 from robot_swarm_orch.types import FleetView
 
 _LOOK_EVERY_S = 0.02

@@ -14,27 +14,27 @@ from types import SimpleNamespace
 from typing import Callable, Iterable, Optional
 
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
-from robot_swarm_orch.client.reign import Reign
+from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
-from robot_swarm_orch.nodes.messages.report_glance import head
+from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id, seconds_of
 from robot_swarm_orch.nodes.process.clock import SteadyClock
-from robot_swarm_orch.nodes.process.ends import Inbox, Outlet, Traffic
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
 from robot_swarm_orch.nodes.process.stop_topics import received_states
+from robot_swarm_orch.security.rejections import why_robot_is_rejected
 from robot_swarm_orch.site.versions import site_of
 from robot_swarm_orch.stops.overview import StopOverview
-from robot_swarm_orch.trust.rejections import why_robot_is_rejected
 from robot_swarm_orch.types import Order, OrderKind
+from robot_swarm_orch.util.metrics import Metrics
 
 _LOOK_EVERY_S = 0.02
 _ASK_EVERY_S = 0.5
@@ -78,7 +78,7 @@ class Lookout:
         self._processes, self._leaders, self._logs = {}, [], set()
         self._alive, self._voters = set(), set()
         self._view = self._lease = None
-        self._reign, self._stops = Reign(), StopOverview()
+        self._reign, self._stops = CurrentLeader(), StopOverview()
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
         self._orders_out, self._guard = None, guard

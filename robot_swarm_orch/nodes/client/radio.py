@@ -17,20 +17,20 @@ from robot_swarm_orch.client.port import (
     GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
     OrdersPage)
 from robot_swarm_orch.client.simulation import is_paused
+from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.orders import OrderSearch
+from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.figures import Report, Row, SUMS
-from robot_swarm_orch.loads import LoadSearch
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.explainer import Explainer
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.client.report_feed import ReportFeed
+from robot_swarm_orch.nodes.client.wait_reasons import Explainer
 from robot_swarm_orch.nodes.messages.simulation_wire import write_control
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.pulse import Bell, Ears
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
-from robot_swarm_orch.orders import OrderSearch
+from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
 from robot_swarm_orch.simtime.state import Control
 
 # Words that nobody could say are given up: what waits here is said again anyway.
@@ -89,12 +89,12 @@ class Radio:
         self._lease_from = self._view_from = None  # (group, term, leader) of the newest of each
         self._explainer = Explainer(
             lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard, clock=self._clock))
-        self._queue, self._bell, self._is_rung = deque(), Bell(context), False
+        self._queue, self._bell, self._is_rung = deque(), Wakeup(context), False
         self._stops = deque(maxlen=QUEUE_MAX)
         self._desk: Optional[Desk] = None
         self._loop: Optional[asyncio.AbstractEventLoop] = None
         self.active = False
-        self.ears = Ears(context, (
+        self.ears = WaitSet(context, (
             self._statuses_in, self._views_in, *self._stop_states.inboxes,
             *(self._news_in,) * wants_news), callers=callers, bell=self._bell)
 

@@ -10,7 +10,7 @@ from rclpy.node import Node
 from robot_swarm_orch.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.report_glance import head
+from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints

@@ -9,11 +9,11 @@ committed in time, the answer says so: a client calls again with the same order_
 harm.
 """
 
+from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.msg import TaskOrder, TaskStatus
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import told
 from robot_swarm_orch.nodes.process.services import CallInbox
-from robot_swarm_orch.refusals import coded, Refusal
 from robot_swarm_orch.srv import Operate, SubmitOrder
 from robot_swarm_orch.types import OrderState
 

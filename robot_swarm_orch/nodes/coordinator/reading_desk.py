@@ -21,16 +21,15 @@ from robot_swarm_orch.client.replica_reads import (
     ANY_REPLICA, COMPLETE, incomplete, is_incomplete, unmark)
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
-from robot_swarm_orch.coordinator.event_log.named_orders import (
-    facts_of, filter_of, page_of)
+from robot_swarm_orch.coordinator.event_log.order_search import facts_of, filter_of, page_of
 from robot_swarm_orch.coordinator.event_log.wording import pending_line
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
-from robot_swarm_orch.nodes.coordinator.group_desk import look_group
+from robot_swarm_orch.domain.orders import OrderSearch, OrderState
+from robot_swarm_orch.nodes.coordinator.order_group_service import look_group
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.services import CallInbox
-from robot_swarm_orch.orders import OrderSearch, OrderState
 from robot_swarm_orch.srv import FindOrders, GetLog, GetOrder, ListOrders
 
 PATIENCE_S = 5.0

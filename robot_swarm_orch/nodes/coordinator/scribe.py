@@ -8,8 +8,8 @@ few times a second, many at once, and answers who reads. While the disk refuses 
 tries again; what does not fit into the notebook meanwhile is a gap in the event log. Nothing here
 ever holds the replica up.
 
-From what was written it sums up each hour for reports (`event_log/hours.py`), which fails for
-itself.
+From what was written it sums up each hour for reports (`coordinator/event_log/report_store.py`),
+which fails for itself.
 """
 
 from collections import deque
@@ -21,9 +21,9 @@ import time
 from robot_swarm_orch.coordinator.event_log.backfill import StateNote
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused, NAME, set_aside
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
-from robot_swarm_orch.coordinator.event_log.hour_fold import Places
-from robot_swarm_orch.coordinator.event_log.hours import HoursWriter, NAME as HOURS
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
+from robot_swarm_orch.coordinator.event_log.report_store import NAME as HOURS, ReportWriter
 
 WRITE_PERIOD_S = 0.25
 RETRY_S = 5.0
@@ -141,7 +141,7 @@ class Scribe:
             return
         try:
             if self._hours is None:
-                self._hours = HoursWriter(self._sums_path, self._places)
+                self._hours = ReportWriter(self._sums_path, self._places)
             self._sum_s = now_s + SUM_PERIOD_S * (not self._hours.follow(self._chronicle))
             self.sums_trouble = ''
         except Exception as error:

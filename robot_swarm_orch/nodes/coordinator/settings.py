@@ -19,7 +19,7 @@ class CoordinatorParams:
         86_400.0, 'how long the event log beside the log keeps what happened, in time that the '
         'fleet was led [s]', 60.0, 1e8)
     chronicle_mib: int = param(
-        4096, 'how large the event log may grow [MiB]; docs/durability.md', 16, 1 << 30)
+        4096, 'how large the event log may grow [MiB]; docs/concepts/consensus.md', 16, 1 << 30)
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

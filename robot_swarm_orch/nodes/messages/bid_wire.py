@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Calls for bids and bids: messages to plain values and back."""
 
-from robot_swarm_orch.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX, TOOLS_MAX
+from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX, TOOLS_MAX
 from robot_swarm_orch.msg import Bid as BidMsg, CallForBids as CallMsg
 from robot_swarm_orch.nodes.messages.wire_checks import (
     count, MASS_KG, or_nan, refuse, robot_name, short_texts, within)

@@ -13,11 +13,11 @@ import struct
 
 import numpy as np
 from rclpy.serialization import deserialize_message
-from robot_swarm_orch.edge.perception import BLOCKED, ENCODINGS
 from robot_swarm_orch.msg import Detection, Detections
-from robot_swarm_orch.nodes.messages import cdr
+from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.messages.wire_checks import (
     DURATION_S, LIST_MAX, refuse, seconds_of, short_text, within)
+from robot_swarm_orch.perception.onboard.perception import BLOCKED, ENCODINGS
 from robot_swarm_orch.types import Image, Sight
 from sensor_msgs.msg import Image as ImageMsg
 

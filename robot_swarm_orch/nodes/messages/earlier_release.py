@@ -12,7 +12,7 @@ from typing import Any
 
 from rclpy.serialization import deserialize_message
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.trust.seals import without_seal
+from robot_swarm_orch.security.message_authentication import without_seal
 
 GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 40, 'TaskCommand': 32,
          'FleetStatus': 72, 'LoadCommand': 16, 'RobotReport': 16, 'RobotState': 8,

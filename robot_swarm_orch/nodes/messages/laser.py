@@ -8,7 +8,8 @@ Ranges are read by REP-117, and towards standstill where drivers keep to it in p
 -   `+inf`, or beyond `range_max`: nothing in the way as far as the sensor sees.
 -   `-inf`, or nearer than `range_min`: an obstacle, at that range. Older drivers say so of what
     touches the lens.
--   NaN: nobody knows. It stays NaN; the limiter judges what could hide there (`edge/beams.py`).
+-   NaN: nobody knows. It stays NaN; the limiter judges what could hide there
+    (`edge/monitors/laser_faults.py`).
 
 A scan that measured nothing at all, or whose angles do not fit its beams, is refused.
 """
@@ -19,9 +20,9 @@ from typing import Any, Callable, Optional, Tuple
 
 import numpy as np
 from rclpy.serialization import deserialize_message
-from robot_swarm_orch.edge.beams import FrostWatch
+from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.messages import cdr
+from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, seconds_of, within
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import Scan
@@ -51,7 +52,7 @@ class LaserMount:
     """
 
     def __init__(self, x_m: float = 0.0, y_m: float = 0.0, yaw_rad: float = 0.0,
-                 upside_down: bool = False, frost: Optional[FrostWatch] = None):
+                 upside_down: bool = False, frost: Optional[FrozenScanMonitor] = None):
         """Remember the laser's pose in the base frame [m, rad]; `frost` finds a frozen laser."""
         self._x, self._y, self._yaw, self._turns = x_m, y_m, yaw_rad, -1.0 if upside_down else 1.0
         self._centred = hypot(x_m, y_m) < 1e-3
@@ -170,7 +171,8 @@ class Laser:
         """
         told = (options.laser_x_m, options.laser_y_m, options.laser_yaw_rad,
                 options.laser_upside_down)
-        self._base, self._transforms, self._frost = base_frame, transforms, FrostWatch(stale_s)
+        self._base, self._transforms = base_frame, transforms
+        self._frost = FrozenScanMonitor(stale_s)
         self._given = LaserMount(*told, self._frost)
         self._asks = options.laser_from_tf and not any(told)
         self._frame: Optional[bytes] = None
@@ -219,7 +221,7 @@ class Laser:
 
 
 def mount_at(frame: str, x_m: float, y_m: float, turn: Tuple[float, float, float, float],
-             frost: Optional[FrostWatch] = None) -> LaserMount:
+             frost: Optional[FrozenScanMonitor] = None) -> LaserMount:
     """Return the mount of a laser at a point of the base, turned by a quaternion (x, y, z, w)."""
     x, y, z, w = turn
     upright = 1.0 - 2.0 * (x * x + y * y)

@@ -5,12 +5,13 @@
 from dataclasses import replace
 from typing import Any, Callable, Iterable, Tuple
 
-from robot_swarm_orch.loads import LoadPlace, LoadSearch, LoadState
+from robot_swarm_orch.domain.loads import LoadPlace, LoadSearch, LoadState
+from robot_swarm_orch.domain.orders import (
+    OrderFacts, OrderKind, OrderSearch, OrderState, OrderStatus)
 from robot_swarm_orch.msg import (
     LoadPlace as PlaceMsg, OrderFacts as FactsMsg, OrderNews, TaskStatus)
 from robot_swarm_orch.nodes.messages.wire_checks import (
     id_or_empty, member, refuse, robot_name, seconds_of, short_text, time_msg)
-from robot_swarm_orch.orders import OrderFacts, OrderKind, OrderSearch, OrderState, OrderStatus
 from robot_swarm_orch.srv import FindLoads, FindOrders
 from std_msgs.msg import Header
 

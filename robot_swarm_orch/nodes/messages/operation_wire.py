@@ -6,7 +6,7 @@ Operators' acts as requests of `Operate.srv`, and the nodes and edges that messa
 Where `robot_id` may name several robots (`Together`), there are blanks between them.
 """
 
-from robot_swarm_orch.acts import (
+from robot_swarm_orch.domain.operator_commands import (
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
     GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Pause, Settlement, SiteChange,
     SlotWord, Stranding, Takeover, Together, Unloading)

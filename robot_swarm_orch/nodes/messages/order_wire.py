@@ -5,18 +5,18 @@
 from struct import error as StructError
 from typing import Any, Dict, Sequence, Union
 
+from robot_swarm_orch.domain.orders import (
+    AFTER_MAX, BATCH_MAX, CHOICES_MAX, Leg, LEGS_MAX, LogLine, Order, OrderEvent, OrderKind,
+    OrderState, OrderStatus, PLACES_MAX, with_terms)
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
     LogLine as LineMsg, OrderBatch, OrderEvent as EventMsg, OrderTerms, TaskLeg, TaskOrder,
     TaskStatus)
-from robot_swarm_orch.nodes.messages import order_bytes
+from robot_swarm_orch.nodes.messages.action_parameter_wire import read_work, write_work
+from robot_swarm_orch.nodes.messages.packed import order_bytes
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, id_or_empty, MASS_KG, member, refuse, robot_name, seconds_of, short_text,
     short_texts, time_msg, told, within)
-from robot_swarm_orch.nodes.messages.work_wire import read_work, write_work
-from robot_swarm_orch.orders import (
-    AFTER_MAX, BATCH_MAX, CHOICES_MAX, Leg, LEGS_MAX, LogLine, Order, OrderEvent, OrderKind,
-    OrderState, OrderStatus, PLACES_MAX, with_terms)
 from std_msgs.msg import Header
 
 JSON_MAX = 1 << 20

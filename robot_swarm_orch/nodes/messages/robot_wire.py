@@ -14,12 +14,12 @@ from geometry_msgs.msg import PoseWithCovarianceStamped, Twist, TwistStamped
 from nav_msgs.msg import Odometry as OdometryMsg
 from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
-from robot_swarm_orch.nodes.messages import cdr
+from robot_swarm_orch.nodes.messages.action_parameter_wire import read_parameters, write_parameters
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.laser import BEAMS
+from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, FAST_MPS, FAST_RADPS, MASS_KG, member, or_nan, refuse, seconds_of, short_text, within)
-from robot_swarm_orch.nodes.messages.work_wire import read_parameters, write_parameters
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import (
     LoadAction, LoadReading, LoadRequest, LoadStatus, Motion, Odometry, Pose, Reason, Safety)

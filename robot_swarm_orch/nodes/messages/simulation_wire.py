@@ -12,14 +12,14 @@ from typing import Any, Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import SimulationAck, SimulationControl, SimulationTime
-from robot_swarm_orch.nodes.messages.cdr import aligned
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
-from robot_swarm_orch.nodes.messages.flat import Flat
+from robot_swarm_orch.nodes.messages.packed.cdr import aligned
+from robot_swarm_orch.nodes.messages.packed.flat import Flat
 from robot_swarm_orch.nodes.messages.wire_checks import (
     DURATION_S, member, refuse, TEXT_MAX, within)
+from robot_swarm_orch.security.message_authentication import without_seal
 from robot_swarm_orch.simtime.state import (
     ClockState, Command, Control, is_speed, SPEED_MAX, SPEED_MIN, TickAck)
-from robot_swarm_orch.trust.seals import without_seal
 
 _TIME_MAX_S = 1e9
 # Every process handles these two many times a second. Their beginnings hardly ever change.

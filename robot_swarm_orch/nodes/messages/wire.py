@@ -16,35 +16,35 @@ from math import inf
 import struct
 
 from builtin_interfaces.msg import Time
-from robot_swarm_orch import codec
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
     CommandAck, FleetLease, MovementAuthority, RaftMessage, RobotReport, RobotState, TaskCommand,
     Vow as VowMsg)
+from robot_swarm_orch.nodes.messages.action_parameter_wire import read_parameters, write_parameters
 from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
 from robot_swarm_orch.nodes.messages.earlier_release import message_of, read_message
-from robot_swarm_orch.nodes.messages.fleet_bytes import (
-    grant_bytes, report_bytes, sound_grant, sound_state, state_bytes)
-from robot_swarm_orch.nodes.messages.floor_wire import FloorWire
-from robot_swarm_orch.nodes.messages.lease_bytes import lease_bytes, LeaseReader
+from robot_swarm_orch.nodes.messages.fleet_status_wire import ViewWire
 from robot_swarm_orch.nodes.messages.load_wire import LoadWire
+from robot_swarm_orch.nodes.messages.obstacle_wire import FloorWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
 from robot_swarm_orch.nodes.messages.order_wire import OrderWire
-from robot_swarm_orch.nodes.messages.report_glance import sound
+from robot_swarm_orch.nodes.messages.packed.fleet_bytes import (
+    grant_bytes, report_bytes, sound_grant, sound_state, state_bytes)
+from robot_swarm_orch.nodes.messages.packed.lease_bytes import lease_bytes, LeaseReader
+from robot_swarm_orch.nodes.messages.packed.report_glance import sound
 from robot_swarm_orch.nodes.messages.stop_wire import StopWire
-from robot_swarm_orch.nodes.messages.view_wire import ViewWire
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG, member, MODES,
     or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name, seconds_of, short_text,
     time_msg, told, within, YAW_RAD)
-from robot_swarm_orch.nodes.messages.work_wire import read_parameters, write_parameters
 from robot_swarm_orch.raft import decode, encode, MalformedMessage
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
     Ack, Command, CommandKind, Counters, Grant, GrantStatus, Lease, Motion, Outcome, Peer, Pose,
     Report, Vow)
+from robot_swarm_orch.util import codec
 from std_msgs.msg import Header
 
 

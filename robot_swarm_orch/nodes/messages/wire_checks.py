@@ -9,10 +9,10 @@ Each raises WireError; its text starts with `<Message>.<field>:`, by which refus
 from typing import Any, NoReturn, Tuple
 
 from builtin_interfaces.msg import Time
+from robot_swarm_orch.domain.error_codes import cut
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.refusals import cut
-from robot_swarm_orch.spelling import composed, is_id, is_ros_name
 from robot_swarm_orch.types import Mode, Reason
+from robot_swarm_orch.util.spelling import composed, is_id, is_ros_name
 
 FAST_MPS = 50.0
 FAST_RADPS = 50.0

@@ -16,9 +16,9 @@ from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_time, write_ack
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.process.ears import Ears
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Inbox, Outlet
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.simtime.follower import Follower
 from robot_swarm_orch.simtime.state import ClockState, TickAck
 
@@ -58,7 +58,7 @@ class SteadyClock:
     def poll(self) -> None:
         """Take in what the simulator has published."""
 
-    def wait(self, due_s: float, ears: Optional[Ears] = None) -> bool:
+    def wait(self, due_s: float, ears: Optional[WaitSet] = None) -> bool:
         """Wait until `due_s` at the longest; return whether `ears` have received something."""
         return sleep(max(0.0, due_s - time.monotonic()), ears)
 
@@ -66,7 +66,7 @@ class SteadyClock:
         """Let time advance to `until_s` without this process; `inf` if it no longer ticks."""
 
 
-def sleep(for_s: float, ears: Optional[Ears]) -> bool:
+def sleep(for_s: float, ears: Optional[WaitSet]) -> bool:
     """Wait in real time; return early, and True, if `ears` receive something."""
     if ears is not None:
         return ears.wait(for_s)
@@ -74,7 +74,7 @@ def sleep(for_s: float, ears: Optional[Ears]) -> bool:
     return False
 
 
-def wait_for_message(inbox: Inbox, own: Ears, ears: Optional[Ears], for_s: float) -> bool:
+def wait_for_message(inbox: Inbox, own: WaitSet, ears: Optional[WaitSet], for_s: float) -> bool:
     """Wait for a message in `inbox`, which `own` listens to; return whether `ears` got one."""
     if ears is not None:
         return ears.wait(for_s, inbox)
@@ -144,7 +144,7 @@ class FollowerClock(ObserverClock):
         super().__init__(node, endpoints, wire)
         self._name = name
         self._outlet: Outlet = endpoints.outlet(node, topics.SIMULATION_ACK)
-        self._ears = Ears(node.context, (self._inbox,))
+        self._ears = WaitSet(node.context, (self._inbox,))
         self._until_s, self._acked_s = inf, -inf
 
     @property
@@ -152,7 +152,7 @@ class FollowerClock(ObserverClock):
         """Return whether messages pass both ways between this process and the simulator."""
         return self.simulation is not None and self._outlet.listeners > 0
 
-    def wait(self, due_s: float, ears: Optional[Ears] = None) -> bool:
+    def wait(self, due_s: float, ears: Optional[WaitSet] = None) -> bool:
         """Wait until `due_s` at the longest; return whether `ears` have received something."""
         state = self._follower.state
         delay_s = state.delay_s(due_s, time.monotonic())

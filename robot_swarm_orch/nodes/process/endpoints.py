@@ -3,9 +3,10 @@
 """
 The factory of a process's endpoints: publishers, subscriptions and services by the topic table.
 
-They stay cheap with 100 robots in a few processes, since no executor serves them (`ends.py`,
-`services.py`). They stand on the host node, where `ros2 node info` shows them, and those of robots
-that share a process on a plain node in each robot's namespace (`quiet_node.py`).
+They stay cheap with 100 robots in a few processes, since no executor serves them
+(`polled_endpoints.py`, `services.py`). They stand on the host node, where `ros2 node info` shows
+them, and those of robots that share a process on a plain node in each robot's namespace
+(`quiet_node.py`).
 """
 
 from functools import partial
@@ -13,9 +14,9 @@ from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile
-from robot_swarm_orch.nodes.process.ends import (  # noqa: F401: SAMPLE_MASK, released
-    Inbox, Outlet, SAMPLE_MASK, Traffic)
 from robot_swarm_orch.nodes.process.latched_inbox import heard_from_all
+from robot_swarm_orch.nodes.process.polled_endpoints import (  # noqa: F401: SAMPLE_MASK, released
+    Inbox, Outlet, SAMPLE_MASK, Traffic)
 from robot_swarm_orch.nodes.process.qos import overridden_qos, profile
 from robot_swarm_orch.nodes.process.quiet_node import (  # noqa: F401: released
     quiet_node, remappings)

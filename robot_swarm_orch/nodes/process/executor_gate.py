@@ -15,7 +15,7 @@ from typing import Any, List
 from rclpy.executors import Executor
 from rclpy.impl.implementation_singleton import rclpy_implementation as _rclpy
 from rclpy.node import Node
-from robot_swarm_orch.nodes.process.ends import POLLED
+from robot_swarm_orch.nodes.process.polled_endpoints import POLLED
 
 # Callbacks that are served in one call, so that a flood of them cannot hold up the pulse.
 _CALLBACKS_MAX = 8

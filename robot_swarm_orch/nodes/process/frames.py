@@ -29,7 +29,7 @@ from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Inbox, Outlet
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet
 
 STREAMS: Mapping[str, str] = {
     **dict.fromkeys((topic.key for topic in (

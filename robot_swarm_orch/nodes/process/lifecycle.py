@@ -21,9 +21,7 @@ from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
 from robot_swarm_orch.about import default_site_file
-from robot_swarm_orch.clocks import NO_CLOCK, NO_SIMULATOR
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.params import (
@@ -31,19 +29,21 @@ from robot_swarm_orch.nodes.params import (
 from robot_swarm_orch.nodes.process.bond import bond_of
 from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Traffic
 from robot_swarm_orch.nodes.process.frames import Frames
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings
 from robot_swarm_orch.nodes.process.refusals import Troubles
 from robot_swarm_orch.nodes.process.running import (  # noqa: F401: released as names of it
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
-from robot_swarm_orch.nodes.process.sealing import guarded
+from robot_swarm_orch.nodes.process.signed_endpoints import guarded
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.telemetry.event_log import EventLog
 from robot_swarm_orch.telemetry.exporter import Collector, Exporter
 from robot_swarm_orch.telemetry.health import HealthParams, judge_process, Window, worst
 from robot_swarm_orch.telemetry.probes import Standing
+from robot_swarm_orch.util.clock_skew import NO_CLOCK, NO_SIMULATOR
+from robot_swarm_orch.util.metrics import Metrics
 
 SUCCESS = TransitionCallbackReturn.SUCCESS
 HEALTH_PERIOD_S = 1.0

@@ -5,7 +5,7 @@
 from time import monotonic
 from typing import Callable, Optional
 
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.util.metrics import Metrics
 
 
 class Pace:

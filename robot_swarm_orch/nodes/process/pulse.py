@@ -11,7 +11,7 @@ for what it is told to hear or for the next step, and for nothing else.
 from typing import Callable, Optional
 
 from robot_swarm_orch.nodes.process.clock import SteadyClock
-from robot_swarm_orch.nodes.process.ears import Bell, Ears  # noqa: F401: Bell, released
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 
 
 class Pulse:
@@ -25,7 +25,7 @@ class Pulse:
     """
 
     def __init__(self, period_s: float, step: Callable[[], None],
-                 ears: Optional[Callable[[], Ears]] = None,
+                 ears: Optional[Callable[[], WaitSet]] = None,
                  hear: Optional[Callable[[], None]] = None,
                  clock: Optional[SteadyClock] = None, slack_s: float = 0.0,
                  phase_s: Optional[float] = None, on_grid: bool = True):

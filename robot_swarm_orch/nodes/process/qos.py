@@ -64,7 +64,8 @@ def _policy(host: Node, parameter: str, default: Any) -> Any:
             else default.name.lower()
         try:
             host.declare_parameter(parameter, plain, ParameterDescriptor(
-                description='QoS policy of this topic; see docs/topics.md', read_only=True))
+                description='QoS policy of this topic; see docs/reference/topics.md',
+                read_only=True))
         except ParameterException as error:
             raise ConfigError(str(error)) from error
     return host.get_parameter(parameter).value

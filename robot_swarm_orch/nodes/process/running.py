@@ -17,12 +17,12 @@ from rclpy.executors import (
     Executor, ExternalShutdownException, MultiThreadedExecutor, SingleThreadedExecutor)
 from rclpy.lifecycle import TransitionCallbackReturn
 from rclpy.signals import SignalHandlerOptions
-from robot_swarm_orch.clocks import NO_SIMULATOR
 from robot_swarm_orch.errors import ConfigError, GivesWay, StorageError
 from robot_swarm_orch.nodes.params import check_files, check_given
-from robot_swarm_orch.nodes.process.aftermath import Aftermath
 from robot_swarm_orch.nodes.process.clock import FollowerClock
+from robot_swarm_orch.nodes.process.crash_reports import CrashReports
 from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
+from robot_swarm_orch.util.clock_skew import NO_SIMULATOR
 
 EXIT_CONFIG, EXIT_STORAGE, EXIT_FAILED = 2, 3, 4
 GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
@@ -75,7 +75,7 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
         _init(args)
         host = make()
         check_given(host, host.site_id)
-        host.aftermath = Aftermath(host)
+        host.aftermath = CrashReports(host)
         _spin(host, stop)
         return _end(host)
     except GivesWay as error:

@@ -7,7 +7,7 @@ from typing import Any, List, Tuple
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile
-from robot_swarm_orch.nodes.process.ends import POLLED, Traffic
+from robot_swarm_orch.nodes.process.polled_endpoints import POLLED, Traffic
 
 
 class CallInbox:

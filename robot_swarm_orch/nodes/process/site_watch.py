@@ -11,17 +11,17 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
-from robot_swarm_orch.site_worker import why_not_change
-from robot_swarm_orch.workshop import Workshop
+from robot_swarm_orch.site.worker_protocol import why_not_change
+from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
 _PERIOD_S = 0.5
 
 
-def workshop() -> Workshop:
+def workshop() -> BackgroundJobs:
     """Return a workshop with threads of its own, which end with the process."""
-    return Workshop(ThreadPoolExecutor(1, 'workshop').submit,
-                    Workshop(ThreadPoolExecutor(1, 'screening').submit),
-                    lru_cache(maxsize=1)(why_not_change))  # clients repeat a slow request
+    return BackgroundJobs(ThreadPoolExecutor(1, 'workshop').submit,
+                          BackgroundJobs(ThreadPoolExecutor(1, 'screening').submit),
+                          lru_cache(maxsize=1)(why_not_change))  # clients repeat a slow request
 
 
 class SiteWatch:

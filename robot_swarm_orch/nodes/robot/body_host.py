@@ -17,12 +17,12 @@ from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
 from robot_swarm_orch.insight.machine import hides_others
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.glance import Glance
 from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJournal
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
+from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
 from robot_swarm_orch.nodes.robot.settings import STRICTER, stricter
 from robot_swarm_orch.simtime.state import run_folder
@@ -111,7 +111,7 @@ class BodyHost(Host):
             hosted.keeping = self._keeper.keep(hosted.agent.latch, self._journals[-1])
             self._hosted.append(hosted)
         self.metrics.set('robots', len(self._robots))
-        self._glance = Glance(self.context, [
+        self._glance = ReadySubscriptions(self.context, [
             inbox for robot in self._hosted for inbox in robot.inboxes])
         period_s, phase_s = self._period_s, self._phase_s()
         if phase_s is None:

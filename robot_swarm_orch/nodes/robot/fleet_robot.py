@@ -12,17 +12,17 @@ from rclpy.node import Node
 from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.waiting import NodeWait
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.ends import Inbox
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.stop_topics import received_stops
-from robot_swarm_orch.nodes.robot.fleet_ears import Shared
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
     EmergencyStop, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
+from robot_swarm_orch.util.metrics import Metrics
 
 FROZEN = 'frozen: always the same odometry, though the base is to move'
 

@@ -7,12 +7,11 @@ from types import SimpleNamespace
 from geometry_msgs.msg import PoseWithCovarianceStamped, Twist
 from nav_msgs.msg import Odometry
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.levels import LevelMaps
-from robot_swarm_orch.metrics import Metrics
+from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages import cdr
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
 from robot_swarm_orch.nodes.messages.laser import Laser
+from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.messages.robot_wire import (
     MotionWriter, read_battery_bytes, read_load_reading, read_odometry_bytes, read_pose,
     write_load_request, write_pose)
@@ -24,6 +23,7 @@ from robot_swarm_orch.nodes.robot.pose_sources import (
     OdometryIsMapPose, PoseMessages, TransformTree)
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.types import Odometry as Seen, Reason, STANDSTILL
+from robot_swarm_orch.util.metrics import Metrics
 from std_msgs.msg import String
 
 # As fast as this, a scan must change from one to the next [m/s; rad/s].

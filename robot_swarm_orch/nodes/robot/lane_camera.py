@@ -9,16 +9,16 @@ from typing import Any, Optional, Sequence, Union
 
 from builtin_interfaces.msg import Time
 from robot_swarm_orch.config import check, RobotConfig
-from robot_swarm_orch.edge.perception import LaneModel, LaneWatch
-from robot_swarm_orch.edge.sight.detector import Detector
-from robot_swarm_orch.edge.sight.effort import Effort
-from robot_swarm_orch.edge.sight.frames import why_blind
-from robot_swarm_orch.edge.sight.ladder import Ladder
-from robot_swarm_orch.edge.sight.lane_guard import LaneGuard
-from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import read_image_bytes, write_detections
-from robot_swarm_orch.perception.loading import load_model
+from robot_swarm_orch.perception.model_loading import load_model
+from robot_swarm_orch.perception.onboard.cpu_budget import CpuBudget
+from robot_swarm_orch.perception.onboard.detector import Detector
+from robot_swarm_orch.perception.onboard.frozen_images import why_blind
+from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
+from robot_swarm_orch.perception.onboard.model_fallback import ModelFallback
+from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
+from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
 from robot_swarm_orch.types import Image, Odometry, Sight
 from std_msgs.msg import Header
 
@@ -52,9 +52,9 @@ class LaneCamera:
         models: the best first. host: gives endpoints, wire, metrics and event_log.
         """
         self.look_s = effort.camera_look_s or 0.5 * config.tick_s  # longer is too long
-        self.ladder = Ladder(
+        self.ladder = ModelFallback(
             [eye_of(model, config) for model in models],
-            Effort(len(models), self.look_s, config.camera_stale_s), perf_counter)
+            CpuBudget(len(models), self.look_s, config.camera_stale_s), perf_counter)
         self._robot, self._wire, self._seq = robot, host.wire, 0
         self._images_in = host.endpoints.inbox(node, topics.IMAGE, robot=robot)
         self._detections_out = host.endpoints.outlet(node, topics.DETECTIONS)

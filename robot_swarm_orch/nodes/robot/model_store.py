@@ -12,7 +12,7 @@ from typing import Any, Callable, Collection, Dict, Optional
 from urllib.request import urlopen
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.rollout import Model
+from robot_swarm_orch.perception.model_rollout import Model
 
 # How long to wait for a server [s], and before the next try.
 _PATIENCE_S, _AGAIN_S = 10.0, 15.0

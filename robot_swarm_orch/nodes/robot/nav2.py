@@ -19,8 +19,8 @@ from nav_msgs.msg import Path as PathMsg
 from rclpy.action import ActionClient
 from rclpy.node import Node
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.base import Base, Progress
-from robot_swarm_orch.edge.path_guide import Path, PathGuide
+from robot_swarm_orch.edge.control.controller_path import ControllerPath, Path
+from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion
 from robot_swarm_orch.nodes.robot.nav2_rules import (
@@ -31,7 +31,7 @@ _WARN_EVERY_S = 5.0
 
 
 class Nav2Driver:
-    """Drives one robot by Nav2 (`edge/seams.py: MotionDriver`)."""
+    """Drives one robot by Nav2 (`edge/plugins.py: MotionDriver`)."""
 
     def __init__(self, robot: str, config: RobotConfig, node: Node):
         """Open its topics in the robot's namespace; raises ConfigError without nav2_msgs."""
@@ -42,7 +42,7 @@ class Nav2Driver:
             raise ConfigError('the driver nav2 needs the package nav2_msgs: apt install '
                               f'ros-$ROS_DISTRO-nav2-msgs ({error})') from error
         of_robot = '' if node.get_namespace() == f'/{robot}' else f'/{robot}/'
-        self._node, self._config, self._guide = node, config, PathGuide()
+        self._node, self._config, self._guide = node, config, ControllerPath()
         self._frame = node.get_parameter('map_frame').value
         stamped = node.get_parameter('cmd_vel_stamped').value
         self._ids = goal_ids(

@@ -7,15 +7,15 @@ import secrets
 import time
 from typing import Any, Optional
 
-from robot_swarm_orch.breaker import Breaker
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.sight.crop import Scissors
-from robot_swarm_orch.edge.sight.offload_rules import read_rules
-from robot_swarm_orch.edge.sight.options import DetectorOptions
-from robot_swarm_orch.edge.sight.second_look import doubts, heeded, SecondLook
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.look_wire import read_answer, write_question
+from robot_swarm_orch.nodes.messages.offload_wire import read_answer, write_question
+from robot_swarm_orch.perception.onboard.crop import Scissors
+from robot_swarm_orch.perception.onboard.offload_client import doubts, heeded, OffloadClient
+from robot_swarm_orch.perception.onboard.offload_rules import read_rules
+from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.types import Image, Sight
+from robot_swarm_orch.util.breaker import Breaker
 from std_msgs.msg import Header
 
 # After so many questions in a row without an answer in time, none for a while [s].
@@ -29,7 +29,7 @@ class Offload:
                  node: Any, host: Any):
         """Open the topics; ConfigError for rules that are none. host: as LaneCamera has it."""
         self._robot, self._config, self._eye = robot, config, eye
-        self._look = SecondLook(
+        self._look = OffloadClient(
             read_rules(rules), Breaker(FAILURES, OPEN_S, LONGEST_S, rng=random.Random()),
             secrets.randbits(61))
         self._scissors, self._wire, self._metrics = Scissors(), host.wire, host.metrics

@@ -12,22 +12,22 @@ from rclpy.node import Node
 from robot_swarm_orch.bringup.plan import BATCH_ROBOTS
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.atlas import Atlas, Chart
-from robot_swarm_orch.edge.floor_news import ANSWER_S, Board
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.peers import PeerTable
-from robot_swarm_orch.edge.routes.planning import Planner
-from robot_swarm_orch.edge.seams import MotionDriver
-from robot_swarm_orch.metrics import Histogram
+from robot_swarm_orch.edge.plugins import MotionDriver
+from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
-from robot_swarm_orch.nodes.robot.fleet_ears import FleetEars, Shared
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
+from robot_swarm_orch.routing.obstacle_reports import ANSWER_S, ObstacleBoard
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.telemetry.event_log import ERROR
+from robot_swarm_orch.util.metrics import Histogram
 
 # A robot has one goal at a time, and now and then looks for a way round something.
 _TABLES_PER_ROBOT = 8
@@ -95,16 +95,17 @@ class RobotHost(BodyHost):
         self._company = (Company(self.site, self._config, self._avoidance)
                          if self.site.free_zones else None)
         self._planner = self._planner_for(self.site)
-        self._board, self._site_due_s = Board(), 0.0
+        self._board, self._site_due_s = ObstacleBoard(), 0.0
         self._fleet = SimpleNamespace(
             report=self.endpoints.outlet(io, topics.ROBOT_REPORT),
             ack=self.endpoints.outlet(io, topics.COMMAND_ACK),
             bid=self.endpoints.outlet(io, topics.BID),
             news=self.endpoints.outlet(io, topics.FLOOR_NEWS),
             zones=ZoneTopics(io, self.endpoints, self.site, self._config.peer_radius_m))
-        self._ears = FleetEars(
+        self._ears = FleetSubscriptions(
             io, self.endpoints, self.wire, self._robots, self._fleet.zones, self._peers,
-            self._company, Atlas(Chart(self.site, self._planner), self._planner_for, workshop()))
+            self._company,
+            SiteVersions(SiteVersion(self.site, self._planner), self._planner_for, workshop()))
 
     def _planner_for(self, site: Site) -> Any:
         """Return a planner whose routes are timed."""
@@ -174,5 +175,5 @@ class RobotHost(BodyHost):
         """Return what the robots find wrong, and that two groups lead here."""
         return super().troubles() + [
             (2, 'two groups of coordinators lead on this site, so no robot moves: '
-             'docs/operations.md, "Two groups of one name"')
+             'docs/how_to/operate.md, "Two groups of one name"')
         ] * self._ears.leaders.are_two(self.clock.now_s())

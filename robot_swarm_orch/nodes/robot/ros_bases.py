@@ -8,15 +8,15 @@ from typing import Any
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.node import Node
-from robot_swarm_orch.edge.sight.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
+from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers
+from robot_swarm_orch.nodes.robot.connection_checks import wiring_of, wiring_troubles
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.nodes.robot.pose_sources import transform_lookup
-from robot_swarm_orch.nodes.robot.rivals import Rivals
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
-from robot_swarm_orch.nodes.robot.wiring import wiring_of, wiring_troubles
 from robot_swarm_orch.nodes.topics import CMD_VEL
+from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
 
 class RosBases(BodyHost):
@@ -37,8 +37,8 @@ class RosBases(BodyHost):
         super().build()
         if not (self._config.camera and self._eye.camera_signers and self._data_dir):
             return
-        from robot_swarm_orch.nodes.robot.model_keeper import ModelKeeper, PERIOD_S
-        self._models = ModelKeeper(
+        from robot_swarm_orch.nodes.robot.model_manager import ModelManager, PERIOD_S
+        self._models = ModelManager(
             self, self._io, {robot.robot: robot.camera for robot in self._hosted},
             self._lane_model, self._eye, self._config,
             Path(self._data_dir) / f'{self._robots[0]}.models')
@@ -51,8 +51,8 @@ class RosBases(BodyHost):
         hosted.wiring = wiring_of(hosted, node, self.site_id, stops_in, self._options,
                                   (len(self._hosted), len(self._robots)))
         message: Any = TwistStamped if self._options.cmd_vel_stamped else Twist
-        hosted.rivals = Rivals(node, message if agent.uses_cmd_vel else None,
-                               self._options.other_drivers, len(self._robots))
+        hosted.rivals = CompetingPublishers(node, message if agent.uses_cmd_vel else None,
+                                            self._options.other_drivers, len(self._robots))
         if len(self._robots) == 1 and agent.uses_cmd_vel:
             self._cmd_vel = node.resolve_topic_name(CMD_VEL.template)
         if self._config.camera:
@@ -73,11 +73,11 @@ class RosBases(BodyHost):
 
     def _trusted(self, path: str, kept: str) -> str:
         """Return the model to load: as asked for, or the last one that was signed, as `kept`."""
-        from robot_swarm_orch.onnx_runtime import OWN_DETECTORS
+        from robot_swarm_orch.perception.onnx_runtime import OWN_DETECTORS
         signers = self._eye.camera_signers
         if not (path and signers) or path in OWN_DETECTORS:  # came with this package
             return path
-        from robot_swarm_orch.signatures import last_good, read_keys, verify
+        from robot_swarm_orch.security.file_signatures import last_good, read_keys, verify
         keys = read_keys(signers)
         if not self._data_dir:  # then nothing is kept
             verify(path, keys)

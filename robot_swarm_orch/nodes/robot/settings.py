@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Mapping
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
-from robot_swarm_orch.spelling import is_ros_name
+from robot_swarm_orch.util.spelling import is_ros_name
 
 STRICTER = {'speed_mps': 'lower', 'scan_margin_m': 'higher', 'peer_margin_m': 'higher',
             'camera_margin_m': 'higher'}
@@ -47,7 +47,7 @@ class EdgeParams:
         '[m]', 0.0, 10.0)
     driver: str = param(
         'cmd_vel', 'what moves the robot: cmd_vel, nav2, or a driver of your own as '
-        'package.module:Class; docs/my_robot.md')
+        'package.module:Class; docs/reference/robot_requirements.md')
     nav2_controller_id: str = param(
         '', "with driver nav2: one of Nav2's controller_plugins; empty: its only one")
     nav2_goal_checker_id: str = param(

@@ -12,8 +12,8 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_ack, read_control, write_time
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
-from robot_swarm_orch.nodes.process.ears import Ears
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.simtime.pacer import Pacer
 from robot_swarm_orch.simtime.state import ClockState, Control
 
@@ -49,7 +49,7 @@ class TimeSource(SteadyClock):
         self._outlet = endpoints.outlet(node, topics.SIMULATION_TIME)
         self._acks = endpoints.inbox(node, topics.SIMULATION_ACK)
         self._commands = endpoints.inbox(node, topics.SIMULATION_CONTROL)
-        self._ears = Ears(node.context, (self._acks, self._commands))
+        self._ears = WaitSet(node.context, (self._acks, self._commands))
         self._until_s = -inf
         self._published_s = -inf
 
@@ -90,7 +90,7 @@ class TimeSource(SteadyClock):
             self._published_s = steady_s
             self._outlet.send(write_time(state, self._wire.site_id))
 
-    def wait(self, due_s: float, ears: Optional[Ears] = None) -> bool:
+    def wait(self, due_s: float, ears: Optional[WaitSet] = None) -> bool:
         """Wait until `due_s` at the longest; the simulator listens to nothing else meanwhile."""
         pacer, steady_s = self._pacer, time.monotonic()
         state = pacer.state

@@ -21,7 +21,7 @@ import os
 import time
 
 from robot_swarm_orch.errors import StorageError
-from robot_swarm_orch.sim.judges.checks import OverlapJudge
+from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.world import World
 
 POSITIONS_PERIOD_S = 1.0

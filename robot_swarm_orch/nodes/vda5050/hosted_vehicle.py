@@ -9,17 +9,17 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 from rclpy.node import Node
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Outputs
-from robot_swarm_orch.metrics import Metrics
 from robot_swarm_orch.msg import MovementAuthority
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.robot.fleet_ears import Shared
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
+from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.types import LoadRequest, Odometry
+from robot_swarm_orch.util.metrics import Metrics
 from robot_swarm_orch.vda5050.conditions import by_key
-from robot_swarm_orch.vda5050.letters import Letter
+from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 
 
@@ -28,7 +28,7 @@ class HostedVehicle(FleetRobot):
 
     def __init__(self, agent: RobotAgent, vehicle: Vehicle, node: Node, endpoints: Endpoints,
                  wire: Wire, metrics: Metrics, fleet: SimpleNamespace, host: Any,
-                 send: Callable[[Letter], None]):
+                 send: Callable[[MqttMessage], None]):
         """Open the robot's endpoints on its own node; `send` is the broker's."""
         super().__init__(agent, node, endpoints, wire, metrics, fleet, host,
                          f'{agent.robot}/base_link')
@@ -73,7 +73,7 @@ class HostedVehicle(FleetRobot):
         super().stand()
         self._say()
 
-    def _say(self) -> List[Letter]:
+    def _say(self) -> List[MqttMessage]:
         """Send what the vehicle is to be told now, repetitions too; return it."""
         if self.program.is_hushed(self._times()[0]):
             return []

@@ -43,7 +43,7 @@ class VirtualFleet:
         quirks: those of `virtual.QUIRKS` that they have.
         """
         try:
-            from robot_swarm_orch.nodes.vda5050.broker import Broker
+            from robot_swarm_orch.devices.mqtt_client import MqttClient
         except ImportError as error:
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         self._config = RobotConfig(tools=tuple(actions))
@@ -59,7 +59,7 @@ class VirtualFleet:
             x_m, y_m = map(float, site.xy[node])
             self.pairs.append((vehicle, VirtualBody(mind, Pose(x_m, y_m, 0.0))))
             self._by_topic.update({topic: vehicle for topic in _heard(entry)})
-        self._broker = Broker(config, map(_heard, entries))
+        self._broker = MqttClient(config, map(_heard, entries))
 
     def run(self) -> None:
         """Drive until interrupted."""

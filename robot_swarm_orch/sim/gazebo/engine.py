@@ -184,7 +184,8 @@ def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str
     distro = os.environ.get('ROS_DISTRO', 'jazzy')
     raise NoGazebo(
         f'the physics gazebo needs Gazebo and its Python modules: apt install ros-{distro}-gz-sim-'
-        'vendor, or name a Python that has them in SWARM_GAZEBO_PYTHON (docs/gazebo.md), or '
+        'vendor, or name a Python that has them in SWARM_GAZEBO_PYTHON '
+        '(docs/how_to/simulate.md), or '
         f'choose the physics kinematic ({said["error"]})')
 
 

@@ -20,14 +20,14 @@ from typing import Dict, Iterable, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.edge.sight.ground import Mount
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.installing import pip_install
+from robot_swarm_orch.perception.onboard.ground_projection import Mount
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.props import draw_obstacle, draw_robot
-from robot_swarm_orch.sim.hardware.stage import GEOMS_MAX, SCENERY, Stage
+from robot_swarm_orch.sim.hardware.scene_shapes import GEOMS_MAX, SCENERY, Stage
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.util.missing_packages import pip_install
 
 WIDTH_PX, HEIGHT_PX = 160, 120
 # Farther than this nothing is drawn but floor and walls [m].

@@ -17,8 +17,8 @@ import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.hardware.faults import DeviceFaults, TELL_S
+from robot_swarm_orch.sim.hardware.fire_panels import SimPanels
 from robot_swarm_orch.sim.hardware.lifts import Lift, Ride
-from robot_swarm_orch.sim.hardware.panels import SimPanels
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT
 

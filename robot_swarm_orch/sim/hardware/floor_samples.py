@@ -16,7 +16,7 @@ import numpy as np
 
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, View
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
-from robot_swarm_orch.sim.hardware.streets import (
+from robot_swarm_orch.sim.hardware.scene_placement import (
     ahead_of, is_in_rack, RADII_M, stains, street_pose)
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose

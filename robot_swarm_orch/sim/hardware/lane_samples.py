@@ -18,7 +18,7 @@ import numpy as np
 from robot_swarm_orch.sim.hardware.cameras import Camera, is_hidden, Look, View
 from robot_swarm_orch.sim.hardware.obstacles import (
     HEIGHTS_M, Lane, lane_is_blocked, Obstacle, seen_from)
-from robot_swarm_orch.sim.hardware.streets import (
+from robot_swarm_orch.sim.hardware.scene_placement import (
     ahead_of, is_in_rack, RADII_M, stains, street_pose)
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Pose

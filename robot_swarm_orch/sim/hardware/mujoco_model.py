@@ -19,9 +19,9 @@ import os
 import sys
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.installing import pip_install
 from robot_swarm_orch.sim.hardware.wheels import (
     BASE_KG, CASTER_SHARE, Chassis, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M)
+from robot_swarm_orch.util.missing_packages import pip_install
 
 _RACK_HALF_HEIGHT_M = 1.5
 # Where a thing is kept that does not stand anywhere [m]: out of everybody's reach.

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
-from robot_swarm_orch.sim.hardware.stage import Stage
+from robot_swarm_orch.sim.hardware.scene_shapes import Stage
 from robot_swarm_orch.types import Pose
 
 # What people wear over their shirts where robots drive, or anything else.

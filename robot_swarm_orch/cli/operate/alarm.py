@@ -1,0 +1,38 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of alarms: raise one, end it, or look whether there is one."""
+
+from typing import Any
+
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.types import Alarm, AlarmEnd
+
+_END = 'end'
+
+
+def add_alarm(verbs: Any) -> None:
+    """Add `swarm alarm`."""
+    text = help_of('alarm')
+    command = verbs.add_parser(
+        'alarm', help=text, description=f'{text[0].upper()}{text[1:]}. Robots leave escape routes '
+        'first, then all stand in refuges, and keep their orders and loads until a person ends '
+        'the alarm. It warns no people, and is no certified safety function.')
+    add_common(command)
+    add_json(command)
+    command.add_argument('text', metavar='WHERE', nargs='?', default='',
+                         help=f'where, or what, in words; `{_END}` ends the alarm; without it you '
+                         'are told whether there is one, and who is still in escape routes')
+    command.add_argument('--why', default='', metavar='TEXT', help='for the record')
+    command.set_defaults(verb=_alarm)
+
+
+def _alarm(options: Any) -> int:
+    from robot_swarm_orch.cli.verbs.coordinator_verbs import act
+    from robot_swarm_orch.cli.verbs.fleet_verbs import show_alarm
+    from robot_swarm_orch.nodes.client.fleet_client import operator
+    if not options.text:
+        return on_fleet(show_alarm, options)
+    told = (AlarmEnd(options.why, operator()) if options.text == _END
+            else Alarm(options.text, options.why, '', operator()))
+    return on_fleet(lambda client, _: act(client, options, told), options)

@@ -1,0 +1,95 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of loads: `swarm where`, and stock-taking by `swarm occupy` and `vacate`."""
+
+from dataclasses import replace
+from typing import Any, List, Sequence
+
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+from robot_swarm_orch.cli.tables import (
+    add_asking, add_reading, is_agreed, lines_of, notes_of, sum_of)
+from robot_swarm_orch.domain.operator_commands import SlotWord
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sheets.stock import read_stock
+from robot_swarm_orch.sheets.writing import check_name
+
+
+def add_loads(verbs: Any) -> None:
+    """Add `swarm where`, `swarm occupy` and `swarm vacate`."""
+    command = verbs.add_parser(
+        'where', help=help_of('where'), description='Show where a load is and where it was: at a '
+        'place, on a robot, or on its way with an order. Without LOAD, show all that stand in '
+        'storage, are on robots or are to be moved.')
+    add_common(command)
+    command.add_argument('load', metavar='LOAD', nargs='?', default='',
+                         help='name of the load, or id of the order if the load has no name')
+    command.add_argument('--out', default='', metavar='FILE',
+                         help='write the table to a new .xlsx or .csv file')
+    add_json(command)
+    add_site_file(command)
+    command.set_defaults(verb=_where)
+    for name in ('occupy', 'vacate'):
+        text = help_of(name)
+        more = ' PLACE=LOAD names the load at each place.' if name == 'occupy' else ''
+        command = verbs.add_parser(name, help=text, description=f'{text[0].upper()}{text[1:]}.'
+                                   f'{more}')
+        add_common(command)
+        command.add_argument('place', metavar='PLACE', nargs='*', help='the storage places')
+        command.add_argument('--load', default='', metavar='NAME', help='the load, for people')
+        add = command.add_argument
+        add('--file', default='', metavar='FILE', help='take those from a CSV or XLSX file that '
+            f'{"have a load" if name == "occupy" else "have none"} in it, once you have seen them')
+        add_asking(add, 'say it')
+        add_reading(add)
+        command.set_defaults(verb=_take_stock, is_occupied=name == 'occupy')
+
+
+def _where(options: Any) -> int:
+    if options.out:
+        check_name(options.out)
+    from robot_swarm_orch.cli.verbs.load_verbs import show_load
+    return on_fleet(show_load, options)
+
+
+def slot_words(options: Any) -> List[SlotWord]:
+    """Return what somebody says of storage places; raises ConfigError."""
+    pairs = [text.partition('=') for text in options.place]
+    if options.load and len(pairs) > 1:
+        raise ConfigError('--load names one load: write PLACE=LOAD for each of several places')
+    return [SlotWord(place, options.is_occupied, load or options.load)
+            for place, _, load in pairs]
+
+
+def _take_stock(options: Any) -> int:
+    if options.file:
+        return _take_file(options)
+    if not options.place:
+        raise ConfigError('name storage places, or a file with them: --file stock.xlsx')
+    return _say(slot_words(options), options)
+
+
+def _take_file(options: Any) -> int:
+    """Show what a file says of storage places, and say it to the fleet if people agree."""
+    if options.place or options.load:
+        raise ConfigError('give places, or --file, not both')
+    found = read_stock(options.file, options.is_occupied, options.sheet, options.encoding)
+    rows = [one.row for one in found.held]
+    print('\n'.join([
+        *lines_of(('place', 'load'), rows, [(one.place, one.load) for one in found.held], 1),
+        *notes_of(found.remarks, found.problems),
+        sum_of('places', len(found.held), found.problems)]))
+    state = 'a load' if options.is_occupied else 'none'
+    if found.problems or options.dry_run or not is_agreed(
+            f'Say that {len(rows)} places hold {state}?', options, 'nothing was said'):
+        return 1 if found.problems or not options.dry_run else 0
+    return _say([SlotWord(one.place, options.is_occupied, one.load) for one in found.held],
+                options, rows)
+
+
+def _say(words: Sequence[SlotWord], options: Any, rows: Sequence[int] = ()) -> int:
+    """Say what storage places hold; rows: of a file, that say so."""
+    from robot_swarm_orch.cli.verbs.load_verbs import take_stock
+    from robot_swarm_orch.nodes.client.fleet_client import operator
+    signed = [replace(word, operator_id=operator()) for word in words]
+    return on_fleet(lambda client, _: take_stock(client, options, signed, rows), options)

@@ -1,0 +1,108 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of `swarm import`: orders of a spreadsheet, shown before they are placed."""
+
+from datetime import datetime
+import json
+from typing import Any, Dict, Iterator, Sequence, Tuple
+
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.tables import (
+    add_asking, add_reading, is_agreed, lines_of, notes_of, PROBLEMS_SHOWN, sum_of)
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.orders import OrderState, OrderStatus
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sheets.orders import (
+    COLUMNS, Listed, read_orders, rows_of, Settings, Understood)
+from robot_swarm_orch.util.spelling import is_id
+
+_SHOWN_ALWAYS = 6  # of COLUMNS; others only where an order has something there
+
+
+def add_import(verbs: Any) -> None:
+    """Add `swarm import`."""
+    command = verbs.add_parser(
+        'import', help=help_of('import'),
+        description='Read orders from a CSV or XLSX file, show line by line what was understood, '
+        'ask, and hand them in. The same file again places nothing twice. '
+        'docs/how_to/spreadsheets.md says what '
+        'columns may be called.')
+    add_common(command)
+    add = command.add_argument
+    add('file', metavar='FILE', help='the table, with a row that names its columns')
+    add_asking(add, 'place the orders')
+    add_reading(add)
+    add('--dates', choices=('dmy', 'mdy'), default='',
+        help='how dates such as 03/04/2026 are meant, if the file does not tell')
+    add('--ids', default='', metavar='TEXT', help='how ids begin that the file lacks (default: '
+        'its name); behind it stands the number of the row')
+    add_json(command)
+    command.set_defaults(verb=_import)
+
+
+def _import(options: Any) -> int:
+    if options.ids and not (is_id(options.ids) and len(options.ids) <= 50):
+        raise ConfigError(f'--ids {options.ids!r} must be 1 to 50 of A-Z a-z 0-9 _ . -')
+    if options.json and not (options.yes or options.dry_run):
+        raise ConfigError('--json asks nothing: give --yes or --dry-run, too')
+    found = read_orders(options.file, datetime.now(), Settings(
+        options.sheet, options.encoding, {'dmy': True, 'mdy': False}.get(options.dates),
+        options.ids))
+    if not options.json:
+        _show(found)
+    if found.problems or options.dry_run or not is_agreed(
+            f'Place {len(found.orders)} orders?', options, 'nothing was placed'):
+        if options.json:
+            print(json.dumps(_plain(found, ()), indent=2))
+        return 1 if found.problems or not options.dry_run else 0
+    return _place(found, options)
+
+
+def _show(found: Understood) -> None:
+    """Print the orders in a table, then what people should know, then what is wrong."""
+    rows = rows_of(item.order for item in found.orders)
+    print('\n'.join([
+        *lines_of(COLUMNS, [item.row for item in found.orders], rows, _SHOWN_ALWAYS),
+        *notes_of(found.remarks, found.problems),
+        sum_of('orders', len(found.orders), found.problems)]))
+
+
+def _place(found: Understood, options: Any) -> int:
+    """Hand the orders in, and say what became of them; 1 if one was not accepted."""
+    from robot_swarm_orch.cli.verbs.order_verbs import place_orders
+
+    def place(client: Any, _: Any) -> int:
+        told = place_orders(client, options, [item.order for item in found.orders])
+        if options.json:
+            print(json.dumps(_plain(found, [status for status, _ in told]), indent=2))
+        else:
+            print('\n'.join(_outcome(found.orders, told)))
+        return 1 if any(status.state == OrderState.REFUSED for status, _ in told) else 0
+    return on_fleet(place, options)
+
+
+def _outcome(items: Sequence[Listed], told: Sequence[Tuple[OrderStatus, bool]]) -> Iterator[str]:
+    """Return what became of orders, as lines; told: of each its state, and whether it is new."""
+    refused = [(item, status) for item, (status, _) in zip(items, told)
+               if status.state == OrderState.REFUSED]
+    for item, status in refused[:PROBLEMS_SHOWN]:
+        yield f'refused: row {item.row}, {status.order_id}: {words_of(status.reason)}'
+    if len(refused) > PROBLEMS_SHOWN:
+        yield f'refused: {len(refused) - PROBLEMS_SHOWN} more'
+    new = sum(is_new for _, is_new in told)
+    counts = {'placed': new, 'placed before, so not again': len(told) - new - len(refused),
+              'refused': len(refused)}
+    yield ', '.join(f'{count} {what}' for what, count in counts.items() if count)
+
+
+def _plain(found: Understood, told: Sequence[OrderStatus]) -> Dict[str, Any]:
+    """Return what was understood, and what became of it, for programs."""
+    orders = [{'row': item.row, **{
+        name: value.isoformat() if isinstance(value, datetime) else value
+        for name, value in zip(COLUMNS, row) if value not in (None, '')}}
+        for item, row in zip(found.orders, rows_of(item.order for item in found.orders))]
+    for order, status in zip(orders, told):
+        order.update(state=status.state.name, reason=status.reason)
+    return {'orders': orders, 'problems': [problem._asdict() for problem in found.problems],
+            'notes': found.remarks}

@@ -1,0 +1,92 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of `swarm gazebo`: what Gazebo needs to know of a site."""
+
+import argparse
+from pathlib import Path
+from typing import Any, Callable
+
+from robot_swarm_orch.about import default_site_file
+from robot_swarm_orch.cli.arguments import a_count, a_positive
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.util.spelling import is_ros_name
+
+_HELP = """\
+What Gazebo needs to know of a site. The simulation makes its world by itself (`swarm demo
+--physics gazebo`); these files are for worlds and robots of your own (docs/how_to/simulate.md)."""
+
+
+def add_gazebo(verbs: Any) -> None:
+    """Add `swarm gazebo`."""
+    command = verbs.add_parser('gazebo', help=help_of('gazebo'), description=_HELP,
+                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    acts = command.add_subparsers(metavar='ACT', required=True)
+    world = acts.add_parser('world', help='write the world of a site: floor, racks, places, walls')
+    add = world.add_argument
+    add('--site-file', default='', metavar='YAML', help='the site (default: the demo warehouse)')
+    add('--out', default='hall.sdf', metavar='SDF', help='(default: %(default)s)')
+    add('--robots', type=a_count, default=0, metavar='N',
+        help='bodies of so many robots, without wheels or motors of their own (default: none)')
+    add('--walls', default='', metavar='MAP.yaml',
+        help='build the walls of the Nav2 map that the site was made from')
+    add('--models', default='', metavar='SDF',
+        help='put the models of this file into it: robots that Gazebo simulates by itself')
+    add('--physics-step', type=a_positive, default=0.004, metavar='SECONDS',
+        help='(default: %(default)g)')
+    world.set_defaults(verb=_world)
+    bridge = acts.add_parser('bridge', help='write tables of ros_gz_bridge for robots that Gazebo '
+                             'simulates by itself')
+    bridge.add_argument('robots', nargs='+', metavar='ROBOT', help='ids, which their models have')
+    bridge.add_argument('--out', default='.', metavar='DIR',
+                        help='folder for clock.yaml, robots_1.yaml, ... (default: this one)')
+    bridge.add_argument('--robots-per-bridge', type=a_count, default=10, metavar='N',
+                        help='(default: %(default)s)')
+    bridge.set_defaults(verb=_bridge)
+
+
+def _world(options: argparse.Namespace) -> int:
+    """Write the world of a site."""
+    from robot_swarm_orch.maps.map_file import read_floor
+    from robot_swarm_orch.maps.wall_boxes import wall_boxes
+    from robot_swarm_orch.sim.gazebo.world import models_of, world_sdf
+    from robot_swarm_orch.sim.hardware.gazebo_bodies import hull_of
+    from robot_swarm_orch.sim.hardware.wheels import Chassis
+    site = load_site(options.site_file or default_site_file())
+    robots = {robot: (*site.xy[node].tolist(), 0.0)
+              for robot, node in site.place_robots(options.robots)}
+    drawn = read_floor(options.walls).walls if options.walls else None
+    walls = wall_boxes(drawn) if drawn else []
+    radius_m = site.footprint_radius_m or RobotConfig().footprint_radius_m
+    text = world_sdf(site, robots, hull_of(Chassis(radius_m)), options.physics_step, walls,
+                     more=_read(options.models, models_of) if options.models else '')
+    Path(options.out).write_text(text, encoding='utf-8')
+    print(f'{options.out}: {len(site.racks)} racks, {len(site.places)} places, '
+          f'{len(walls)} walls, {len(robots)} robots; look at it with: gz sim {options.out}')
+    return 0
+
+
+def _read(path: str, take: Callable[[str], str]) -> str:
+    """Return what a function takes from a file; ConfigError that names it."""
+    try:
+        return take(Path(path).read_text(encoding='utf-8'))
+    except (OSError, ValueError, ConfigError) as error:
+        raise ConfigError(f'{path}: {error}') from error
+
+
+def _bridge(options: argparse.Namespace) -> int:
+    """Write the tables of the bridges, and how they are started."""
+    from robot_swarm_orch.sim.gazebo.bridge import bridge_yaml, clock_yaml, shares
+    for robot in options.robots:
+        check(is_ros_name(robot), f'{robot!r} is no id of a robot: letters, digits, underscores')
+    groups = shares(options.robots, options.robots_per_bridge)
+    tables = {'clock': clock_yaml(), **{f'robots_{number}': bridge_yaml(group)
+                                        for number, group in enumerate(groups, 1)}}
+    for name, text in tables.items():
+        path = Path(options.out) / f'{name}.yaml'
+        path.write_text(text, encoding='utf-8')
+        print('ros2 run ros_gz_bridge parameter_bridge --ros-args '
+              f'-r __node:=bridge_{name} -p config_file:={path.resolve()}')
+    return 0

@@ -1,0 +1,54 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of `swarm sim`: show and control the clock of a simulated fleet."""
+
+import argparse
+from typing import Any
+
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.times import a_duration
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.simtime.state import parse_speed
+
+_ACTIONS = ('status', 'pause', 'resume', 'step', 'speed', 'reset')
+_STEP_MAX_S = 3600.0
+
+
+def add_sim(verbs: Any) -> None:
+    """Add `swarm sim`."""
+    command = verbs.add_parser(
+        'sim', help=help_of('sim'),
+        description='Show or control the clock of a simulated fleet. `step SECONDS` advances a '
+        'simulation and leaves it paused. `speed FACTOR` requests a real-time factor. `reset` '
+        'puts robots back and starts the fleet from empty state.')
+    add_common(command)
+    command.add_argument('action', nargs='?', default='status', choices=_ACTIONS,
+                         help='what to do (default: %(default)s)')
+    command.add_argument('value', nargs='?', default='', metavar='SECONDS|FACTOR',
+                         help='for step: 0.5, 10s, 2m; for speed: 0.5, 2, max')
+    add_json(command)
+    command.set_defaults(verb=_sim)
+
+
+def value_of(action: str, text: str) -> float:
+    """Return the argument of an action, 0 if it takes none; raises ConfigError."""
+    if action == 'speed':
+        return parse_speed(text)
+    if action != 'step':
+        if text:
+            raise ConfigError(f'{action} takes no value, but {text!r} was given')
+        return 0.0
+    try:
+        step_s = a_duration(text)
+    except argparse.ArgumentTypeError as error:
+        raise ConfigError(f'step {error}') from None
+    if step_s > _STEP_MAX_S:
+        raise ConfigError(f'step {text!r} is longer than {_STEP_MAX_S:g} s')
+    return step_s
+
+
+def _sim(options: Any) -> int:
+    options.value = value_of(options.action, options.value)
+    from robot_swarm_orch.cli.verbs.simulation_verbs import control_simulation
+    return on_fleet(control_simulation, options)

@@ -1,0 +1,223 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The command line of `swarm map`: look at, check and import roadmaps."""
+
+import argparse
+from dataclasses import fields
+from pathlib import Path
+import re
+import sys
+
+from robot_swarm_orch.cli.arguments import a_count, a_positive
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.sites.map_editor import add_edit
+from robot_swarm_orch.cli.tables import add_reading, lines_of, notes_of, sum_of
+from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.maps import report
+from robot_swarm_orch.maps.checked import checked_site
+from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
+from robot_swarm_orch.maps.importer import FORMATS, ImportOptions, read_any, written
+from robot_swarm_orch.maps.map_file import read_floor
+from robot_swarm_orch.maps.picture import draw_mapping
+from robot_swarm_orch.sheets.places import COLUMNS, read_places, rows_of
+from robot_swarm_orch.sheets.writing import write_table
+from robot_swarm_orch.site.editing import edited_text
+from robot_swarm_orch.util.text_files import read_text
+
+_HELP = """\
+Roadmaps. FILE is a site file, or anything that can be imported: a MovingAI grid (.map), a Nav2
+occupancy grid (map.yaml), a nav2_route graph (.geojson), a LIF layout (.json).
+docs/reference/site_format.md explains the formats and what is checked."""
+
+
+def add_map(verbs) -> None:
+    """Add `swarm map`."""
+    command = verbs.add_parser('map', help=help_of('map'), description=_HELP,
+                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    acts = command.add_subparsers(metavar='ACT', required=True)
+    check = acts.add_parser('check', help='say what is on a map; status 1 if it is wrong')
+    check.add_argument('--picture', default='', metavar='IMAGE',
+                       help='draw it, what is wrong in red (a wrong map is drawn to '
+                       'FILE.wrong.png in this folder anyway)')
+    check.set_defaults(verb=_check)
+    show = acts.add_parser('show', help='draw a map into an image file')
+    show.add_argument('--out', default='map.png', metavar='IMAGE', help='(default: %(default)s)')
+    show.set_defaults(verb=_show)
+    take = acts.add_parser('import', help='make a site file of a map')
+    take.add_argument('--out', default='', metavar='YAML',
+                      help='the site file (default: standard output)')
+    take.add_argument('--picture', default='', metavar='IMAGE',
+                      help='draw it too (default: YAML.png, if it was made from a floor plan)')
+    take.set_defaults(verb=_import)
+    places = acts.add_parser('places', help='list the places that orders may name')
+    places.add_argument('--out', default='', metavar='FILE',
+                        help='write them to a new .xlsx or .csv file; with --add, the longer site '
+                        'file')
+    places.add_argument('--add', default='', metavar='TABLE',
+                        help='read more places from a CSV or XLSX file (name, kind, and x and y '
+                        'or node), and show at which nodes they are')
+    places.add_argument('--within', type=a_positive, default=0.0, metavar='METRES',
+                        help='of --add: how far a node may lie from x and y (default: as far as '
+                        'two robots must stand apart)')
+    add_reading(places.add_argument)
+    places.set_defaults(verb=_places)
+    for act in (check, show, places, take):
+        _add_reading(act)
+    add_edit(acts)
+
+
+def _add_reading(act):
+    """Add what says how a file is read."""
+    chosen, add = ImportOptions(), act.add_argument
+    # A point such as -3,5 is no option either.
+    act._negative_number_matcher = re.compile(r'-\.?\d')
+    add('file', metavar='FILE', help='the map')
+    add('--format', choices=FORMATS, default='', help="(default: by the file's name and content)")
+    add('--name', default='', metavar='NAME', help="of the site (default: the file's)")
+    add('--footprint-radius', type=a_positive, default=chosen.footprint_radius, metavar='METRES',
+        help='of the loaded robot (default: %(default)g)')
+    add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METRES',
+        help='that each robot vouches for (default: %(default)g)')
+    add('--spacing', type=a_positive, default=0.0, metavar='METRES',
+        help='between neighbouring nodes of a grid, the side of a cell of a .map '
+        '(default: as near as two robots may stand)')
+    add('--transform', type=_reader(Transform.parse), default=None,
+        metavar='X,Y[,DEGREES[,SCALE]]',
+        help="from the file's frame to the map frame: scaled, turned, shifted")
+    add('--kind', type=_reader(read_rule), action='append', default=[], metavar='PATTERN=KIND',
+        help='what nodes or stations whose names fit are for, such as dock_*=station; kinds: '
+        f'{", ".join(KINDS)}; may be repeated, the first that fits counts')
+    add('--walls', default='', metavar='MAP.yaml',
+        help='draw the walls of this Nav2 map behind the streets (default: of FILE, if it is one)')
+    add('--inside', type=_reader(read_point), default=None, metavar='X,Y',
+        help='of a floor plan whose parts do not hang together: a point in the one to take')
+    add('--scenario', default='', metavar='SCEN', help='of a MovingAI map: starts become parking, '
+        'goals storage and stations in turns')
+    add('--robots', type=a_count, default=0, metavar='N', help='only the first N of the scenario')
+    add('--layout', default='', metavar='ID',
+        help='of a LIF file with several layouts; the id of a level takes all of its layouts, a '
+        'mapId the nodes on that map')
+    add('--vehicle-type', default='', metavar='ID', help='of a LIF file: take what this type may '
+        'use (default: what every type may use)')
+    add('--straight', action='store_true', help='of a LIF or GeoJSON file: leave the curves of '
+        'streets out')
+
+
+def _reader(parse):
+    """Return a reader of an argument that tells argparse what was wrong."""
+    def read(text):
+        try:
+            return parse(text)
+        except ValueError as error:
+            raise argparse.ArgumentTypeError(f'{text!r}: {error}') from error
+    return read
+
+
+def _found(options):
+    """Return what the file that the options name holds."""
+    found = read_any(options.file, ImportOptions(
+        **{item.name: getattr(options, item.name) for item in fields(ImportOptions)}))
+    return found._replace(walls=read_floor(options.walls).walls) if options.walls else found
+
+
+def _checked(options, found):
+    """Return the site of a map; draws and names what is wrong, and raises SiteError."""
+    return checked_site(found.mapping, options.file, getattr(options, 'picture', ''), found.walls)
+
+
+def _check(options) -> int:
+    found = _found(options)
+    try:
+        site = _checked(options, found)
+    except SiteError as error:
+        print(f'swarm: {error}', file=sys.stderr)
+        return 1
+    print('\n'.join(report.facts(site)))
+    for text in (*found.remarks, *report.hints(site, ' (--kind gives places)')):
+        print(f'hint: {text}')
+    if options.picture:
+        _draw(found, options.picture)
+    return 0
+
+
+def _draw(found, path, out=None):
+    draw_mapping(found.mapping, path, walls=found.walls)
+    print(f'drawn in {path}', file=out)
+
+
+def _show(options) -> int:
+    found = _found(options)
+    _checked(options, found)
+    _draw(found, options.out)
+    return 0
+
+
+def _places(options) -> int:
+    found = _found(options)
+    site = _checked(options, found)
+    if options.add:
+        return _add_places(options, found, site)
+    width = max(map(len, site.places), default=0)
+    places = sorted(site.places.values(), key=lambda place: (place.kind, place.name))
+    if options.out:
+        write_table(options.out, COLUMNS, rows_of(site, places))
+        print(f'{options.out}: {len(places)} places')
+        return 0
+    for place in places:
+        x_m, y_m = site.xy[place.node]
+        print(f'{place.name:{width}}  {place.kind.name.lower():8}  x {x_m:8.2f}  y {y_m:8.2f}  '
+              f'node {site.node_names[place.node]}')
+    return 0
+
+
+def _add_places(options, found, site) -> int:
+    """Show what a table adds to a site, and write the site with it if nothing is wrong."""
+    if options.out and not options.out.lower().endswith(('.yaml', '.yml')):
+        raise ConfigError(f'--add makes a site file: --out {options.out} must end in .yaml')
+    new = read_places(options.add, site, options.within or site.clearance_m, options.sheet,
+                      options.encoding)
+    print('\n'.join([
+        *lines_of(('name', 'kind', 'node', 'away [m]'), [one.row for one in new.places],
+                  [(one.name, one.kind.name.lower(), one.node,
+                    '' if one.away_m is None else f'{one.away_m:.2f}') for one in new.places],
+                  3),
+        *notes_of(new.remarks, new.problems),
+        sum_of('new places', len(new.places), new.problems)]))
+    if new.problems:
+        return 1
+    if options.out:
+        added = {one.name: [one.kind.name.lower(), one.node] for one in new.places}
+        longer = {**found.mapping, 'places': {**(found.mapping.get('places') or {}), **added}}
+        checked_site(longer, options.add)
+        text = edited_text(read_text(options.file, 'site file'), longer, [
+            f'Made from {Path(options.file).name} and {Path(options.add).name} by `swarm map '
+            'places SITE --add TABLE`; docs/reference/site_format.md explains the keys.',
+            *found.remarks])
+        with open(options.out, 'w', encoding='utf-8') as file:
+            file.write(text)
+        print(f'{options.out}: {len(longer["places"])} places')
+    return 0
+
+
+def _import(options) -> int:
+    found = _found(options)
+    _checked(options, found)
+    text = written(found.mapping, options.file, found.remarks)
+    if not options.out:
+        sys.stdout.write(text)
+    else:
+        with open(options.out, 'w', encoding='utf-8') as file:
+            file.write(text)
+    for remark in found.remarks:
+        print(f'note: {remark}', file=_beside(options))
+    if options.out:
+        print(f'{options.out}: {len(found.mapping["nodes"])} nodes, '
+              f'{len(found.mapping["edges"])} streets, {len(found.mapping["places"])} places')
+    if options.picture or options.out and found.walls is not None:
+        _draw(found, options.picture or f'{options.out}.png', _beside(options))
+    return 0
+
+
+def _beside(options):
+    """Return where words for people go: not into a site file on standard output."""
+    return sys.stdout if options.out else sys.stderr

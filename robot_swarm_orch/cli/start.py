@@ -1,0 +1,32 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The start of an installed `swarm`: in surroundings where ROS and our messages are found.
+
+pip puts their libraries into `lib/` of its environment, where the system looks only if that was
+said before the process began. The wheels of ROS 2 restart every Python for this, but keep whatever
+else is sourced, in any order. So this names the surroundings itself, and starts once more in them:
+
+  * with wheels of ROS 2 beside us (`pip install "robot_swarm_orch[ros]"`) those alone count, and
+    who names no ROS domain speaks to fleets on this machine only, to `swarm demo` first of all;
+  * else the ROS 2 that is sourced counts, our messages in front of it.
+
+It uses the standard library alone until then.
+"""
+
+import os
+import sys
+
+from robot_swarm_orch.util.interrupts import hold_back
+from robot_swarm_orch.util.ros_environment import (  # noqa: F401
+    DEMO_DOMAIN, has_wheels, how_to_get_ros, PACKAGE, PACKAGES, surroundings)
+
+
+def main() -> int:
+    """Run `swarm`; return its exit status."""
+    wanted = surroundings(os.environ, PACKAGES)
+    if wanted is not None:
+        hold_back()
+        os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], wanted)
+    from robot_swarm_orch.cli import main as command_line
+    return command_line()

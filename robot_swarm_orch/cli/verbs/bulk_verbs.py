@@ -1,0 +1,41 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ROS side of commands for parts of the site, or for several robots at once."""
+
+from dataclasses import asdict
+import json
+from typing import Any, Tuple
+
+from robot_swarm_orch.cli.verbs.coordinator_verbs import answer_to, site_of_fleet
+from robot_swarm_orch.client.bulk_commands import Asked, carry_out, parts_now
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
+
+
+def act_at_once(client: FleetClient, options: Any, asked: Asked) -> int:
+    """Carry out what is asked for; 1 when it was refused."""
+    client.view(options.timeout)  # who is enrolled, and what is closed and paused
+    site = site_of_fleet(client, options) if asked.part else None
+
+    async def answer() -> Tuple[bool, str]:
+        outcome = await carry_out(client.port, site, asked, operator())
+        return outcome.done, outcome.text
+    return answer_to(client, answer())
+
+
+def show_parts(client: FleetClient, options: Any) -> int:
+    """Print all areas and aisles, and whether each is closed or paused."""
+    site = site_of_fleet(client, options)
+    if site is None:
+        raise ConfigError(f'the site file of {client.site_id} names its areas: give --site-file')
+    view = client.view(options.timeout)
+    parts = parts_now(site, view)
+    if options.json:
+        print(json.dumps([asdict(part) for part in parts], indent=2))
+        return 0
+    wide = max((len(part.area) for part in parts), default=4)
+    print('\n'.join([f'{"area":{wide}}  places  now', *(
+        f'{part.area:{wide}}  {part.places:6}  '
+        + (', '.join(['closed'] * part.is_closed + ['paused'] * part.is_paused) or 'open')
+        for part in parts)]))
+    return 0

@@ -1,0 +1,136 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ROS side of `swarm where`, `swarm occupy` and `swarm vacate`."""
+
+import asyncio
+from dataclasses import asdict
+from datetime import datetime
+import json
+import sys
+from typing import Any, Dict, List, Optional, Sequence, Tuple
+
+from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
+from robot_swarm_orch.client.port import FleetPort
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadSearch
+from robot_swarm_orch.domain.operator_commands import SlotWord
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
+from robot_swarm_orch.sheets.stock import COLUMNS, rows_of
+from robot_swarm_orch.sheets.writing import write_table
+from robot_swarm_orch.site.model import LoadKind
+from robot_swarm_orch.util.spelling import did_you_mean
+
+_PAGE, _AT_ONCE = 500, 50
+
+
+def show_load(client: FleetClient, options: Any) -> int:
+    """Print where a load is and was, or where all are; 1 if there is no such load."""
+    client.view(options.timeout)  # whoever answers is to know as much of the log as its leader
+    if not options.load:
+        return _show_all(client, options)
+    page = client.call(client.port.ask(LoadSearch(options.load)))
+    if not page.loads:
+        print(f'swarm: no load {options.load!r} is known' + did_you_mean(options.load, page.near),
+              file=sys.stderr)
+        return 1
+    if options.out:
+        _write(options.out, page.history or page.loads)
+        return 0
+    site = site_of_fleet(client, options)
+    kind = None if site is None else site.kind_of_load(page.loads[0].load_id)
+    if options.json:
+        print(json.dumps({**_row(page.loads[0]), **_of_kind(kind),
+                          'history': [*map(_row, page.history)]}, indent=2))
+    else:
+        print('\n'.join([in_words(page.loads[0]), *_kind_in_words(kind), *table(page.history)]))
+    return 0
+
+
+def _of_kind(kind: Optional[LoadKind]) -> Dict[str, Any]:
+    """Return what the site says of a kind of load, for programs."""
+    return {} if kind is None else {
+        'kind': kind.name, 'mass_kg': kind.mass_kg or None, 'size_m': kind.size_m or None}
+
+
+def _kind_in_words(kind: Optional[LoadKind]) -> List[str]:
+    """Return the same as a line for people, [] without a kind."""
+    return [] if kind is None else [', '.join(filter(None, (
+        f'kind: {kind.name}', f'{kind.mass_kg:g} kg' * bool(kind.mass_kg), kind.size)))]
+
+
+def _show_all(client: FleetClient, options: Any) -> int:
+    loads: List[LoadPlace] = []
+    after = ''
+    while after or not loads:
+        page = client.call(client.port.ask(LoadSearch(after=after, limit=_PAGE)))
+        loads += page.loads
+        after = page.next
+        if not after:
+            break
+    if options.out:
+        _write(options.out, loads)
+    elif options.json:
+        print(json.dumps([*map(_row, loads)], indent=2))
+    else:
+        print('\n'.join(table(loads, True) or ['no load is known']))
+    return 0
+
+
+def _write(path: str, places: Sequence[LoadPlace]) -> None:
+    write_table(path, COLUMNS, rows_of(places))
+    print(f'{path}: {len(places)} rows')
+
+
+def _row(one: LoadPlace) -> Dict[str, Any]:
+    """Return where a load is for programs."""
+    return {**asdict(one), 'state': one.state.name, 'since_s': one.since_s or None}
+
+
+def table(places: Sequence[LoadPlace], with_names: bool = False) -> List[str]:
+    """Return where loads are or were as lines, under a head; [] for none."""
+    rows: List[Tuple[str, ...]] = [
+        ('load', 'since', 'state', 'place', 'robot', 'order', 'said by')]
+    rows += [(one.load_id, _when(one.since_s), one.state.name.lower(), one.place, one.robot,
+              one.order_id, one.who) for one in places]
+    if not with_names:
+        rows = [row[1:] for row in rows]
+    wide = [max(map(len, column)) for column in zip(*rows)]
+    lines = ['  '.join(f'{cell or "-":{width}}' for cell, width in zip(row, wide)).rstrip()
+             for row in rows]
+    return lines if places else []
+
+
+def _when(time_s: float) -> str:
+    return datetime.fromtimestamp(time_s).isoformat(' ', 'seconds') if time_s else ''
+
+
+def take_stock(client: FleetClient, options: Any, words: Sequence[SlotWord],
+               rows: Sequence[int] = ()) -> int:
+    """
+    Say what storage places hold; print what was not taken in, and return 1 for any of that.
+
+    rows: those of a file that the words come from.
+    """
+    if len(words) == 1 and not rows:
+        return act(client, options, words[0])
+    try:
+        answers = client.call(_say_all(client.port, words))
+    except NoAnswer as error:
+        raise NoAnswer(f'{error} Some of the places may be done: give the same command again'
+                       ) from error
+    names = [f'refused: row {row}, {word.place}' for row, word in zip(rows, words)] or [
+        word.place for word in words]
+    missed = [f'{name}: {words_of(reason)}'
+              for name, (done, reason) in zip(names, answers) if not done]
+    print('\n'.join([*missed, f'{len(words) - len(missed)} of {len(words)} places done']))
+    return 1 if missed else 0
+
+
+async def _say_all(port: FleetPort, words: Sequence[SlotWord]) -> List[Tuple[bool, str]]:
+    """Return (done, reason) for each word, many of them under way together."""
+    turns = asyncio.Semaphore(_AT_ONCE)
+
+    async def say(word: SlotWord) -> Tuple[bool, str]:
+        async with turns:
+            return await port.operate(word)
+    return await asyncio.gather(*map(say, words))

@@ -1,0 +1,161 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ROS side of `swarm model push`, `rollback` and `status`."""
+
+from hashlib import sha256
+import json
+from math import ceil
+from pathlib import Path
+from typing import Any, Callable, Dict, Iterable, List, Optional
+from urllib.request import urlopen
+
+from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
+from robot_swarm_orch.nodes.messages.model_wire import (
+    ModelWord, read_model_word, write_model_word)
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.perception.model_rollout import (
+    in_words, Model, next_plan, Plan, read_plan, Rollout, to_text, way_back)
+from robot_swarm_orch.perception.onnx_runtime import check_whole
+from robot_swarm_orch.security.file_signatures import private_key, signature_of
+from std_msgs.msg import String
+
+# After the first one all others are heard within this time [s]; a plan is said again this often.
+_HEARING_S, _AGAIN_S = 2.0, 1.0
+
+
+class _Listener:
+    """Hears how things stand; believes what robots believe, since they check signatures."""
+
+    def __init__(self, client: FleetClient):
+        self.rollout: Optional[Rollout] = None
+        self.does: Dict[str, str] = {}   # robot -> what its camera goes by
+        self.plans: Dict[str, int] = {}  # robot -> the plan that it knows
+        self._client = client
+        self._endpoints = Endpoints(client.node, client.site_id, Traffic(), client.guard)
+        self._in = self._endpoints.inbox(client.node, topics.MODELS)
+        self.out = self._endpoints.outlet(client.node, topics.MODELS)
+
+    def __enter__(self) -> '_Listener':
+        return self
+
+    def __exit__(self, *_: Any) -> None:
+        self._endpoints.close()
+
+    def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
+        """Hear what is said until something holds; False when the time is over before."""
+        def holds() -> bool:
+            for msg in self._in.all():
+                self._hear(msg)
+            return until()
+        return self._client.wait(for_s, holds)
+
+    def _hear(self, msg: String) -> None:
+        try:
+            word = read_model_word(msg)
+            plan = read_plan(word.plan) if word.plan else None
+        except (ConfigError, WireError):
+            return
+        if not word.does:
+            return  # it is another person's, which robots may refuse
+        self.does.update(word.does)
+        if plan is not None:
+            self.plans.update(dict.fromkeys(word.does, plan.number))
+            told = Rollout(plan).joined(Rollout(plan, word.said))
+            self.rollout = told if self.rollout is None else self.rollout.joined(told)
+
+    def listen(self, timeout_s: float) -> None:
+        """Hear who is there; raises NoAnswer if no robot takes part."""
+        if self.wait(timeout_s, lambda: bool(self.does)):
+            self.wait(_HEARING_S)
+        else:
+            raise NoAnswer(
+                'no robot is heard that takes models: they need `camera`, `camera_signers` and '
+                f'`data_dir`. {self._client.what_to_check()}')
+
+
+def status(client: FleetClient, options: Any) -> int:
+    """Print how far the roll-out is, and what each robot's camera goes by."""
+    with _Listener(client) as heard:
+        heard.listen(options.timeout)
+    known = heard.rollout
+    if options.json:
+        print(json.dumps({'stage': known and known.stage.value, 'robots': heard.does,
+                          'plan': known and json.loads(to_text(known.plan)),
+                          'said': dict(known.said) if known else {}}, indent=2))
+        return 0
+    print('no model was rolled out yet' if known is None else in_words(known))
+    for robot, does in sorted(heard.does.items()):
+        print(f'{robot:12}{does}')
+    return 0
+
+
+def push(client: FleetClient, options: Any) -> int:
+    """Let a few robots try a new model, and all have it if it is good."""
+    model = _model(options.model, options.place)
+    with _Listener(client) as heard:
+        heard.listen(options.timeout)
+        first = _first(heard.does, options.first, options.share)
+        return _say(options, heard, next_plan(
+            heard.rollout, client.machine_ns() // 1_000_000, client.site_id, model, first=first,
+            images=options.images, may_differ=options.may_differ,
+            may_be_late=options.may_be_late))
+
+
+def rollback(client: FleetClient, options: Any) -> int:
+    """Let all robots go back to the last good model."""
+    with _Listener(client) as heard:
+        heard.listen(options.timeout)
+        return _say(options, heard, way_back(heard.rollout, client.machine_ns() // 1_000_000))
+
+
+def _model(path: str, place: str) -> Model:
+    """Return the model in a file, which robots find at a place; ConfigError if it is not there."""
+    place = place or str(Path(path).resolve())
+    try:
+        content = Path(path).read_bytes()
+        if '://' in place:
+            with urlopen(place, timeout=10.0) as answer:
+                there = answer.read(len(content) + 1)
+        else:
+            there = content
+    except (OSError, ValueError) as error:
+        raise ConfigError(f'cannot read {path} and {place}: {error}') from error
+    if there != content:
+        raise ConfigError(f'{place} is another file than {path}')
+    check_whole(content, path)
+    return Model(Path(path).stem[:60], sha256(content).hexdigest(), len(content), place)
+
+
+def _first(robots: Iterable[str], named: List[str], share: float) -> List[str]:
+    """Return who tries a model first."""
+    strange = sorted(set(named) - set(robots))
+    if strange:
+        raise ConfigError(f'{", ".join(strange)}: not among the robots that take models, '
+                          f'{", ".join(sorted(robots))}')
+    return named or sorted(robots)[:ceil(share * len(set(robots)))]
+
+
+def _say(options: Any, heard: _Listener, plan: Plan) -> int:
+    """Sign a plan, and say it until all robots that were heard know it."""
+    text = to_text(plan)
+    word = write_model_word(ModelWord(text, signature_of(
+        text.encode(), private_key(Path(options.key).expanduser()))))
+    waits = options.timeout
+    while not _know(heard, plan) and waits > 0.0:
+        heard.out.send(word)
+        heard.wait(_AGAIN_S, lambda: _know(heard, plan))
+        waits -= _AGAIN_S
+    deaf = [robot for robot in sorted(heard.does) if heard.plans.get(robot, 0) < plan.number]
+    if len(deaf) == len(heard.does):
+        raise NoAnswer('no robot took the plan. Is the public key of '
+                       f'{options.key} in their file `camera_signers`?')
+    print(in_words(Rollout(plan)) + (f'; not heard yet by {", ".join(deaf)}, whom the others '
+                                     'will tell' if deaf else ''))
+    return 0
+
+
+def _know(heard: _Listener, plan: Plan) -> bool:
+    return all(heard.plans.get(robot, 0) >= plan.number for robot in heard.does)

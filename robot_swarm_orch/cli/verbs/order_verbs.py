@@ -1,0 +1,277 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ROS side of `swarm order` and `swarm orders`: hand one in and follow it; a table of all."""
+
+import asyncio
+from dataclasses import replace
+import getpass
+import json
+from typing import List, Optional, Sequence, Tuple
+import uuid
+
+from robot_swarm_orch.client.desk import answers
+from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus, OrderPage
+from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.orders import OrderFacts, OrderKind, OrderSearch, OrderState
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
+from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
+from robot_swarm_orch.sheets.orders import COLUMNS, rows_of
+from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
+from robot_swarm_orch.types import Order, OrderStatus
+from robot_swarm_orch.util.spelling import composed, did_you_mean
+
+ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
+OPEN = tuple(state for state in OrderState if state not in (OrderState.UNKNOWN, *ENDED))
+_PAGE = 500
+_AT_ONCE = 100
+
+
+class _Follower(Listener):
+    """Prints what becomes of an order, each news once."""
+
+    def __init__(self, order: Order):
+        """Know of nothing yet."""
+        self._order = order
+        self.last: Optional[OrderStatus] = None
+
+    def hear_status(self, status: OrderStatus) -> None:
+        """Take in what became of an order."""
+        if answers(status, self._order) and (self.last is None or status.seq > self.last.seq):
+            before, self.last = self.last, status
+            if before is None or sentence(before) != sentence(status):
+                print(sentence(status), flush=True)
+
+
+def follow_order(client: FleetClient, options) -> int:
+    """Hand an order in, print what becomes of it; 0 when done (or accepted, if not followed)."""
+    def unanswered() -> NoAnswer:
+        return NoAnswer(f'no leader of site {client.site_id} accepted the order within '
+                        f'{options.timeout:g} s. ' + (
+                            'It was sent, and may be accepted after the pause. '
+                            if client.is_paused else '') + client.what_to_check())
+    _order_of(options, 0)  # wrong options are reported without waiting for the fleet
+    if not client.meet_clock():
+        raise unanswered()
+    order = _order_of(options, client.now_ns())
+    heard = _Follower(order)
+    client.port.listen(heard)
+    try:
+        client.run(client.port.submit(order))
+    except NoConsensus as error:
+        raise unanswered() from error
+    if not options.no_follow:
+        if not client.wait_while_led(lambda: heard.last.state in ENDED):
+            raise NoAnswer(
+                f'nobody leads site {client.site_id} any more. {order.order_id} was '
+                f'{heard.last.state.name.lower()} last, and goes on when the coordinators are '
+                f'back: ask then with `swarm why {order.order_id}`')
+        return 0 if heard.last.state == OrderState.DONE else 1
+    return 1 if heard.last.state == OrderState.REFUSED else 0
+
+
+def place_orders(client: FleetClient, options, orders: Sequence[Order]
+                 ) -> List[Tuple[OrderStatus, bool]]:
+    """Hand many orders in; return of each what is known, and whether it was accepted just now."""
+    client.fleet_time_s()  # orders are stamped with it
+    made = [replace(order, trace_id=uuid.uuid4().hex, client=operator()) for order in orders]
+    try:
+        told = client.run(client.port.submit_all(made))
+    except NoConsensus as error:
+        raise NoAnswer(f'nobody answered for {options.timeout:g} s, and some of the orders may be '
+                       'placed. Give the same command again when a leader is there: nothing is '
+                       f'placed twice. {client.what_to_check()}') from error
+    return [(status, status.state != OrderState.REFUSED and status.trace_id == order.trace_id)
+            for order, status in zip(made, told)]
+
+
+def sentence(status) -> str:
+    """Return what has become of an order, as a line for people."""
+    words = [status.order_id, status.state.name.lower()]
+    if status.robot:
+        words.append(f'{"to" if status.state == OrderState.ASSIGNED else "by"} {status.robot}')
+    return ' '.join(words + [f'({words_of(status.reason)})'] * bool(status.reason))
+
+
+def _order_of(options, now_ns: int) -> Order:
+    """Return the order that the options describe; raises ConfigError."""
+    order_id = options.id or f'{getpass.getuser()}-{uuid.uuid4().hex[:12]}'
+    if not is_id(order_id):
+        raise ConfigError(f'--id {order_id!r} must be 1 to 64 of A-Z a-z 0-9 _ . -')
+    if not 0 <= options.priority <= 255:
+        raise ConfigError(f'--priority {options.priority} must lie in 0 to 255')
+    deadline_s = 1e-9 * now_ns + options.deadline if options.deadline else 0.0
+    return Order(order_id, uuid.uuid4().hex, _kind_of(options), options.pick or '', options.drop,
+                 options.load, options.priority, deadline_s, tuple(options.alternate),
+                 tuple(filter(None, options.inspect.split(','))), robot=options.robot,
+                 load_mass_kg=options.mass, tools=tuple(options.tool), client=operator(),
+                 group=options.group, after=tuple(options.after),
+                 not_before_s=options.not_before, appointment_s=options.at,
+                 repeat=options.repeat, work=Work(
+                     options.act, options.repeatable, options.parameter, options.pick_parameter,
+                     options.drop_parameter))
+
+
+def _kind_of(options) -> OrderKind:
+    """Return the kind of order that the options describe; raises ConfigError."""
+    chosen = [kind for kind, given in (
+        (OrderKind.MOVE, options.pick), (OrderKind.INSPECT, options.inspect),
+        (OrderKind.CHARGE, options.charge), (OrderKind.PARK, options.park),
+        (OrderKind.ACT, options.act)) if given]
+    if len(chosen) > 1:
+        raise ConfigError('give one of --pick, --inspect, --charge, --park and --act')
+    kind = chosen[0] if chosen else OrderKind.GO
+    if kind not in (OrderKind.INSPECT, OrderKind.CHARGE) and not options.drop:
+        raise ConfigError('DROP is missing: the place where the load, or the robot, is to go')
+    if options.robot and not is_robot_id(options.robot):
+        raise ConfigError(f'--robot {options.robot!r} is no robot id')
+    return kind
+
+
+def show_orders(client: FleetClient, options) -> int:
+    """Print how many orders there are, and those that the options ask for."""
+    if options.out:
+        check_name(options.out)
+    states = states_of(options.state, options.all or bool(options.since and not options.state))
+    view = client.view(options.timeout)
+    found, now_s = orders(client, options, states), client.fleet_time_s()
+    if options.out:
+        write_orders(client, options.out, found)
+        print(f'{options.out}: {len(found)} orders' + ', the first by id: --limit takes more' * (
+            len(found) == options.limit))
+        return 0
+    rows = [_row(status, now_s) for status in found]
+    if options.fields:
+        rows = _chosen(rows, options.fields)
+    counts = {'waiting': view.orders_waiting, 'open': view.orders_open, 'done': view.orders_done}
+    if options.json:
+        print(json.dumps({**counts, 'orders': rows}, indent=2))
+    else:
+        words = {**counts, 'under way': counts['open']}
+        print('\n'.join([', '.join(f'{words[name]} {name}' for name in (
+            'waiting', 'under way', 'done')),
+                         *(_columns(rows) if options.fields else table(found, now_s))]))
+    return 0
+
+
+def _chosen(rows, text) -> list:
+    """Return rows with the fields alone that a text names; raises ConfigError."""
+    names = ['order', *(name for name in text.split(',') if name != 'order')]
+    known = _row(OrderStatus('', '', 0, 0, OrderState.UNKNOWN), 0.0)
+    for name in names:
+        if name not in known:
+            raise ConfigError(f'--fields: orders have no {name!r}'
+                              + (did_you_mean(name, known) or f'; known are {", ".join(known)}'))
+    return [{name: row[name] for name in names} for row in rows]
+
+
+def _columns(rows) -> list:
+    """Return rows as lines, each column as wide as it must be."""
+    cells = [[*row] for row in rows[:1]] + [
+        ['-' if value in (None, '') else str(value) for value in row.values()] for row in rows]
+    wide = [max(map(len, column)) for column in zip(*cells)]
+    return ['  '.join(f'{cell:{width}}' for cell, width in zip(row, wide)).rstrip()
+            for row in cells]
+
+
+def states_of(words, everything: bool) -> tuple:
+    """Return the states that words name; of none the open ones, or () for all."""
+    if everything and words:
+        raise ConfigError('give --state or --all, not both')
+    known = {state.name.lower(): state for state in OrderState}
+    for word in words:
+        if word.lower() not in known:
+            raise ConfigError(f'--state {word!r} is no state of an order'
+                              + (did_you_mean(word.lower(), known) or ': known are '
+                                 + ', '.join(known)))
+    return tuple(known[word.lower()] for word in words) or (() if everything else OPEN)
+
+
+def orders(client: FleetClient, options, states) -> list:
+    """Return the newest word on up to `options.limit` orders, by id; raises NoAnswer."""
+    found, after = [], ''
+    search = OrderSearch(
+        states, options.robot, options.client, options.load, composed(options.place),
+        composed(options.group), options.since, options.until, options.newest)
+    while len(found) < options.limit:
+        page = client.call(client.port.ask(replace(
+            search, after=after, limit=min(_PAGE, options.limit - len(found)))))
+        found += page.orders
+        after = page.next
+        if not after:
+            break
+    return found
+
+
+def orders_naming(client: FleetClient, places: Sequence[str]) -> List[str]:
+    """Return the ids of orders that have not ended and name one of these places."""
+    async def pages(some: Sequence[str]) -> List[OrderPage]:
+        return await asyncio.gather(*(
+            client.port.ask(OrderSearch(OPEN, place=place, limit=_PAGE)) for place in some))
+    return sorted({status.order_id for start in range(0, len(places), _AT_ONCE)
+                   for page in client.run(pages(places[start:start + _AT_ONCE]))
+                   for status in page.orders})
+
+
+def write_orders(client: FleetClient, path: str, found: Sequence[OrderStatus]) -> None:
+    """Write orders to a file, with what was ordered, from which `swarm import` reads them."""
+    async def pages(some: Sequence[OrderStatus]) -> List[OrderPage]:
+        return await asyncio.gather(*(client.port.ask(GetOrder(one.order_id)) for one in some))
+    rows: List[List[Cell]] = []
+    for start in range(0, len(found), _AT_ONCE):
+        part = found[start:start + _AT_ONCE]
+        for status, page in zip(part, client.run(pages(part))):
+            ordered = rows_of([page.order])[0] if page.order else [status.order_id]
+            rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
+                         status.state.name.lower(), status.robot, words_of(status.reason)])
+    write_table(path, (*COLUMNS, 'state', 'done by', 'why'), rows)
+
+
+def _row(status, now_s: float) -> dict:
+    """Return where an order stands, and what it asks for, for programs."""
+    facts = status.facts or OrderFacts(OrderKind.MOVE)
+    end_s = facts.ended_s or now_s
+    return {'order': status.order_id, 'state': status.state.name, 'robot': status.robot,
+            'leg': status.leg, 'legs': status.legs, 'priority': status.priority,
+            'deadline_s': status.deadline_s or None, 'missed_deadline': status.missed_deadline,
+            'reason': status.reason,
+            'kind': facts.kind.name if status.facts else None, 'load': facts.load_id or None,
+            'pick': facts.pick or None, 'drop': facts.drop or None,
+            'client': facts.client or None, 'group': facts.group or None,
+            'accepted_s': facts.accepted_s or None, 'ended_s': facts.ended_s or None,
+            'late_s': (round(end_s - status.deadline_s, 3)
+                       if 0.0 < status.deadline_s < end_s else None)}
+
+
+def table(found, now_s: float) -> list:
+    """Return orders as lines; now_s: ROS time, for deadlines [s]."""
+    if not found:
+        return []
+    wide = max(len('order'), *(len(status.order_id) for status in found))
+    ways = [_way(status.facts) for status in found]
+    widest = max(map(len, ways))
+    way = f'  {"what":{widest}}' if widest else ''
+    return [f'{"order":{wide}}  {"state":13}{"robot":10}{"leg":>6}{"prio":>6}{"due in":>12}{way}  '
+            'why', *(_line(status, wide, now_s, f'  {text:{widest}}' if widest else '')
+                     for status, text in zip(found, ways))]
+
+
+def _way(facts) -> str:
+    """Return what an order moves, and from where to where."""
+    if facts is None:
+        return ''
+    way = ' -> '.join(filter(None, (facts.pick, facts.drop)))
+    return f'{facts.load_id}: {way}' if facts.load_id else way
+
+
+def _line(status, wide, now_s, way) -> str:
+    leg = f'{status.leg + 1}/{status.legs}' if status.legs > 1 else ''
+    due = ''
+    if status.missed_deadline:
+        ended_s = (status.facts.ended_s if status.facts else 0.0) or now_s
+        due = f'late {ended_s - status.deadline_s:.0f} s'
+    elif status.deadline_s:
+        due = f'{status.deadline_s - now_s:.0f} s'
+    return (f'{status.order_id:{wide}}  {status.state.name.lower():13}{status.robot or "-":10}'
+            f'{leg:>6}{status.priority:6}{due:>12}{way}  {status.reason}').rstrip()

@@ -1,0 +1,226 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ROS side of `swarm estop`: stop robots, list the stops in force, release them."""
+
+from argparse import Namespace
+import asyncio
+from datetime import datetime
+import json
+import sys
+from typing import Dict, List, Optional, Sequence, Set
+
+from robot_swarm_orch.client.port import FleetPort, Listener
+from robot_swarm_orch.client.simulation import PAUSED
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
+from robot_swarm_orch.nodes.client.probing import key_problem, online
+from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.stops.overview import affecting, HeldStop, naming, summary
+from robot_swarm_orch.types import EmergencyStop, FleetView, OrderStatus, Report
+from robot_swarm_orch.util.spelling import meant
+
+# Mistyped names are looked up among the robots that have reported, after each such round [s].
+ROUND_S = 1.0
+_NAMES_MAX = 10
+
+Confirmed = Dict[str, Optional[bool]]  # robot -> whether it confirms; None: it is silent
+
+
+class _Reporting(Listener):
+    """Collects the names of the robots that report."""
+
+    def __init__(self) -> None:
+        self.robots: Set[str] = set()
+
+    def hear_status(self, status: OrderStatus) -> None:
+        return None
+
+    def hear_view(self, view: FleetView) -> None:
+        return None
+
+    def hear_report(self, report: Report) -> None:
+        self.robots.add(report.robot)
+
+
+def send_stop(client: FleetClient, options: Namespace) -> int:
+    """
+    Stop or release robots, or list the stops; return the exit status.
+
+    It is 1 unless every robot that is meant confirms; for the fleet these are all enrolled robots.
+    Raises NoAnswer when nobody even subscribes.
+    """
+    names = list(dict.fromkeys((*options.robot, *options.robots)))
+    # Callers of release 0.1 pass options without `only` and `list`.
+    if getattr(options, 'only', ()) and not options.release:
+        raise ConfigError('--only chooses the stops that --release ends: add --release')
+    if getattr(options, 'list', False):
+        return _list(client, options, names)
+    act = EmergencyStop(source=operator(), seq=client.machine_ns(), active=not options.release,
+                        reason=options.reason)
+    return (_release if options.release else _stop)(client, options, act, names)
+
+
+def _stop(client: FleetClient, options: Namespace, act: EmergencyStop, names: List[str]) -> int:
+    port, reporting = client.port, _Reporting()
+    port.listen(reporting)
+    if names and not any(map(is_robot_id, names)):
+        port.want_reports(True)
+        client.wait(ROUND_S)
+        names = _corrected(names, reporting.robots)
+        if not any(map(is_robot_id, names)):
+            raise ConfigError(f'--robot {names[0]!r} is no robot id')
+    end_s = client.clock.timeout_s() + options.timeout
+    confirmed: Confirmed = {}
+    while not (confirmed and all(confirmed.values())):
+        left_s = end_s - client.clock.timeout_s()
+        if left_s <= 0.0:
+            break
+        latest = client.run(_publish(port, {name: act for name in names or ['']},
+                                     min(ROUND_S, left_s) if names else left_s))
+        names = _corrected(names, reporting.robots)
+        known = {**confirmed, **{name: does for name, does in latest.items() if does is not None}}
+        confirmed = {name: known.get(name) for name in names or latest}
+    return _print_result(client, names, confirmed, 'stopped')
+
+
+def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
+             names: List[str]) -> int:
+    """Read the stops once, and name those: a stop that comes meanwhile stays in force."""
+    port = client.port
+    for name in names:
+        if not is_robot_id(name):
+            raise ConfigError(f'--robot {name!r} is no robot id')
+    held = _current(client, options, names)
+    if client.is_paused:
+        print(f'nothing was released, because robots cannot list their stops now. {PAUSED}')
+        return 1
+    chosen = _chosen(held, getattr(options, 'only', ()), names)
+    acts = {name: naming(act, chosen, name) for name in names or ['']}
+    confirmed = client.run(_publish(port, acts, options.timeout))
+    remaining = affecting(port.last_stops(), acts)
+    if remaining and not any(one.ends for one in acts.values()):
+        print(f'nothing was released: {", ".join(names) or "the fleet as a whole"} had no stop of '
+              'its own')
+        status = 1
+    else:
+        status = _print_result(client, names, confirmed, 'released')
+        if not (status or held):
+            print('no robot had listed a stop')
+    latest = {str(one): one for one in remaining}
+    for text, one in zip(summary(remaining), latest.values()):
+        print(f'still in force: {text}; to end it: swarm estop --release'
+              + ''.join(f' {robot}' for robot in one.robots if not one.stop.is_fleet))
+    if not names and any(one.ends for one in acts.values()) and port.view() is None:
+        print('no coordinator leads: if the robots stay stopped once one does, release again')
+    return status or int(any(one.stop_id in (release.ends or ()) and one.is_of(name)
+                             for one in remaining for name, release in acts.items()))
+
+
+def _current(client: FleetClient, options: Namespace, names: List[str]) -> List[HeldStop]:
+    """Return the stops in force, once discovery has found the robots that are meant."""
+    port, reporting = client.port, _Reporting()
+    port.listen(reporting)
+    port.want_reports(True)
+
+    def is_discovered() -> bool:
+        view = port.view()
+        if names:
+            return reporting.robots >= set(names)
+        return bool(port.last_stops()) if view is None else reporting.robots >= online(view)
+    client.wait(options.timeout, lambda: client.is_paused or is_discovered())
+    held: List[HeldStop] = client.run(port.stops())
+    return held
+
+
+def _chosen(held: List[HeldStop], only: Sequence[str], names: List[str]) -> List[HeldStop]:
+    """Return the stops that `--only` names, or all without it; ConfigError for an unknown id."""
+    known = {one.stop_id: one for one in held if any(map(one.is_of, names or ['']))}
+    for one in held:
+        if one.stop_id in only and one.stop_id not in known:
+            raise ConfigError(
+                f'--only {one.stop_id} is a {one}, so nothing was released: ' + (
+                    'name no robot' if one.stop.is_fleet else f'add {one.robots[0]}'))
+    for name in only:
+        if name not in known:
+            raise ConfigError(
+                f'--only {name}: that is no stop of {", ".join(names) or "all robots"} now, so '
+                'nothing was released. `swarm estop --list` shows the stops and their robots')
+    return [known[name] for name in only] or held
+
+
+def _list(client: FleetClient, options: Namespace, names: List[str]) -> int:
+    held = affecting(_current(client, options, names), names or [''])
+    if not held and client.port.view() is None and not client.run(client.port.reports()):
+        raise NoAnswer(f'no robot or leader of site {client.site_id} was heard, so its stops are '
+                       f'unknown. {client.what_to_check()}')
+    if client.is_paused:
+        print(f'swarm: the stops of single robots may be missing. {PAUSED}', file=sys.stderr)
+    if options.json:
+        print(json.dumps([one.to_plain() for one in held], indent=2))
+    else:
+        print('\n'.join(f'{one.stop_id}  {_described(one)}' for one in held)
+              or 'no emergency stop is in force')
+    return 0
+
+
+def _described(held: HeldStop) -> str:
+    if not held.stop.sent_ns:
+        return str(held)
+    return f'{held} at {datetime.fromtimestamp(1e-9 * held.stop.sent_ns):%Y-%m-%d %H:%M:%S}'
+
+
+async def _publish(port: FleetPort, acts: Dict[str, EmergencyStop],
+                   patience_s: float) -> Confirmed:
+    """Publish to all robots that are meant at once ('': the fleet); return who confirms."""
+    told = await asyncio.gather(*(port.stop(act, name, patience_s) for name, act in acts.items()
+                                  if not name or is_robot_id(name)))
+    return {robot: does for one in told for robot, does in one.items()}
+
+
+def _corrected(names: List[str], heard: Set[str]) -> List[str]:
+    """
+    Return names of robots to stop, with the robot that is meant for each that was mistyped.
+
+    In an emergency nobody looks a name up: one that leaves no doubt stops its robot.
+    """
+    robots = []
+    for name in names:
+        robot = '' if name in heard else meant(name, heard)
+        if robot:
+            print(f'{name!r} is not heard, so {robot} is stopped', flush=True)
+        robots.append(robot or name)
+    return list(dict.fromkeys(robots))
+
+
+def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, done: str) -> int:
+    """Print what came of a stop or release; return 1 unless all robots confirmed it."""
+    if all(does is None for does in confirmed.values()) and not any(
+            client.radio.listeners(name) for name in names or ['']):
+        topic = (topics.ROBOT_STOP.of_a_robot.name(robot=names[0]) if names
+                 else topics.EMERGENCY_STOP.name(site=client.site_id))
+        raise NoAnswer(f'nobody listens on {topic} {on_domain(client.node)}: nothing was stopped '
+                       'or released')
+    refusing = sorted(robot for robot, does in confirmed.items() if does is False)
+    silent = sorted(robot for robot, does in confirmed.items() if does is None)
+    is_counted = bool(names) or client.port.enrolled() is not None
+    is_complete = bool(confirmed) and not (refusing or silent)
+    whom = ', '.join(names) or f'all robots of {client.site_id}'
+    if client.is_paused and not is_complete:
+        print(f'sent to {whom}, but robots cannot confirm now that they are {done}. {PAUSED}')
+        return 1
+    print(f'{done if is_complete else "sent to"}: {whom}; '
+          f'{sum(map(bool, confirmed.values()))} of {len(confirmed)} robots confirm'
+          + ('' if is_complete else f' that they are {done}')
+          + (f', but not {_listed(refusing)}' if refusing else '')
+          + (f'; {_listed(silent)} {"is" if len(silent) == 1 else "are"} not heard'
+             if silent else '')
+          + ('' if is_counted else '; no coordinator answers, so there may be more robots'))
+    if not any(confirmed.values()) and (problem := key_problem(client)):
+        print(problem)
+    return int(not is_complete)
+
+
+def _listed(robots: List[str]) -> str:
+    more = len(robots) - _NAMES_MAX
+    return ', '.join(robots[:_NAMES_MAX]) + (f' and {more} more' if more > 0 else '')

@@ -1,0 +1,172 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Waiting orders whose time has not come: no robot is looked for until it has.
+
+Such an order comes after another one that is not done, or is not to begin before a moment. One
+with an appointment begins as late as is safe: so long before it as a robot takes at the most that
+comes from the far end of the site, by detours (`energy.py`), and that has to end another order
+first; of many robots one is through sooner. What the order waited until then does not
+make it more urgent than others, but from then on it goes before them (`backlog.py`). An order
+that it comes after has to begin so much earlier, and is as urgent from that moment on.
+
+A repeated order begins once its next one is in the log, with the same terms but later. So a series
+goes on whoever leads, and it ends with the one that waits. What fell into a time without a leader
+is done once, and not again for each moment that was missed.
+"""
+
+from dataclasses import replace
+from datetime import datetime, timezone
+from heapq import heappop, heappush
+from math import dist, inf
+from typing import Callable, Dict, List, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.coordinator.assignment.energy import DETOUR, WORK_S
+from robot_swarm_orch.coordinator.state.events import OrderPlaced
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.order_forms import order_asked, order_placed
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.orders import COMES_AFTER, NOT_YET, Order
+from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s, next_s
+from robot_swarm_orch.site import Site
+
+
+def first_of(event: OrderPlaced, now_s: float) -> OrderPlaced:
+    """
+    Return an order as it is accepted at a ROS time: a repeated one waits for its first moment.
+
+    A deadline before that, such as "within two hours", counts from there.
+    """
+    if not event.repeat or event.not_before_s or event.appointment_s:
+        return event
+    first_s, deadline_s = next_s(event.repeat, now_s), event.deadline_s
+    if 0.0 < deadline_s < first_s:
+        deadline_s += first_s - now_s
+    return replace(event, not_before_s=first_s, deadline_s=deadline_s)
+
+
+class ScheduledOrders:
+    """Says for one leadership which orders can't begin yet, and which can again."""
+
+    def __init__(self, state: FleetState, site: Site, speed_mps: float,
+                 ros_time: Callable[[], float], nodes_of: Callable[[OrderRecord], Sequence[int]]):
+        """Take the time from `ros_time` [s]; nodes_of(order): where an order leads, in turn."""
+        self._state, self._site, self._speed_mps = state, site, speed_mps
+        self._ros_time, self._nodes_of = ros_time, nodes_of
+        self._next: List[Tuple[float, str]] = []  # when orders may begin, a heap
+        self._farthest_m: Dict[int, float] = {}
+        self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
+        self._for_others_s: Dict[str, float] = {}  # order -> when those after it need its begin
+
+    def holds(self, order: OrderRecord) -> bool:
+        """Return whether a waiting order can't begin yet; `due` names it when its moment comes."""
+        if self._before(order):
+            return True  # the end of that one is told
+        begin_s = self._begin_s(order)
+        if begin_s <= self._ros_time():
+            if order.repeat:
+                self._to_repeat[order.order_id] = None
+            return bool(order.repeat)
+        heappush(self._next, (begin_s, order.order_id))
+        return True
+
+    def due(self) -> List[str]:
+        """Return the ids of orders whose moment has come since the last call."""
+        due = []
+        while self._next and self._next[0][0] <= self._ros_time():
+            due.append(heappop(self._next)[1])
+        return due
+
+    def must_begin_s(self, order: OrderRecord) -> float:
+        """Return from which ROS time on an appointment hangs on an order [s], inf: none does."""
+        own_s = inf if not order.appointment_s else order.appointment_s - self._lead_s(order)
+        return min(own_s, self._for_others_s.get(order.order_id, inf))
+
+    def press(self, order: OrderRecord) -> List[str]:
+        """Return the ids of live orders that must begin earlier, since this one is after them."""
+        pressed, after = [], [order]
+        while after:
+            last = after.pop()
+            must_s = self.must_begin_s(last)
+            if must_s == inf:
+                continue
+            for other in filter(None, map(self._state.live.get, last.after)):
+                for one in self._state.parts_of(other) or (other,):
+                    begin_s = must_s - self._lead_s(one)
+                    if begin_s < self._for_others_s.get(one.order_id, inf):
+                        self._for_others_s[one.order_id] = begin_s
+                        pressed.append(one.order_id)
+                        after.append(one)
+        return pressed
+
+    def forget(self, order_id: str) -> None:
+        """Forget an order that has ended."""
+        self._for_others_s.pop(order_id, None)
+
+    def next_ones(self) -> List[Tuple[OrderRecord, OrderPlaced]]:
+        """Return the repeated orders whose moment has come, each with what places its next one."""
+        orders = [self._state.live.get(order_id) for order_id in self._to_repeat]
+        self._to_repeat.clear()
+        return [(order, order_placed(self._next_of(order))) for order in orders
+                if order is not None and order.repeat]
+
+    def _next_of(self, order: OrderRecord) -> Order:
+        """Return the order that repeats one whose moment has come."""
+        moment_s = order.not_before_s or order.appointment_s
+        at_s = max(moment_s, self._ros_time())
+        while True:
+            at_s = next_or_week_s(order.repeat, at_s, moment_s)
+            order_id = next_id(order.order_id, at_s)
+            if self._state.order(order_id) is None:
+                break
+        asked, later_s = order_asked(order), at_s - moment_s
+        return replace(asked, order_id=order_id, after=(), **{
+            name: getattr(asked, name) + later_s
+            for name in ('deadline_s', 'not_before_s', 'appointment_s') if getattr(asked, name)})
+
+    def why_not(self, order: OrderRecord) -> str:
+        """Return in words why a waiting order can't begin yet, '' if it can."""
+        other = self._state.live.get(self._before(order))
+        if other is not None:
+            does = f'{other.robot} carries out' if other.robot else 'waits itself'
+            return f'{COMES_AFTER}{other.order_id}, which {does}'
+        begin_s = self._begin_s(order)
+        if begin_s <= self._ros_time():
+            return ''
+        return NOT_YET + datetime.fromtimestamp(begin_s, timezone.utc).strftime(
+            '%Y-%m-%d %H:%M:%S UTC')
+
+    def since_ms(self, order: OrderRecord) -> float:
+        """Return the log time since which an order could have begun."""
+        state, since_ms = self._state, float(order.placed_ms)
+        for other in map(state.ended.get, order.after):
+            if other is not None:
+                since_ms = max(since_ms, other.changed_ms)
+        begin_s = self._begin_s(order)
+        if begin_s:
+            since_ms = max(since_ms, state.time_ms - 1000.0 * (self._ros_time() - begin_s))
+        return since_ms
+
+    def _before(self, order: OrderRecord) -> str:
+        """Return an order that must be done before this one, '' if none is left."""
+        return next((other for other in order.after if other in self._state.live), '')
+
+    def _begin_s(self, order: OrderRecord) -> float:
+        """Return the ROS time from which on an order may begin [s], 0: any."""
+        if not order.appointment_s:
+            return order.not_before_s
+        return max(order.not_before_s, order.appointment_s - self._lead_s(order))
+
+    def _lead_s(self, order: OrderRecord) -> float:
+        """Return how long an order takes at the most, and until a robot is free for it [s]."""
+        nodes, xy = self._nodes_of(order), self._site.xy
+        if not nodes:
+            return 0.0
+        first = nodes[0]
+        if first not in self._farthest_m:
+            self._farthest_m[first] = float(np.hypot(*(xy - xy[first]).T).max())
+        way_m = self._farthest_m[first] + sum(
+            dist(xy[a], xy[b]) for a, b in zip(nodes, nodes[1:]))
+        takes_s = DETOUR * way_m / self._speed_mps + WORK_S * len(nodes)
+        return takes_s * (1.0 + 1.0 / max(1, len(self._state.robots)))

@@ -1,0 +1,101 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a replica shares with its leader: settings, clocks, and the site with what hangs on it."""
+
+from random import Random
+from typing import Any, Callable, Optional, Tuple
+
+from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
+from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
+from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.errors import OtherSite
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.versions import Drawing, site_of, Ways
+from robot_swarm_orch.util.background_jobs import BackgroundJobs
+
+Worked = Tuple[Site, TravelTimes, Reachability, Units]
+"""A site with what has to be worked out of it; by followers too, so that they can lead at once."""
+
+
+class Context:
+    """All of it is fixed but for `site`, which may change, and what is worked out of that."""
+
+    __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
+                 'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
+                 '_shape', 'units', 'show_life')
+
+    def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
+                 planner: Optional[Planner], placement: Any,
+                 observe: Optional[Callable[[str, float], None]],
+                 perf: Optional[Callable[[], float]], count: Optional[Callable[[str], None]],
+                 ros_time: Optional[Callable[[], float]], clock: Optional[Callable[[], float]],
+                 workshop: Optional[BackgroundJobs], show_life: Callable[[], None] = lambda: None):
+        """Fill in what was left out; see Replica."""
+        self.config, self.robot, self.rng = config, robot, rng
+        self._given = site
+        self._use(self._worked_out(site, planner))
+        self._shape = site.hash, Ways.NEW  # what of which version `site` is
+        warm_up()
+        self.placement = tuple(placement)
+        self.observe = observe or (lambda name, value_s: None)
+        self.perf = perf or (lambda: 0.0)
+        self.count = count or (lambda name: None)
+        self.ros_time = ros_time or (lambda: 0.0)
+        self.clock = clock or (lambda: 0.0)
+        self.workshop = workshop or BackgroundJobs()
+        self.show_life = show_life  # it may end the lead: not between deciding and proposing
+        self.floor = ObstacleBoard()  # what robots have seen lie in the way
+
+    def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
+        times = TravelTimes(planner or Planner(site, self.robot))
+        return site, times, Reachability(site), Units(site)
+
+    def _use(self, worked: Worked) -> None:
+        self.site, self.travel, self.reach, self.units = worked
+        self.parking = tuple(self.site.places[name] for name in self.site.parking)
+
+    def follow(self, state: Any) -> bool:
+        """
+        Go by the version of the site that a FleetState has; return whether that is news.
+
+        What comes next is worked out beforehand. A state that is read anew from the disk may know
+        of no version yet: it began with the site that was given. Raises OtherSite where the log
+        was laid for another site and does not hold it.
+        """
+        versions, laid = state.versions, state.keeper.site_hash
+        if versions.now is None:
+            given = self._given
+            if laid and laid != given.hash:
+                raise OtherSite(
+                    f'the log of cluster {self.config.cluster_id} was laid for the roadmap '
+                    f'{laid}, but site {given.name} is {given.hash}: start with the old site '
+                    'file, then `swarm site apply FILE` with the new one', laid)
+            if self.site is given:
+                return False
+            self._use(self._worked_out(given))
+            self._shape = given.hash, Ways.NEW
+            return True
+        coming = versions.coming
+        shape = (coming.hash, Ways.BOTH) if versions.is_told else (laid, Ways.NEW)
+        if coming is not None:
+            for ways in (Ways.BOTH, Ways.NEW):
+                if (coming.hash, ways) not in (shape, self._shape):
+                    self._prepare(coming.hash, coming.coming, versions.now, ways)
+        if shape == self._shape:
+            return False
+        self._shape = shape
+        drawing, before = ((coming.coming, versions.now) if versions.is_told
+                           else (versions.now, versions.before))
+        self._use(self.workshop.take(shape, self._maker(drawing, before, shape[1])))
+        return True
+
+    def _prepare(self, site_hash: int, drawing: Drawing, before: Drawing, ways: Ways) -> None:
+        """Have a shape of the version that comes worked out."""
+        self.workshop.begin((site_hash, ways), self._maker(drawing, before, ways))
+
+    def _maker(self, drawing: Drawing, before: Optional[Drawing],
+               ways: Ways) -> Callable[[], Worked]:
+        return lambda: self._worked_out(site_of(drawing, before, ways))

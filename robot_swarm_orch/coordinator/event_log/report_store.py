@@ -1,0 +1,220 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The file of a year's reports: sums for each hour, folded from the event log beside it.
+
+`sums` holds them, a row for the fleet and for each station, robot and kind of order that had any,
+and the same again for each day of UTC, so that a year is summed up soon; `fold` how far the event
+log was folded, and what must be known to go on; `open_order` the orders that have not ended. All
+change in one transaction, so each entry counts once whatever happens between two. Where entries
+are missing, the fold goes on from the next snapshot, and counts the time between as missing.
+"""
+
+from dataclasses import astuple
+from pathlib import Path
+from sqlite3 import Connection
+from typing import Any, Iterable, List, Sequence, Tuple
+
+from robot_swarm_orch.coordinator.event_log import chronicle_file
+from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import (
+    Applied, HourlySums, OpenOrder, Places, RobotNow)
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.report_fields import GROUPS, HOUR_S, Report, Row, SUMS
+from robot_swarm_orch.util.codec import pack, unpack
+
+NAME = 'hours.sqlite3'
+"""Name of the file beside the event log."""
+
+KEPT_HOURS = 400 * 24
+"""A year, and a month to compare with the same one of the year before."""
+
+ROWS_MAX = 20_000
+LAYOUT = 1
+_SCHEMA = f"""
+CREATE TABLE sums (dimension TEXT, hours INTEGER, hour INTEGER, name TEXT,
+                   {', '.join(f'{one} INTEGER' for one in SUMS)},
+                   PRIMARY KEY (dimension, hours, hour, name)) WITHOUT ROWID;
+CREATE TABLE fold (one INTEGER PRIMARY KEY, upto INTEGER, data BLOB);
+CREATE TABLE open_order (order_id TEXT PRIMARY KEY, state INTEGER, since_ms INTEGER, robot TEXT,
+                         waiting_ms INTEGER, driving_ms INTEGER, handling_ms INTEGER)
+    WITHOUT ROWID;
+"""
+_ADD = (f'INSERT INTO sums VALUES (?, ?, ?, ?{", ?" * len(SUMS)}) ON CONFLICT DO UPDATE SET '
+        + ', '.join(f'{one} = {one} + excluded.{one}' for one in SUMS))
+_DAY = 24
+_CACHE_KIB = 1024
+_AT_ONCE = 500
+"""Entries that one call of `follow` folds at most, so that nobody waits for it long."""
+
+
+class ReportStore:
+    """The sums, to read; close them after use. Methods raise ChronicleRefused."""
+
+    def __init__(self, path: Path, connection: Connection):
+        """Read a file through a connection of `chronicle_file.py`."""
+        self.path = path
+        self._db = connection
+        with chronicle_file.told(path):
+            self._known = {one[1] for one in connection.execute('PRAGMA table_info(sums)')}
+
+    def _query(self) -> str:
+        """Return the question for the sums of three stretches of time; what a file lacks is 0."""
+        sums = ', '.join(one if one in self._known else f'0 AS {one}' for one in SUMS)
+        of_a_time = (f'SELECT name, {sums} FROM sums WHERE dimension = ? AND hours = ? AND '
+                     'hour >= ? AND hour < ?')
+        return (f'SELECT name, {", ".join(f"sum({one})" for one in SUMS)} FROM ('
+                + ' UNION ALL '.join([of_a_time] * 3) + ') GROUP BY name ORDER BY name')
+
+    @classmethod
+    def of(cls, data_dir: Path) -> 'ReportStore':
+        """Open the sums in a coordinator's data_dir; ConfigError if there are none."""
+        path = data_dir / NAME
+        return cls(path, chronicle_file.open_to_read(path, LAYOUT))
+
+    def __enter__(self) -> 'ReportStore':
+        """Return the sums."""
+        return self
+
+    def __exit__(self, *_: Any) -> None:
+        """Close the file."""
+        self.close()
+
+    def close(self) -> None:
+        """Close the file."""
+        self._db.close()
+
+    def _rows(self, query: str, *values: Any) -> List[Any]:
+        with chronicle_file.told(self.path):
+            return self._db.execute(query, values).fetchall()
+
+    def report(self, bounds: Sequence[int], group: str = '') -> Report:
+        """
+        Return the sums of the hours that begin between each two times [s].
+
+        group: a row for each of one of `figures.GROUPS`, or for the fleet.
+        """
+        hours = [-(-time_s // HOUR_S) for time_s in bounds]
+        if group not in ('', *GROUPS) or len(hours) < 2 or hours != sorted(hours):
+            return Report(reason=f'a report is by one of {", ".join(GROUPS)}, between times that '
+                          'ascend')
+        query, rows = self._query(), []
+        for span, (first, last) in enumerate(zip(hours, hours[1:])):
+            begin, end = -(-first // _DAY) * _DAY, last // _DAY * _DAY  # of the whole days in it
+            if begin >= end:
+                begin = end = last
+            rows += [Row(span, name, sums) for name, *sums in self._rows(
+                query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last)]
+            if len(rows) > ROWS_MAX:
+                return Report(reason=f'that is more than {ROWS_MAX} rows: ask for a shorter time, '
+                              'or for days instead of hours')
+        oldest = self._rows(
+            "SELECT min(hour) FROM sums WHERE dimension = '' AND hours = 1")[0][0] or 0
+        began_s, newest_s = self._reach_s()
+        return Report(tuple(rows), oldest and max(oldest * HOUR_S, began_s), newest_s)
+
+    def _reach_s(self) -> Tuple[int, int]:
+        """Return from and up to which ROS time [s] events are in the sums, 0: not known."""
+        found = self._rows('SELECT data FROM fold')
+        if not found:
+            return 0, 0
+        _, newest_ms, _, _, *began_ms = unpack(found[0][0])
+        return sum(began_ms) // 1000, newest_ms // 1000
+
+
+class ReportWriter(ReportStore):
+    """The sums, to read and to go on with, in one thread."""
+
+    def __init__(self, path: Path, places: Places = Places()):
+        """Open or make the file; `places`: what the site says of them."""
+        super().__init__(path, chronicle_file.open_to_write(path, _SCHEMA, LAYOUT))
+        self._rows(f'PRAGMA cache_size=-{_CACHE_KIB}')
+        for one in (name for name in SUMS if name not in self._known):
+            self._rows(f'ALTER TABLE sums ADD COLUMN {one} INTEGER NOT NULL DEFAULT 0')
+            self._known.add(one)
+        self._places = places
+        self._load()
+
+    def _load(self) -> None:
+        """Take up the fold where the file stands."""
+        self._upto, self._fold = 0, HourlySums(self._places)
+        for upto, data in self._rows('SELECT upto, data FROM fold'):
+            time_ms, ros_time_ms, is_paused, robots, *began_ms = unpack(data)
+            self._upto = upto
+            self._fold = HourlySums(self._places, time_ms, ros_time_ms, is_paused,
+                                    {name: RobotNow(*robot) for name, robot in robots},
+                                    began_ms=sum(began_ms))
+
+    def follow(self, chronicle: Chronicle) -> bool:
+        """Fold some of what the event log holds beyond; return whether there is more."""
+        entries = chronicle.applied(self._upto, _AT_ONCE)
+        if not entries:
+            return False
+        if entries[0].index != self._upto + 1:
+            return self._jump(chronicle)
+        self.take(entries)
+        return len(entries) == _AT_ONCE
+
+    def take(self, entries: Sequence[Applied]) -> None:
+        """Fold entries that follow the last one, all or none of them."""
+        touched = {change.order_id for entry in entries for change in entry.changes}
+        try:
+            self._take_up(touched)
+            for entry in entries:
+                self._fold.take(entry)
+            self._write(entries[-1].index, touched)
+        except BaseException:
+            self._load()
+            raise
+
+    def _jump(self, chronicle: Chronicle) -> bool:
+        """Go on behind a gap, from the next snapshot; return False while there is none."""
+        for index in chronicle.snapshots():
+            later = chronicle.dated(index + 1) if index > self._upto else None
+            snapshot = None if later is None else chronicle.snapshot_before(index)
+            if later is not None and snapshot is not None:
+                state = FleetState.restore(snapshot.data)
+                self._fold.miss(state, later.ros_time_ms - max(0, later.time_ms - state.time_ms))
+                known = {order_id for order_id, in self._rows('SELECT order_id FROM open_order')}
+                self._write(index, known)
+                return True
+        return False
+
+    def _take_up(self, order_ids: Iterable[str]) -> None:
+        """Let the fold know these orders, as far as they are open."""
+        for order_id in order_ids:
+            for row in self._rows('SELECT * FROM open_order WHERE order_id = ?', order_id):
+                self._fold.orders[order_id] = OpenOrder(*row[1:])
+
+    def _write(self, upto: int, touched: Iterable[str]) -> None:
+        """Write the sums and where the fold stands, all or nothing; let go of the orders."""
+        fold = self._fold
+        data = pack((fold.time_ms, fold.ros_time_ms, fold.is_paused, tuple(
+            (name, astuple(robot)) for name, robot in fold.robots.items()), fold.began_ms))
+        with chronicle_file.told(self.path):
+            self._db.execute('BEGIN IMMEDIATE')
+            try:
+                self._db.executemany(_ADD, (
+                    (group, hours, hour // hours * hours, name, *sums)
+                    for (hour, group, name), sums in fold.sums.items() for hours in (1, _DAY)))
+                self._db.executemany('DELETE FROM open_order WHERE order_id = ?', (
+                    (order_id,) for order_id in touched if order_id not in fold.orders))
+                self._db.executemany('INSERT OR REPLACE INTO open_order VALUES (?, ?, ?, ?, ?, ?, '
+                                     '?)', ((order_id, *astuple(order))
+                                            for order_id, order in fold.orders.items()))
+                self._db.execute('INSERT OR REPLACE INTO fold VALUES (1, ?, ?)', (upto, data))
+                self._forget(max((hour for hour, _, _ in fold.sums), default=0) - KEPT_HOURS)
+                self._db.execute('COMMIT')
+            except BaseException:
+                if self._db.in_transaction:
+                    self._db.execute('ROLLBACK')
+                raise
+        self._upto = upto
+        fold.sums.clear()
+        fold.orders.clear()
+
+    def _forget(self, before_hour: int) -> None:
+        """Remove the hours and days before one."""
+        self._db.executemany(
+            'DELETE FROM sums WHERE dimension = ? AND hours = ? AND hour < ?', (
+                (group, hours, before_hour) for group in ('', *GROUPS) for hours in (1, _DAY)))

@@ -1,0 +1,107 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What keeps a robot from its next unit: the one rule by which nodes are given, and people are told.
+
+The numbered policy behind it stands in `traffic.py`.
+"""
+
+from typing import FrozenSet, Optional
+
+from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.areas import Areas
+from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
+from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
+    Obstacle, ReservationRequest)
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.state.keeper import Keeper
+from robot_swarm_orch.site import Site
+
+
+class GrantRule:
+    """Judges wishes in the midst of a decision; `open_doors` is set at the beginning of each."""
+
+    def __init__(self, site: Site, keeper: Keeper, survey: NextUnits, claims: Claims,
+                 rings: WaitCycles,
+                 areas: Areas, limits: Restrictions, advisor: Advisor):
+        """Look at what the traffic policy knows, as it changes."""
+        self._site, self._keeper, self._survey, self._claims = site, keeper, survey, claims
+        self._rings, self._areas, self._limits, self._advisor = rings, areas, limits, advisor
+        self.open_doors: FrozenSet[int] = frozenset()
+
+    def why_not(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return what keeps a robot from its next unit, None if it may have it."""
+        number, unit = wish.number, wish.next_unit
+        first = wish.report.wanted[wish.count]
+        if self._limits.is_paused(number) or self._limits.is_in_paused_area(unit):
+            return Obstacle(first, 'paused')
+        if self._advisor.holds_back(number):
+            return Obstacle(first, 'plan')
+        if not unit:
+            return Obstacle(wish.report.wanted[-1], 'junction')
+        return (self._why_shut(wish) or self._why_barred(wish) or self._why_area(wish)
+                or self.why_not_free(wish) or self._why_ring(wish) or self.why_door(wish))
+
+    def _why_shut(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return where the first edge of a robot's next unit leads that is blocked."""
+        shut = self._keeper.shut_edges
+        if not shut:
+            return None
+        return next((Obstacle(edge[1], 'shut') for edge in self._survey.edges_ahead(wish)
+                     if edge in shut), None)
+
+    def _why_barred(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the first node of a robot's next unit where it may not be."""
+        barred = self._limits.barred_to(wish.number)
+        if not barred:
+            return None
+        ahead = (wish.end, *(end for _, end in self._survey.edges_ahead(wish)))
+        return next((Obstacle(node, 'barred') for node in ahead if node in barred), None)
+
+    def _why_area(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the first node of a robot's next unit that is in an area without room."""
+        closed_to, number = self._areas.closed_to, wish.number
+        if not closed_to(number, wish.next_unit):
+            return None
+        return Obstacle(next(node for node in wish.next_unit if closed_to(number, (node,))),
+                        'area')
+
+    def why_not_free(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the first node of a robot's next unit that is not free for it."""
+        number = wish.number
+        for node in wish.next_unit:
+            holder = self._claims.holder(node)
+            if holder == NOBODY:
+                return Obstacle(node, 'shut')
+            if holder not in (None, number):
+                return Obstacle(node, 'blocked' if node in self._keeper.blocked else 'held',
+                                holder)
+            promised = self._claims.promised.get(node, number)
+            if promised != number:
+                return Obstacle(node, 'promised', promised)
+        return None
+
+    def _why_ring(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the next node if giving a free unit would close a ring."""
+        if (self._site.is_junction(wish.end) or wish.number in self._advisor.to
+                or not self.would_ring(wish)):
+            return None
+        return Obstacle(wish.next_unit[0], 'ring')
+
+    def would_ring(self, wish: ReservationRequest) -> bool:
+        """Return whether standing at the end of its next unit would close a ring."""
+        return self._rings.would_close(wish.number, wish.unit[1], self._survey.after_next(wish))
+
+    def why_door(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the first doorway of a robot's next unit that is not open."""
+        guards = self._site.guards
+        entered = guards[wish.end].cabin if wish.end in guards else frozenset()
+        for node in wish.next_unit:
+            if node not in guards or node in entered:
+                continue
+            if node not in self.open_doors and not self._survey.is_at(wish.report.pose, node):
+                return Obstacle(node, 'device')
+            entered |= guards[node].cabin  # which is open at one level, and rides to the next
+        return None

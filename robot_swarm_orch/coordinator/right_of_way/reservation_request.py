@@ -1,0 +1,67 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What one robot wants of the roadmap, as the leader's traffic policy remembers it."""
+
+from typing import Any, NamedTuple, Optional, Tuple
+
+from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.types import Nodes, Report
+
+
+class Obstacle(NamedTuple):
+    """
+    What keeps a robot from a node that it needs next: one word for each rule of the policy.
+
+    kind: `held` by `holder`, `blocked` by its body, or `promised` to it; `shut` by people, or the
+    street to it; in an `area` that is full; `barred` to robots of its kind; `paused`, the robot or
+    an area; to be entered later by a `plan`; a `junction`, where nobody may wait, and the robot
+    wants nothing behind it; free, but to give it would close a `ring`; or in the doorway of a
+    `device` that is not open.
+    """
+
+    node: int
+    kind: str
+    holder: Optional[int] = None
+
+
+class ReservationRequest:
+    """
+    What a robot wants, from its newest report.
+
+    front, since_s: its next node, and since when. count: how many of the wanted nodes it has been
+    given. end: the node where its base ends, those included; ahead_m: the way to there. unit,
+    next_unit: the unit that it needs next, as from `Units.unit` and as nodes, () if none.
+    obstacle: what kept it from more when that was decided last (Obstacle), None if nothing did.
+    moved_s: when it was last seen to move. goal, goal_s: where it goes, and since when. aim: where
+    it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
+    they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
+    that lead to a node whose heir it is.
+    """
+
+    __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
+                 'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
+                 'told', 'awaits')
+
+    def __init__(self, number: int):
+        """Know nothing yet but whose it is."""
+        self.number = number
+        self.report: Any = None
+        self.heard_s = self.since_s = self.ahead_m = self.moved_s = self.goal_s = 0.0
+        self.priority = self.count = 0
+        self.front = self.end = self.goal = self.aim = -1
+        self.unit: Any = None
+        self.told: Optional[Tuple[Any, ...]] = None
+        self.obstacle: Optional[Obstacle] = None
+        self.next_unit: Nodes = ()
+        self.awaits: Tuple[Tuple[int, int], ...] = ()
+
+    def hear(self, now_s: float, report: Report, priority: int) -> None:
+        """Note the newest report of the robot's present incarnation."""
+        self.report, self.heard_s, self.priority = report, now_s, priority
+        if abs(report.speed_mps) >= STILL_MPS:
+            self.moved_s = now_s
+        if report.goal != self.goal:
+            self.goal, self.goal_s = report.goal, now_s
+        front = report.wanted[0] if report.wanted else -1
+        if front != self.front:
+            self.front, self.since_s = front, now_s

@@ -1,0 +1,124 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What the leader does while the site changes: the steps of `state/site_versions.py`.
+
+Sites take a while to work out, so they are made in a workshop, beside the path of consensus, and a
+step is taken once what it needs is ready.
+"""
+
+from math import inf
+from typing import Any, Callable, Dict, List, Optional, Tuple
+
+from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.site_versions import in_the_way
+from robot_swarm_orch.domain.error_codes import coded, Refusal
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.changes import changes_between
+from robot_swarm_orch.site.loading import packed
+from robot_swarm_orch.site.versions import (
+    Drawing, first_drawing, next_drawing, SiteWord, Ways)
+from robot_swarm_orch.types import Report, SiteChange
+from robot_swarm_orch.util.background_jobs import BackgroundJobs
+
+SIZE_MAX = 1 << 20
+"""Bytes that a site file may have, compressed: an entry of the log carries two."""
+
+_SAID_MAX = 20  # things in the way of a change, in one word
+# Robots are told again and again while they go over, and for a while after; then now and then [s].
+_HURRY_S, _HURRIES_S, _CALM_S = 1.0, 10.0, 60.0
+
+
+def proposal(act: SiteChange, now: Drawing,
+             why_not_change: Callable[[Drawing, str], str] = lambda now, text: ''
+             ) -> Tuple[Optional[events.SiteProposed], str]:
+    """Return (the event of an act, ''), or (None, why not). why_not_change: a background job."""
+    text = packed(act.text)
+    if len(text) > SIZE_MAX:
+        return None, (f'the site file has {len(text) >> 10} KiB, compressed: more than the '
+                      f'{SIZE_MAX >> 10} that a fleet takes while it drives')
+    why_not = why_not_change(now, act.text)
+    if why_not:
+        return None, why_not
+    try:
+        coming = next_drawing(now, text)
+        changes = changes_between(now, coming)
+    except SiteError as error:
+        return None, str(error)
+    return events.SiteProposed(
+        now, coming, changes.new.hash, tuple(sorted(changes.gone)), changes.closing,
+        changes.places, act.operator_id, act.note), ''
+
+
+class SiteChanges:
+    """For one leadership: takes a change of the site from step to step, and tells robots of it."""
+
+    def __init__(self, state: Any, site: Site, workshop: BackgroundJobs):
+        """Begin; the fleet hears at once which site it has."""
+        self._state, self._site, self._workshop = state, site, workshop
+        self._taken: Dict[str, int] = {}
+        self._due_s, self._changed_s = -inf, -inf  # when to tell it next, and when it changed last
+        self._told = (-1, False, False)
+
+    @property
+    def now(self) -> Drawing:
+        """Return the drawing in force."""
+        return self._state.versions.now or first_drawing(self._site)
+
+    def hear(self, report: Report) -> None:
+        """Note that a robot keeps to the version that comes."""
+        versions = self._state.versions
+        if (versions.is_told and report.site_hash == versions.coming.hash
+                and versions.taken.get(report.robot) != report.boot_id):
+            self._taken[report.robot] = report.boot_id
+
+    def ask(self, now_s: float) -> None:
+        """Note that a robot drives by a site that is not the fleet's."""
+        self._due_s = min(self._due_s, now_s + _HURRY_S)
+
+    def why_not(self, order: Any) -> str:
+        """Return why an order has to wait until the site has changed, '' if it has not."""
+        coming = self._state.versions.coming
+        if coming is None or not coming.places:
+            return ''
+        found = {place for part in (order, *order.legs)
+                 for place in (part.pick, part.drop, *part.alternates, *part.places)}
+        there = sorted(found.intersection(coming.places))
+        return coded(Refusal.QUEUE_FULL, f'the site is changing, and {there[0]} with it: try '
+                     'again later') if there else ''
+
+    def due(self) -> List[Any]:
+        """Return the events of the next step."""
+        versions = self._state.versions
+        if versions.coming is None:
+            return []
+        if not versions.is_told:
+            ready = not in_the_way(self._state) and self._is_ready(Ways.BOTH)
+            return [events.SiteTold()] if ready else []
+        if self._taken:
+            taken, self._taken = tuple(sorted(self._taken.items())), {}
+            return [events.SiteTaken(taken)]
+        ready = not in_the_way(self._state) and self._is_ready(Ways.NEW)
+        return [events.SiteOpened()] if ready else []
+
+    def _is_ready(self, ways: Ways) -> bool:
+        """Return whether this coordinator can go by a shape of the version that comes at once."""
+        return self._workshop.is_ready((self._state.versions.coming.hash, ways))
+
+    def word(self, now_s: float) -> Optional[SiteWord]:
+        """Return what robots are to be told now, None if they know."""
+        versions = self._state.versions
+        stage = (versions.number, versions.coming is not None, versions.is_told)
+        if stage != self._told:
+            self._told, self._changed_s = stage, now_s
+        elif now_s < self._due_s:
+            return None
+        is_calm = versions.coming is None and now_s >= self._changed_s + _HURRIES_S
+        self._due_s = now_s + (_CALM_S if is_calm or versions.now is None else _HURRY_S)
+        coming = versions.coming if versions.is_told else None
+        return SiteWord(
+            versions.number, self._state.keeper.site_hash, self.now, versions.before,
+            None if coming is None else coming.coming, 0 if coming is None else coming.hash,
+            versions.coming is not None, tuple(in_the_way(self._state)[:_SAID_MAX]),
+            tuple(map(tuple, versions.history)))

@@ -1,0 +1,40 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Fire panels in the table of a device node: how each says that there is an alarm.
+
+    mqtt: {host: 10.0.0.7}
+    panels: {hall_panel: {topic: hall/fire, alarm: 'ON', quiet: 'OFF', fault: error}}
+
+    modbus: {host: 10.0.0.8}
+    panels: {hall_panel: {quiet: {input: 4}, fault: {input: 5}}}
+
+Behind a PLC one of the two bits will do. With `quiet` alone a broken wire is an alarm, as in a
+circuit that is closed while all is well.
+"""
+
+from typing import Any, Callable, Mapping, Optional
+
+from robot_swarm_orch.devices.device_table import DeviceSignal
+from robot_swarm_orch.types import ALARM, QUIET
+
+
+def said_in_words(panel: Mapping[str, Any], word: Optional[str]) -> DeviceSignal:
+    """Return what a panel says with a word on its topic, None if there was none."""
+    if word is None:
+        return DeviceSignal(fault=f'nothing was heard on {panel["topic"]}')
+    for says in (ALARM, QUIET):
+        if word == str(panel[says]):
+            return DeviceSignal(says)
+    return DeviceSignal(fault='it says so itself' if word == str(panel.get('fault'))
+                        else f'it says {word[:40]!r}')
+
+
+def said_in_bits(panel: Mapping[str, Any], bit: Callable[[Any], bool]) -> DeviceSignal:
+    """Return what a panel says; bit(place): whether the PLC has one set."""
+    if 'fault' in panel and bit(panel['fault']):
+        return DeviceSignal(fault='its PLC says so')
+    is_loud = bit(panel[ALARM]) if ALARM in panel else not bit(panel[QUIET])
+    if ALARM in panel and QUIET in panel and bit(panel[QUIET]) == is_loud:
+        return DeviceSignal(fault='its PLC has both or neither of alarm and quiet')
+    return DeviceSignal(ALARM if is_loud else QUIET)

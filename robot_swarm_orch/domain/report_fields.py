@@ -1,0 +1,153 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The figures of a fleet's work: what is summed up for each hour, and what people are told of it.
+
+Coordinators keep `SUMS` (`coordinator/event_log/report_store.py`); `told` makes of them what
+`swarm report` and the gateway show. Times are sums in the log, averages and hours for people.
+"""
+
+from datetime import datetime, timedelta, tzinfo
+from types import MappingProxyType
+from typing import Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
+
+HOUR_S = 3600
+GROUPS = ('station', 'robot', 'kind')
+"""By what a row may be for; by none of them, it is for the fleet."""
+
+PERIODS = ('hour', 'day')
+SPANS_MAX = 10_000
+
+OF_ORDERS: Tuple[str, ...] = (
+    'accepted', 'done', 'failed', 'cancelled', 'late', 'late_ms', 'waiting_ms', 'driving_ms',
+    'handling_ms')
+OF_ROBOTS: Tuple[str, ...] = (
+    'present_ms', 'working_ms', 'charging_ms', 'paused_ms', 'manual_ms', 'doubt_ms', 'silent_ms',
+    'silences', 'failed_steps')
+STOPS: Tuple[str, ...] = ('stops_traffic', 'stops_obstacle', 'stops_emergency', 'stops_fault')
+SUMS: Tuple[str, ...] = (*OF_ORDERS, *OF_ROBOTS, 'missing_ms', 'driven_m', *STOPS)
+"""
+What is summed up for an hour; each row of the store has them in this order.
+
+Of orders that ended in it, but for `accepted`; times and lateness of those that were DONE. Of
+robots: how long they were in the fleet, and what they did meanwhile, one thing at a time. missing:
+time of which the coordinator that keeps the sums saw nothing. What is behind it came later, and
+files of earlier releases get it when they are written to.
+"""
+
+WORDS: Mapping[str, str] = MappingProxyType({
+    'accepted': 'orders that were handed in and accepted',
+    'done': 'orders that were carried out',
+    'failed': 'orders that failed',
+    'cancelled': 'orders that their owners cancelled',
+    'done_per_hour': 'orders carried out in an hour',
+    'late': 'orders carried out after their deadline',
+    'late_by_s': 'by how much those were late, on average [s]',
+    'waiting_s': 'how long an order waited for a robot, on average [s]',
+    'driving_s': 'how long robots drove for an order, on average [s]',
+    'handling_s': 'how long robots picked, dropped or worked for an order, on average [s]',
+    'robots': 'robots in the fleet, on average',
+    'working': 'share of their time in which robots had an order',
+    'charging': 'share in which they stood at a charger',
+    'paused': 'share in which people had paused them',
+    'manual': 'share in which people drove them',
+    'lost': 'share lost to faults: silent, or waiting for a person to settle a doubt',
+    'driven_km': 'how far robots drove [km]',
+    'stops_traffic': 'how often they had to stop for other robots',
+    'stops_obstacle': 'how often for something in the way',
+    'stops_emergency': 'how often for an emergency stop',
+    'stops_fault': 'how often for a fault: no leader heard, or a sensor that failed',
+    'silences': 'how often a robot fell silent',
+    'failed_steps': 'commands that robots did not carry out',
+    'missing_s': 'time of which these figures know nothing [s]',
+})
+"""The figures that people are told, in this order."""
+
+_NOT_OF = {'station': ('robots', 'working', 'charging', 'paused', 'manual', 'lost', 'driven_km',
+                       *STOPS, 'silences', 'failed_steps', 'missing_s'),
+           'robot': ('accepted', 'missing_s')}
+_NOT_OF['kind'] = _NOT_OF['station']
+
+
+class Row(NamedTuple):
+    """Sums over one span of time, for one station, robot or kind, or ('') the fleet."""
+
+    span: int
+    name: str
+    sums: Sequence[int]
+
+
+class Report(NamedTuple):
+    """
+    The sums of some spans; rows ascend by span and name.
+
+    oldest: when the first hour that is kept began, or the fleet in it; newest: up to when events
+    are in the sums [s, ROS time]; 0 each if there is none. reason: why there is no answer.
+    """
+
+    rows: Tuple[Row, ...] = ()
+    oldest: int = 0
+    newest: int = 0
+    reason: str = ''
+
+
+def columns(group: str) -> List[str]:
+    """Return the names of the figures that rows of a group have."""
+    return [name for name in WORDS if name not in _NOT_OF.get(group, ())]
+
+
+def told(report: Report, spans: Sequence[int], group: str) -> Iterator[
+        Tuple[int, int, str, Dict[str, Optional[float]]]]:
+    """
+    Go through the rows of a report as people are told them: since, until [s], name, figures.
+
+    spans: the times that it was asked for. None stands for an average of nothing.
+    """
+    for row in report.rows:
+        since, until = spans[row.span], spans[row.span + 1]
+        hours = (min(until, report.newest) - max(since, report.oldest)) / HOUR_S
+        yield since, until, row.name, _figures(dict(zip(SUMS, row.sums)), hours, group)
+
+
+def _figures(sums: Mapping[str, int], hours: float, group: str) -> Dict[str, Optional[float]]:
+    """Return the figures of the sums over so many hours."""
+    done, present_ms = sums['done'], sums['present_ms']
+    figures: Dict[str, Optional[float]] = {
+        name: sums[name] for name in WORDS if name in sums}
+    figures['done_per_hour'] = _ratio(done, hours, 2)
+    figures['late_by_s'] = _ratio(sums['late_ms'], 1000 * sums['late'], 1)
+    for name in ('waiting', 'driving', 'handling'):
+        figures[f'{name}_s'] = _ratio(sums[f'{name}_ms'], 1000 * done, 1)
+    figures['robots'] = _ratio(present_ms, 1000 * HOUR_S * hours, 2)
+    for name in ('working', 'charging', 'paused', 'manual'):
+        figures[name] = _ratio(sums[f'{name}_ms'], present_ms, 4)
+    figures['lost'] = _ratio(sums['silent_ms'] + sums['doubt_ms'], present_ms, 4)
+    figures['driven_km'] = sums['driven_m'] / 1000
+    figures['missing_s'] = sums['missing_ms'] / 1000
+    return {name: figures[name] for name in columns(group)}
+
+
+def _ratio(part: float, whole: float, digits: int) -> Optional[float]:
+    return round(part / whole, digits) if whole > 0 else None
+
+
+def bounds(since_s: float, until_s: float, period: str = '',
+           zone: Optional[tzinfo] = None) -> List[int]:
+    """
+    Return the times [s] between which the spans of a report lie, from whole hours on.
+
+    period: a span for each `hour` or `day` of a zone (None: that of this machine); '': one in all.
+    Hours are those of UTC: where a zone differs by half an hour, a day begins half an hour late.
+    """
+    first, last = (int(time_s) // HOUR_S * HOUR_S for time_s in (since_s, until_s + HOUR_S - 1))
+    found = [first]
+    while period and found[-1] < last and len(found) <= SPANS_MAX:
+        found.append(found[-1] + HOUR_S if period == 'hour' else _next_day(found[-1], zone))
+    return [time_s for time_s in found if time_s < last] + [last]
+
+
+def _next_day(time_s: int, zone: Optional[tzinfo]) -> int:
+    """Return the first whole hour of the day after a time."""
+    today = datetime.fromtimestamp(time_s, zone).replace(hour=0, minute=0, second=0)
+    begins_s = int((today + timedelta(days=1)).timestamp())
+    return -(-begins_s // HOUR_S) * HOUR_S

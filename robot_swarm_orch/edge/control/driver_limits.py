@@ -1,0 +1,72 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Hands the limiter's word to a driver that the robot's builder brought (`seams.MotionDriver`).
+
+Our own follower asks for a velocity, and the limiter cuts it before the base hears of it. Another
+driver may move the robot by other means, where nothing can be cut afterwards. So the limiter first
+judges the fastest that anybody could want here, and the driver is told what came of it: in every
+tick, to stand too.
+"""
+
+from dataclasses import replace
+from math import inf
+from typing import Optional
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.edge.plugins import MotionDriver, TURNING_MPS
+from robot_swarm_orch.edge.safety import clamp, limit_yaw
+from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
+from robot_swarm_orch.types import Motion, Nodes, Odometry, Pose, Safety, STANDSTILL
+
+_NO_WAY = Base(-1, (), None, 0.0)
+
+
+class DriverLimits:
+    """Guides the driver of one robot."""
+
+    def __init__(self, driver: MotionDriver, config: RobotConfig):
+        """Know nothing yet of where the robot is."""
+        self.uses_cmd_vel: bool = getattr(driver, 'uses_cmd_vel', True)
+        self._driver, self._config = driver, config
+        self._body = Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0, inf)
+
+    @property
+    def committed(self) -> Nodes:
+        """Return the way that the robot drives whatever it is told from now on."""
+        return getattr(self._driver, 'committed', ())
+
+    def wish(self, body: Optional[Odometry], base: Optional[Base]) -> Motion:
+        """Return the fastest that a driver could want now, for the limiter to judge."""
+        if base is not None and base.edges:
+            return Motion(self._config.speed_mps, 0.0)
+        return Motion(0.0, self._config.yaw_rate_radps if self._turns(body, base) else 0.0)
+
+    def drive(self, body: Optional[Odometry], base: Optional[Base], safety: Safety) -> Motion:
+        """Tell the driver how fast it may go; return the velocity that it wants, cut to that."""
+        if body is not None:
+            self._body = body
+        limit_mps = 0.0 if safety.stopped else safety.speed_limit_mps
+        if base is not None:
+            limit_mps = min(limit_mps, base.speed_mps(
+                self._body.pose.x_m, self._body.pose.y_m, self._config.brake_mps2))
+        if not safety.stopped and self._turns(body, base):
+            limit_mps = max(limit_mps, TURNING_MPS)
+        wanted = self._driver.drive(self._body, _NO_WAY if base is None else base, limit_mps)
+        if not limit_mps > 0.0:  # no rule has checked a turn here
+            return STANDSTILL
+        if wanted.speed_mps < 0.0:  # backwards there is no base
+            wanted = Motion(0.0, wanted.yaw_rate_radps)
+        if limit_mps < safety.speed_limit_mps:  # the lane's speed limit
+            safety = replace(safety, speed_limit_mps=limit_mps)
+        return clamp(limit_yaw(wanted, self._config.yaw_rate_radps), safety)
+
+    def stand(self) -> None:
+        """Tell the driver to stop and stand, wherever the robot is."""
+        self._driver.drive(self._body, _NO_WAY, 0.0)
+
+    def _turns(self, body: Optional[Odometry], base: Optional[Base]) -> bool:
+        """Return whether the robot faces elsewhere than its way leads."""
+        return (body is not None and base is not None and base.ahead is not None
+                and abs(wrap_rad(base.ahead.yaw_rad - body.pose.yaw_rad)) > BEND_RAD)

@@ -1,0 +1,76 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Which nodes a robot keeps, gives back and asks for, and so where it may drive.
+
+Here geometry (`edge/track/track_geometry.py`) meets the rules of movement authority
+(`authority.py`).
+"""
+
+from typing import FrozenSet, List, Optional, Sequence
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.control.driver_limits import DriverLimits
+from robot_swarm_orch.edge.reservation.authority import AuthorityBook
+from robot_swarm_orch.edge.reservation.doorways import shut_ahead
+from robot_swarm_orch.edge.reservation.lease import LeaseClock
+from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
+from robot_swarm_orch.edge.track.roadmap_position import RoadmapPosition
+from robot_swarm_orch.edge.track.track_geometry import Base, Track, until_return
+from robot_swarm_orch.types import Odometry
+
+
+class ReservedNodes:
+    """Keeps one robot's book in step with where it is and where it goes."""
+
+    def __init__(self, config: RobotConfig, book: AuthorityBook, where: RoadmapPosition,
+                 following: MovingBlock, clock: LeaseClock, guide: Optional[DriverLimits]):
+        """Work with the parts of a robot; guide: of a motion driver that is not our own."""
+        self._config, self._book, self._where = config, book, where
+        self._following, self._clock, self._guide = following, clock, guide
+
+    def hold(self, now_s: float, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
+             instead: Optional[Sequence[int]]) -> Base:
+        """
+        Give back what is not needed, ask for what comes next; return where the robot may go.
+
+        seen, body, asked_mps: as in `RoadmapPosition.sense`. instead: the nodes to ask for, None
+        for those that come next on the track.
+        """
+        book, where, x, y = self._book, self._where, seen.pose.x_m, seen.pose.y_m
+        zone, held = where.zone(), frozenset(book.held)
+        speed = max(abs(seen.motion.speed_mps), asked_mps)
+        if where.is_inside:
+            needed = (track.needed(x, y, where.committed) if zone is None
+                      else where.floor.needed(track, held, (seen.pose, body.pose), speed))
+            ahead = (until_return(track.horizon(self._config.horizon), book.held, needed)
+                     if instead is None else list(instead))
+            self._keep(track, seen, speed, held, needed, self._following.to_want(track, ahead))
+        else:
+            book.want(() if zone is not None else track.missing(book.held, x, y))
+        held = frozenset(book.held)
+        if zone is not None:
+            return where.floor.base(track, held, seen, bool(book.wanted))
+        if track.roadmap.site.devices:
+            is_led = now_s < self._clock.until_s
+            held -= shut_ahead(track, held, self._clock.open_nodes if is_led else frozenset(),
+                               body.pose, speed)
+        return self._following.base(now_s, track, held, seen)
+
+    def _keep(self, track: Track, seen: Odometry, speed_mps: float, held: FrozenSet[int],
+              needed: List[int], ahead: List[int]) -> None:
+        """Keep what is needed and what lies ahead, and let go of the rest."""
+        book, where = self._book, self._where
+        in_order = [*self._following.kept(track), *needed, *ahead]
+        keep = set(in_order)
+        if self._guide is not None:
+            keep |= track.roadmap.locked_on(self._guide.committed, seen.pose.x_m, seen.pose.y_m)
+        left = held - keep
+        if left and (where.zone() is not None
+                     or where.would_be_inside(track, held - left, seen, speed_mps)):
+            book.drop(left=left)  # who strayed keeps what others would come too near by
+        if book.heir_of:
+            book.drop(stoppable=book.heir_of.keys() - (keep if book.is_willing else needed))
+        book.order(in_order)
+        book.want(ahead)
+        self._following.vow(track, seen, ahead)

@@ -1,0 +1,183 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+A track on which a robot drives round corners, where it holds the lock sets of both edges.
+
+Between the begin of a curve and its end the body is on neither edge. So there the curve says how
+far the robot is, which nodes it touches and whether it is inside; the node of the corner counts as
+passed at the end. Who has stood in a curve for a moment leaves it: that robot strayed beside one
+of the two edges, and goes on by that. So it gets to the node, if the way behind that is barred.
+"""
+
+from math import inf, nan
+from typing import FrozenSet, Iterable, Optional, Tuple
+
+import numpy as np
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.track.corners import Corner, corners_of, LOOKS_M
+from robot_swarm_orch.edge.track.roadmap import Roadmap, Spot
+from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD, Track
+from robot_swarm_orch.routing.corner_curves import BRAKE_SHARE
+from robot_swarm_orch.types import Nodes, Pose
+
+# No robot begins a curve that is faster than this above the speed for it [m/s].
+_BEGINS_MPS = 0.05
+# Who stands in a curve for so long leaves it [s].
+_STANDS_S = 1.0
+
+
+class RoundBase(Base):
+    """A run whose first bend is driven round; its straight part reaches on to the next one."""
+
+    __slots__ = ('corner', 'lead_m', '_asked', '_told')
+
+    def __init__(self, run: Base, corner: Corner, number: int):
+        """Go on from a run that was to end at the corner after its edge `number`."""
+        super().__init__(run.node, run.edges[number + 1:], run.next_edge, run.slack_m)
+        self.edges = run.edges
+        self.corner: Corner = corner
+        self.lead_m = sum(edge.length_m for edge in run.edges[:number])
+        self.straight_m += self.lead_m + corner.before.length_m - corner.shorter_m
+        self._asked = (nan, nan)  # the last point: most are asked about several times in a row
+
+    def spot(self, x_m: float, y_m: float) -> Spot:
+        """Return where a point is beside the way, which counts from the corner's first edge."""
+        if self._asked != (x_m, y_m):
+            self._asked = (x_m, y_m)
+            if self.lead_m > 0.0:
+                spot = self.edges[0].spot(x_m, y_m)
+                self._told = spot._replace(way_m=spot.way_m - self.lead_m)
+            else:
+                self._told = self.corner.spot(x_m, y_m)
+        return self._told
+
+    def to_stop_m(self, x_m: float, y_m: float) -> float:
+        """Return the way left until the robot must stop [m]."""
+        return self.straight_m - self.lead_m - self.spot(x_m, y_m).way_m
+
+    def limit_mps(self, x_m: float, y_m: float, config: RobotConfig) -> float:
+        """
+        Return the highest speed from which a base whose computer dies rests inside what it holds.
+
+        Before the curve it would go straight on, to the node of the corner at most.
+        """
+        way_m, corner = self.spot(x_m, y_m).way_m, self.corner
+        limit = min(corner.speed_mps(way_m), stoppable_speed_mps(
+            self.straight_m - self.lead_m - way_m + self.slack_m, config.react_s,
+            BRAKE_SHARE * config.brake_mps2))
+        if way_m < corner.start_m:
+            limit = min(limit, stoppable_speed_mps(
+                corner.before.length_m - way_m + self.slack_m, config.react_s, config.brake_mps2))
+        return limit
+
+    def turns_soon(self, pose: Pose) -> bool:
+        """Return whether the curve is so near that `room_m` knows the way to it."""
+        return self.spot(pose.x_m, pose.y_m).way_m > self.corner.start_m - LOOKS_M
+
+    def room_m(self, pose: Pose, x_m: np.ndarray, y_m: np.ndarray, gap_m: float) -> float:
+        """Return how far to go until one of some points, given from here, is nearer than a gap."""
+        return self.corner.room_m(self.spot(pose.x_m, pose.y_m).way_m, x_m + pose.x_m,
+                                  y_m + pose.y_m, gap_m)
+
+
+class RoundTrack(Track):
+    """Where a robot is that drives round corners."""
+
+    __slots__ = ('_corners', '_corner', '_speed_mps', '_stands_s')
+
+    def __init__(self, roadmap: Roadmap, config: RobotConfig, nodes: Iterable[int]):
+        """Start as any track, in no corner."""
+        super().__init__(roadmap, config, nodes)
+        self._corners = corners_of(roadmap, config)
+        self._speed_mps = self._stands_s = 0.0
+        self._corner: Optional[Corner] = None  # the one that the robot drives round, or will next
+
+    def _found(self, x_m: float, y_m: float) -> Optional[Tuple[Corner, Spot]]:
+        """Return the corner that a robot is in, and where; None before the curve begins."""
+        corner = self._corner
+        if corner is None or self.nodes[:3] != corner.nodes:
+            return None
+        spot = corner.spot(x_m, y_m)
+        return (corner, spot) if spot.way_m > corner.start_m else None
+
+    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
+        """Move `nodes[0]` on; past a corner where its curve ends, for who stands in the middle."""
+        found = self._found(x_m, y_m)
+        if found is None:
+            return super().pass_nodes(x_m, y_m, at_rest)
+        corner, spot = found
+        self._stands_s = self._stands_s + self.config.tick_s if at_rest else 0.0
+        if self._stands_s < _STANDS_S and spot.way_m < corner.end_m:
+            return False
+        self._corner = None
+        if spot.way_m < corner.middle_m:
+            return False
+        self.nodes = self.nodes[1:]
+        super().pass_nodes(x_m, y_m, at_rest)
+        return True
+
+    def left_behind_m(self, x_m: float, y_m: float, tolerance_m: float) -> float:
+        """Return from where on the lanes ahead sweep all of the body: in a curve, its begin."""
+        found = self._found(x_m, y_m)
+        return super().left_behind_m(x_m, y_m, tolerance_m) if found is None else found[0].start_m
+
+    def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
+        """Return the index of the first node at which the robot can still stop."""
+        self._speed_mps, found = speed_mps, self._found(x_m, y_m)
+        if found is None:
+            return super().committed(x_m, y_m, speed_mps)
+        corner, spot = found
+        room = corner.before.length_m + corner.after.length_m - corner.shorter_m - spot.way_m
+        return self._stops_at(2, room + self.slack_m, stop_distance_m(
+            speed_mps, self.config.react_s, BRAKE_SHARE * self.config.brake_mps2))
+
+    def touched(self, x_m: float, y_m: float) -> Nodes:
+        """Return the nodes of the edge ahead that the body has not left yet."""
+        found = self._found(x_m, y_m)
+        return super().touched(x_m, y_m) if found is None else found[0].touched
+
+    def inside(self, held: FrozenSet[int], x_m: float, y_m: float, tolerance_m: float,
+               speed_mps: float = inf) -> bool:
+        """Return whether a body centred here is inside the nodes held."""
+        found = self._found(x_m, y_m)
+        if found is None:
+            return super().inside(held, x_m, y_m, tolerance_m, speed_mps)
+        corner, spot = found
+        return abs(spot.left_m) <= tolerance_m and corner.needs <= held
+
+    def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
+        """Return the run under the nodes held, round its first bend if that is a corner."""
+        run = super().base(held, x_m, y_m, leaving)
+        before, self._corner = self._corner, None
+        for number, (edge, after) in enumerate(zip(run.edges, run.edges[1:])):
+            if abs(wrap_rad(after.yaw_rad - edge.yaw_rad)) > BEND_RAD:
+                corner = self._corners.at(edge.a, edge.b, after.b)
+                if corner is not None:
+                    around = RoundBase(run, corner, number)
+                    way_m = around.spot(x_m, y_m).way_m
+                    if corner is before or (way_m <= corner.start_m and self._speed_mps
+                                            <= corner.speed_mps(way_m) + _BEGINS_MPS):
+                        self._corner = corner
+                        return around
+                break
+        return run
+
+
+def locate_round(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pose: Pose,
+                 tolerance_m: float) -> Nodes:
+    """Return the edge beside which a robot stands in a corner that it holds; () if in none."""
+    owned, site, corners = frozenset(held), roadmap.site, corners_of(roadmap, config)
+    best, chosen = -inf, ()  # type: float, Nodes
+    for a, b in sorted((a, b) for b in owned for a in roadmap.into(b)):
+        for corner in (corners.at(a, b, c) for c in owned.intersection(site.successors[b])):
+            if corner is None:
+                continue
+            spot = corner.spot(pose.x_m, pose.y_m)
+            rank = -abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
+            if (corner.start_m < spot.way_m < corner.end_m and abs(spot.left_m) <= tolerance_m
+                    and corner.needs <= owned and rank > best):
+                best = rank
+                chosen = corner.nodes[:2] if spot.way_m < corner.middle_m else corner.nodes[1:]
+    return chosen

@@ -1,0 +1,348 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The geometry of movement authority: which nodes the body touches, and how far the base reaches.
+
+A robot's `Track` is the node that it stands at or passed last, then the rest of its route. The
+*run* is the longest prefix of the track whose edges' lock sets are all held: that is where it may
+drive. The *straight* of the run ends where the track first bends: a base whose computer dies keeps
+its heading, so only the straight part counts as room to stop in.
+
+Distances along the track are of the robot's centre, from the robot on, in metres.
+"""
+
+from dataclasses import dataclass
+from itertools import pairwise
+from math import inf, sqrt
+from typing import Any, Container, FrozenSet, Iterable, List, Optional, Tuple
+
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import (  # noqa: F401: stoppable_speed_mps, released
+    stop_distance_m, stoppable_speed_mps, wrap_rad)
+from robot_swarm_orch.edge.track.nearest_node import (  # noqa: F401: locate, released
+    locate, STRAY_M, STRAY_MPS)
+from robot_swarm_orch.edge.track.roadmap import (  # noqa: F401: roadmap_of, released
+    Edge, Roadmap, roadmap_of)
+from robot_swarm_orch.routing.corner_curves import OVERSHOOT_SHARE
+from robot_swarm_orch.types import Nodes, Odometry
+
+# Larger changes of heading are made standing at the node, smaller ones while driving [rad].
+BEND_RAD = 0.087
+# A stop distance up to this is standing still [m].
+_STANDS_M = 0.001
+# A horizon that would end on a junction is extended by at most this many nodes beyond it.
+_BEYOND_JUNCTION = 4
+
+Run = Tuple[Tuple[Edge, ...], Optional[Edge]]
+
+
+@dataclass(frozen=True)
+class Progress:
+    """How far a robot is along its base."""
+
+    node: int            # node that it stands at or passed last
+    along_m: float       # way driven since that node [m]
+    to_stop_m: float     # way left on the straight of the run [m]
+    at_node: bool        # whether it stands at `node`
+
+
+class Base:
+    """
+    The run for one tick: where the robot may drive, and what comes next.
+
+    `edges` are the edges of the run, the first being the one that the robot is on or about to
+    enter; `next_edge` is the edge after the run, None at the end of the route; `turn_edge` is the
+    edge that follows the straight part. `slack_m` is how far beyond the last node of the straight
+    the robot may come to rest.
+    """
+
+    __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m')
+
+    corner: Any = None  # its first bend, if the robot drives round that (`rounded_track.py`)
+
+    def __init__(self, node: int, edges: Tuple[Edge, ...], next_edge: Optional[Edge],
+                 slack_m: float):
+        """Measure the straight part of the run."""
+        self.node, self.edges, self.next_edge, self.slack_m = node, edges, next_edge, slack_m
+        self.turn_edge = next_edge
+        total, before = 0.0, None
+        for edge in edges:
+            if before is not None and abs(wrap_rad(edge.yaw_rad - before)) > BEND_RAD:
+                self.turn_edge = edge
+                break
+            total += edge.length_m
+            before = edge.yaw_rad
+        self.straight_m = total
+
+    def move_up(self, room_m: float) -> None:
+        """Let the straight go on by so much into the edge that is waited for, unless it bends."""
+        edge = self.next_edge
+        if edge is not None and self.waits and not (
+                self.edges and abs(wrap_rad(edge.yaw_rad - self.edges[-1].yaw_rad)) > BEND_RAD):
+            self.edges += (edge,)
+            self.straight_m += room_m
+
+    def has_moved_up(self, body: Odometry, within_m: float) -> bool:
+        """Return whether a robot is as far into the edge that it waits for as it may be."""
+        return (self.edges[-1:] == (self.next_edge,)
+                and self.to_stop_m(body.pose.x_m, body.pose.y_m) <= within_m)
+
+    @property
+    def waits(self) -> bool:
+        """Return whether the straight ends for want of a node, not at a bend or at the goal."""
+        return self.next_edge is not None and self.turn_edge is self.next_edge
+
+    @property
+    def ahead(self) -> Optional[Edge]:
+        """Return the edge to face: the first of the run, else the one that is waited for."""
+        return self.edges[0] if self.edges else self.next_edge
+
+    def speed_mps(self, x_m: float, y_m: float, brake_mps2: float) -> float:
+        """Return how fast the site lets a robot be here, so that it is slow where it has to be."""
+        fastest, way_m = inf, 0.0
+        for number, edge in enumerate(self.edges):
+            if edge.speed_mps < fastest:
+                fastest = min(fastest, sqrt(edge.speed_mps ** 2 + brake_mps2 * max(0.0, way_m)))
+            way_m += edge.length_m - (0.0 if number else edge.along_m(x_m, y_m))
+        return fastest
+
+    def progress(self, body: Odometry, arrive_m: float) -> Progress:
+        """Return how far along a robot is; within arrive_m of a node it stands there."""
+        x, y = body.pose.x_m, body.pose.y_m
+        along = self.ahead.along_m(x, y) if self.ahead is not None else 0.0
+        still = abs(body.motion.speed_mps) < STILL_MPS
+        return Progress(self.node, along, self.to_stop_m(x, y), still and abs(along) <= arrive_m)
+
+    def to_stop_m(self, x_m: float, y_m: float) -> float:
+        """Return the way left on the straight of the run [m]; not positive without a run."""
+        if self.edges:
+            return self.straight_m - self.edges[0].along_m(x_m, y_m)
+        if self.next_edge is not None:
+            return -self.next_edge.along_m(x_m, y_m)
+        return 0.0
+
+
+class Track:
+    """
+    Where a robot is on the roadmap and where it goes: one node passed, the rest ahead.
+
+    `nodes[0]` is the node that the robot stands at or passed last. While it is between two nodes
+    there is always a `nodes[1]`. They stay the same for many ticks, and so does what follows from
+    them alone: that is kept for as long as `nodes` is the same object.
+    """
+
+    __slots__ = ('roadmap', 'config', 'nodes', 'slack_m', '_first', '_horizon', '_run')
+
+    def __init__(self, roadmap: Roadmap, config: RobotConfig, nodes: Iterable[int]):
+        """Start at `nodes[0]`, or between `nodes[0]` and `nodes[1]`."""
+        self.roadmap = roadmap
+        self.config = config
+        self.nodes = tuple(nodes)
+        self.slack_m = OVERSHOOT_SHARE * config.position_error_m
+        # Each after what it was worked out for.
+        self._first: Tuple[Nodes, Optional[Edge]] = ((), None)
+        self._horizon: Tuple[Nodes, int, List[int]] = ((), 0, [])
+        self._run: Tuple[Nodes, FrozenSet[int], Run] = ((), frozenset(), ((), None))
+
+    @property
+    def first(self) -> Optional[Edge]:
+        """Return the edge that the robot is on or drives first, None at the end and in a lift."""
+        nodes = self.nodes
+        if self._first[0] is not nodes:
+            drives = len(nodes) > 1 and nodes[:2] not in self.roadmap.site.rides
+            self._first = nodes, self.roadmap.edge(nodes[0], nodes[1]) if drives else None
+        return self._first[1]
+
+    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
+        """Move `nodes[0]` on to the last node passed, or arrived at; return whether it changed."""
+        changed = False
+        while len(self.nodes) > 1:
+            edge = self.first
+            short = self.config.arrive_m if at_rest else 0.0
+            if (self._rides_on(x_m, y_m) if edge is None
+                    else edge.along_m(x_m, y_m) < edge.length_m - short):
+                break
+            self.nodes = self.nodes[1:]
+            changed = True
+        return changed
+
+    def _rides_on(self, x_m: float, y_m: float) -> bool:
+        """Return whether a lift has not brought the robot to its next node yet."""
+        here_m, there_m = (self.roadmap.off_node_m(node, x_m, y_m) for node in self.nodes[:2])
+        return here_m <= there_m
+
+    def offset_m(self, x_m: float, y_m: float) -> float:
+        """Return how far the robot is beyond `nodes[0]`, along the track [m]."""
+        edge = self.first
+        return edge.along_m(x_m, y_m) if edge is not None else 0.0
+
+    def left_behind_m(self, x_m: float, y_m: float, tolerance_m: float) -> float:
+        """Return from where on the first edge sweeps all of the body; 0 if that strays [m]."""
+        edge = self.first
+        if edge is None or not abs(edge.left_m(x_m, y_m)) <= tolerance_m:
+            return 0.0
+        return edge.along_m(x_m, y_m)
+
+    def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
+        """
+        Return the index of the first node of the track at which the robot can still stop.
+
+        A robot that stands may be off its node by the whole error bound, not just the slack. In
+        the cabin of a lift it stops whatever comes.
+        """
+        reach = stop_distance_m(speed_mps, self.config.react_s, self.config.brake_mps2)
+        slack = self.slack_m if reach > _STANDS_M else self.config.position_error_m
+        return self._stops_at(0, slack - self.offset_m(x_m, y_m), reach)
+
+    def _stops_at(self, index: int, room: float, reach: float) -> int:
+        """Return the first node from `index` on, `room` ahead, that is `reach` away [m]."""
+        nodes, rides = self.nodes, self.roadmap.site.rides
+        while room < reach and index < len(nodes) - 1 and nodes[index:index + 2] not in rides:
+            room += self.roadmap.edge(nodes[index], nodes[index + 1]).length_m
+            index += 1
+        return index
+
+    def keep_to(self, way: Nodes) -> int:
+        """
+        Lead the track along a way that the robot drives whatever comes; return where that ends.
+
+        Returns the index of the way's last node; 0 if the robot is not on that way.
+        """
+        found = [way[first:] for first, node in enumerate(way) if node == self.nodes[0]]
+        if not found and way and way[0] in self.nodes[1:2]:
+            found = [self.nodes[:1] + way]  # the robot says that it is there, and is not quite
+        if not found:
+            return 0
+        ahead = next((one for one in found if one == self.nodes[:len(one)]), found[0])
+        if self.nodes[:len(ahead)] != ahead:
+            self.nodes = ahead
+        return len(ahead) - 1
+
+    def touched(self, x_m: float, y_m: float) -> Nodes:
+        """Return the nodes of the edge ahead that the body has not left yet."""
+        edge = self.first
+        return () if edge is None else edge.touched(edge.along_m(x_m, y_m))
+
+    def needed(self, x_m: float, y_m: float, committed: int) -> List[int]:
+        """Return the nodes that the body is in or cannot be kept out of, in driving order."""
+        nodes = self.nodes
+        if committed == 0:  # and a lift may take it to any level
+            guards = self.roadmap.site.guards
+            cabin = guards[nodes[0]].cabin if nodes[0] in guards else ()
+            return [nodes[0], *(node for node in sorted(cabin) if node != nodes[0])]
+        result = list(self.touched(x_m, y_m))
+        for index in range(1, committed):
+            edge = self.roadmap.edge(nodes[index], nodes[index + 1])
+            result += [node for node in edge.extras + (edge.b,) if node not in result]
+        return result
+
+    def inside(self, held: FrozenSet[int], x_m: float, y_m: float, tolerance_m: float,
+               speed_mps: float = inf) -> bool:
+        """
+        Return whether a body centred here is inside the nodes held.
+
+        It is within the tolerance of `nodes[0]`, or of the edge ahead, not behind its start, and
+        holds all of that edge's lock set that it has not left; or it has strayed a little from
+        `nodes[0]`, or creeps beside that edge, but is in nobody's way and nobody may come in its
+        own.
+        """
+        roadmap, node, edge = self.roadmap, self.nodes[0], self.first
+        off = roadmap.off_node_m(node, x_m, y_m) if node in held else inf
+        if off <= tolerance_m:
+            return True
+        if edge is not None and abs(edge.left_m(x_m, y_m)) <= tolerance_m:
+            along = edge.along_m(x_m, y_m)
+            if along >= 0.0 and held.issuperset(edge.touched(along)):
+                return True
+        strays = off <= STRAY_M or (
+            speed_mps < STRAY_MPS and edge is not None and edge.b in held
+            and abs(edge.left_m(x_m, y_m)) <= STRAY_M
+            and 0.0 <= edge.along_m(x_m, y_m) <= edge.length_m)
+        return strays and roadmap.clear(held, x_m, y_m, roadmap.site.clearance_m - tolerance_m)
+
+    def missing(self, held: Container[int], x_m: float, y_m: float) -> List[int]:
+        """Return the nodes not held that the body is in, at a node or on the edge ahead."""
+        edge = self.first
+        if edge is None:
+            return [node for node in self.nodes[:1] if node not in held]
+        along = edge.along_m(x_m, y_m)
+        if along < 0.0 and self.roadmap.off_node_m(edge.a, x_m, y_m) <= STRAY_M:
+            return [] if edge.a in held else [edge.a]
+        if not 0.0 <= along <= edge.length_m:
+            return []
+        return [node for node in edge.touched(along) if node not in held]
+
+    def horizon(self, count: int) -> List[int]:
+        """Return the next `count` nodes each after the off-route nodes of its edge's lock set."""
+        if self._horizon[0] is not self.nodes or self._horizon[1] != count:
+            self._horizon = self.nodes, count, self._find_horizon(count)
+        return list(self._horizon[2])
+
+    def _find_horizon(self, count: int) -> List[int]:
+        nodes, site = self.nodes, self.roadmap.site
+        result: List[int] = []
+        last = min(count, len(nodes) - 1)
+        most = min(last + _BEYOND_JUNCTION, len(nodes) - 1)
+        while last < most and (site.is_junction(nodes[last]) or nodes[last] in site.escape):
+            last += 1
+        for index in range(last):
+            result += self.roadmap.edge(nodes[index], nodes[index + 1]).wanted
+        return result
+
+    def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
+        """
+        Return the run under the set of nodes held.
+
+        The edge that the robot is on belongs to it if all is held that the body has not left. At
+        the door of a free zone it ends, since from there on the robot finds its own way; and in
+        the cabin of a lift, where it stands until that has ridden. leaving: nodes that count as
+        held on the first edge alone.
+        """
+        if self._run[0] is not self.nodes or self._run[1] != held:
+            self._run = self.nodes, frozenset(held), self._find_run(held)
+        edges, next_edge = self._run[2]
+        if edges and not (edges[0].lock <= held or self._may_go_on(held.union(leaving), x_m, y_m)):
+            return Base(self.nodes[0], (), edges[0], self.slack_m)
+        return Base(self.nodes[0], edges, next_edge, self.slack_m)
+
+    def _find_run(self, held: FrozenSet[int]) -> Run:
+        """Return the run's edges if the first one may be driven, and the edge after them."""
+        site = self.roadmap.site
+        edges: List[Edge] = []
+        for a, b in pairwise(self.nodes):
+            if not site.is_street(a, b):
+                break
+            edge = self.roadmap.edge(a, b)
+            if edges and not edge.lock <= held:
+                return tuple(edges), edge
+            edges.append(edge)
+        return tuple(edges), None
+
+    def _may_go_on(self, held: FrozenSet[int], x_m: float, y_m: float) -> bool:
+        """
+        Return whether a robot may drive on to the end of its first edge.
+
+        One within the error bound of that end may have taken itself for there, and let go of the
+        rest; it needs none of that to come nearer.
+        """
+        end = self.nodes[1]
+        return held.issuperset(self.touched(x_m, y_m)) or (
+            end in held and self.roadmap.off_node_m(end, x_m, y_m) <= self.config.position_error_m)
+
+
+def until_return(ahead: List[int], held: Iterable[int], needed: Iterable[int]) -> List[int]:
+    """
+    Return the horizon up to where it comes back to a node that is held from before.
+
+    A way round a block leads back to nodes just left. Wanted at once, they would never be given
+    back, and the robot would hold the end of a way whose middle somebody else holds: two such
+    robots wait for each other for ever. So a node behind a gap in what is held is first let go
+    (unless it is `needed`, since the body is in it), and wanted again with a later report.
+    """
+    gap = False
+    for index, node in enumerate(ahead):
+        if node not in held:
+            gap = True
+        elif gap and node not in needed and node not in ahead[:index]:
+            return ahead[:index]
+    return ahead

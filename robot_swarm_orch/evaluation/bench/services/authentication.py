@@ -1,0 +1,105 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What it costs a fleet to sign its words: processor time of a seal, and of all seals of a second.
+
+Real keys, words as long as real ones, no network. The rates are those of a simulated fleet with
+three coordinators, where robots share processes: each process checks a word once.
+"""
+
+from dataclasses import dataclass
+import json
+import time
+from typing import Any, Callable, Dict, FrozenSet, List, Tuple
+
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.keys import Secret
+from robot_swarm_orch.security.message_authentication import Proof, Rule, Signer, Verifier
+from robot_swarm_orch.security.roster import lock, Member, Roster
+
+BOUND_CORES = 0.15
+"""Signing may cost a fleet of a hundred robots no more than this, in all of its processes."""
+
+_NOW_NS = 10 ** 18
+_C, _R = frozenset(('coordinator',)), frozenset(('robot',))
+
+
+@dataclass(frozen=True)
+class Stream:
+    """Words of one kind: bytes, how many a second, and how many processes check each of them."""
+
+    name: str
+    proof: Proof
+    speaks: str
+    hears: str
+    size: int
+    per_s: float
+    checked: float
+
+
+def streams(robots: int) -> Tuple[Stream, ...]:
+    """Return what a fleet of so many robots says in a second."""
+    return (
+        Stream('report', Proof.TAGS, 'r0', 'c0', 300, 7.0 * robots, 1.0),
+        Stream('state to neighbours', Proof.COMMON, 'r0', 'r1', 200, 5.0 * robots, 2.0),
+        Stream('movement authority', Proof.TAGS, 'c0', 'r0', 200, 4.0 * robots, 1.0),
+        Stream('lease', Proof.TAGS, 'c0', 'r0', 100 + 25 * robots, 20.0, 2.0),
+        Stream('consensus', Proof.TAGS, 'c0', 'c1', 300, 120.0, 1.0),
+        Stream('status of the fleet', Proof.SIGNED, 'c0', 'r0', 100 + 15 * robots, 1.0, 3.0))
+
+
+def measure(robots: int, rounds: int) -> List[Dict[str, Any]]:
+    """Return a row for each kind of word: processor time to seal and to open one [us]."""
+    secrets = {name: Secret(name, name.encode().ljust(32, b'.')) for name in (
+        'c0', 'c1', 'c2', *(f'r{number}' for number in range(robots)))}
+    members = tuple(Member(name, 'coordinator' if name[0] == 'c' else 'robot', secret.public)
+                    for name, secret in secrets.items())
+    roster = Roster('bench', 'f', 1, members, (
+        lock(1, 0.0, b'k' * 32, Secret('', b'b' * 32), members),))
+    rings = {name: Keyring([secrets[name]], roster) for name in ('c0', 'c1', 'r0', 'r1')}
+    rows = []
+    for stream in streams(robots):
+        rule = Rule(stream.proof, _role(stream.speaks), _role(stream.hears))
+        to = stream.hears if stream.name == 'movement authority' else ''
+        sealer = Signer(rings[stream.speaks], 'topic', rule, to)
+        opener = Verifier(rings[stream.hears], 'topic', rule, 'Word', 0)
+        word = bytes(stream.size)
+        sealed: List[bytes] = []
+        seal_us = _time_us(lambda: sealed.append(sealer.seal(word, _NOW_NS)), rounds)
+        waiting = iter(sealed)
+        open_us = _time_us(lambda: opener.open(next(waiting), _NOW_NS), rounds)
+        rows.append({'word': stream.name, 'bytes': len(sealed[0]) - len(word),
+                     'seal_us': seal_us, 'open_us': open_us, 'per_s': stream.per_s,
+                     'cores': 1e-6 * stream.per_s * (seal_us + stream.checked * open_us)})
+    return rows
+
+
+def _role(name: str) -> FrozenSet[str]:
+    return _C if name[0] == 'c' else _R
+
+
+def _time_us(act: Callable[[], Any], rounds: int) -> float:
+    """Return the processor time of one act, the median of five parts of all rounds [us]."""
+    times, part = [], max(1, rounds // 5)
+    for _ in range(5):
+        began_s = time.thread_time()
+        for _ in range(part):
+            act()
+        times.append((time.thread_time() - began_s) / part)
+    return 1e6 * sorted(times)[2]
+
+
+def run_bench(robots: int, rounds: int, as_json: bool = False) -> int:
+    """Measure, and print what was found; 1 if signing costs more than 0.15 core."""
+    rows = measure(robots, rounds)
+    cores = sum(row['cores'] for row in rows)
+    if as_json:
+        print(json.dumps({'robots': robots, 'cores': cores, 'words': rows}, indent=2))
+    else:
+        print(f'{"word":22}{"seal, bytes":>12}{"seal, us":>10}{"open, us":>10}{"a second":>10}'
+              f'{"cores":>8}')
+        for row in rows:
+            print(f'{row["word"]:22}{row["bytes"]:>12}{row["seal_us"]:>10.1f}'
+                  f'{row["open_us"]:>10.1f}{row["per_s"]:>10.0f}{row["cores"]:>8.4f}')
+        print(f'{robots} robots: {cores:.3f} core in all (bound {BOUND_CORES})')
+    return int(cores > BOUND_CORES)

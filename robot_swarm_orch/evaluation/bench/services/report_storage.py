@@ -1,0 +1,150 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What a year of reports costs: the room that its sums take, and how long a report of it takes.
+
+    swarm bench orders --days 365
+
+Makes the log entries of MOVE orders, evenly over the day, and folds them into the store as a
+coordinator does. Folding a whole year takes long, so the sums of the first days are added again
+for the others: an hour has as many rows, and as large numbers, as if it had been folded.
+"""
+
+from contextlib import closing
+from dataclasses import dataclass
+from itertools import islice
+import json
+from pathlib import Path
+import resource
+import sqlite3
+import tempfile
+import time
+from typing import Dict, Iterator, List, Tuple
+
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
+from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportWriter
+from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.report_fields import bounds, GROUPS, HOUR_S, SUMS
+from robot_swarm_orch.types import OrderKind, OrderState
+
+START_S = 24 * 20_000 * HOUR_S
+_MIB = 1 << 20
+_AT_ONCE = 2000
+_LIFE = (OrderState.ACCEPTED, OrderState.ASSIGNED, OrderState.ASSIGNED, OrderState.PICKING,
+         OrderState.CARRYING, OrderState.CARRYING, OrderState.DROPPING, OrderState.DONE)
+_STEP_MS = 15_000
+
+
+@dataclass(frozen=True)
+class YearBenchOptions:
+    """days: of the year; folded: how many of them from log entries. rate: orders an hour."""
+
+    days: int = 365
+    folded: int = 1
+    rate: int = 2500
+    robots: int = 100
+    stations: int = 40
+
+
+def run_bench(options: YearBenchOptions, as_json: bool = False) -> int:
+    """Measure, and print what was found."""
+    with tempfile.TemporaryDirectory(prefix='swarm-bench-year-') as folder:
+        report = measure(Path(folder), options)
+    print(json.dumps(report, indent=2) if as_json else '\n'.join(lines_of(report)))
+    return 0
+
+
+def measure(folder: Path, options: YearBenchOptions) -> dict:
+    """Return the figures."""
+    hours, before_mib = ReportWriter(folder / NAME), _resident_mib()
+    log, started_s = entries(options), time.thread_time()
+    for some in iter(lambda: list(islice(log, _AT_ONCE)), []):
+        hours.take(some)
+    folding_s, folded_mib = time.thread_time() - started_s, _resident_mib()
+    _repeat(folder / NAME, options)
+    end_s = START_S + options.days * 24 * HOUR_S
+    report = {'orders': hours.report((START_S, end_s)).rows[0].sums[1],
+              'fold_us': 1e6 * folding_s / (24 * options.folded * options.rate),
+              'fold_mib': folded_mib - before_mib, 'store_mib': _size_mib(folder),
+              'report_s': {f'{group or "fleet"}, {period or "in one"}': _seconds(
+                  hours, bounds(START_S, end_s, period), group)
+                  for group in ('', *GROUPS) for period in ('', 'day')},
+              'memory_mib': _resident_mib() - folded_mib}
+    hours.close()
+    return report
+
+
+def _repeat(path: Path, options: YearBenchOptions) -> None:
+    """Add the sums of the days that were folded again for all others."""
+    first, length = START_S // HOUR_S, 24 * options.folded
+    with closing(sqlite3.connect(path)) as store, store:
+        for begin in range(length, 24 * options.days, length):
+            store.execute(
+                'INSERT OR REPLACE INTO sums SELECT dimension, hours, hour + ?, name, '
+                f'{", ".join(SUMS)} FROM sums WHERE hour >= ? AND hour < ?',
+                (begin, first, first + length))
+
+
+def _seconds(hours: ReportWriter, spans: List[int], group: str) -> float:
+    started_s = time.thread_time()
+    hours.report(spans, group)
+    return time.thread_time() - started_s
+
+
+def entries(options: YearBenchOptions) -> Iterator[Applied]:
+    """Go through the log of so many days; robots join first."""
+    start_ms, every_ms = 1000 * START_S, 3_600_000 // options.rate
+    yield Applied(1, 0, start_ms, {number: events.BootRegistered(f'r{number:03}', 1)
+                                   for number in range(options.robots)})
+    index, last = 1, 24 * options.folded * options.rate
+    for beat in range(last + len(_LIFE) * _STEP_MS // every_ms):
+        changes: List[Change] = []
+        placed: Dict[int, events.OrderPlaced] = {}
+        ended: Dict[str, OrderRecord] = {}
+        for step, state in enumerate(_LIFE):
+            number = beat - step * _STEP_MS // every_ms
+            if 0 <= number < last:
+                robot = f'r{number % options.robots:03}' if step else ''
+                changes.append(Change(step, f'order-{number:030}', state, robot, ''))
+                if state == OrderState.ACCEPTED:
+                    placed[step] = _placed(number, options)
+                elif state == OrderState.DONE:
+                    ended[changes[-1].order_id] = _record(number, options)
+        index += 1
+        yield Applied(index, (beat + 1) * every_ms, start_ms + beat * every_ms, placed,
+                      tuple(changes), ended)
+
+
+def _placed(number: int, options: YearBenchOptions) -> events.OrderPlaced:
+    return events.OrderPlaced(f'order-{number:030}', 't', *_what(number, options), 100, 0.0)
+
+
+def _record(number: int, options: YearBenchOptions) -> OrderRecord:
+    return OrderRecord(f'order-{number:030}', 't', *_what(number, options), 100,
+                       START_S + 1.4 * number, 0, State.DONE)
+
+
+def _what(number: int, options: YearBenchOptions) -> Tuple[int, str, str, str]:
+    return int(OrderKind.MOVE), 'storage', f'station_{number % options.stations:02}', ''
+
+
+def _size_mib(folder: Path) -> float:
+    return sum(path.stat().st_size for path in folder.iterdir()) / _MIB
+
+
+def _resident_mib() -> float:
+    """Return the memory of this process now [MiB]."""
+    pages = int(Path('/proc/self/statm').read_text().split()[1])
+    return pages * resource.getpagesize() / _MIB
+
+
+def lines_of(report: dict) -> List[str]:
+    """Return the figures as lines."""
+    return [f'{report["orders"]} orders; to fold one takes {report["fold_us"]:.0f} us; the store '
+            f'has {report["store_mib"]:.0f} MiB',
+            f'memory: {report["fold_mib"]:.1f} MiB for folding, {report["memory_mib"]:.1f} more '
+            'for reports',
+            *(f'a report of it all by {name}: {seconds:.2f} s'
+              for name, seconds in report['report_s'].items())]

@@ -1,0 +1,175 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The ROS side of `swarm demo`: hands orders in and hears what the fleet says.
+
+It shares the cores with the fleet that it measures, so it costs little: everything is polled, no
+executor runs, and reports are read by a glance at their bytes.
+"""
+
+from math import inf
+import time
+from typing import Sequence
+
+import rclpy
+from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.evaluation.demo.observation import Observation
+from robot_swarm_orch.evaluation.demo.orders import OrderDesk
+from robot_swarm_orch.evaluation.trials.late_words import LateWords
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.packed.report_glance import glance
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.frames import Frames
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
+from robot_swarm_orch.types import Order
+from robot_swarm_orch.util.metrics import Metrics
+
+LOOK_EVERY_S = 0.2  # leases and statuses bear their own times
+REPORTS_EVERY_S = 0.05  # their queue holds a fleet's reports of a longer time
+SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this much
+
+
+class DemoClient:
+    """A node that feeds an `Observation` and an `OrderDesk`, used from one thread."""
+
+    def __init__(self, site_id: str, node_count: int, observation: Observation,
+                 desk: OrderDesk, repeats: Sequence[str] = (), simulation_time: bool = False,
+                 frame_groups: Sequence[str] = ()):
+        """
+        Join ROS; signals stay with the caller.
+
+        `repeats`: the coordinators whose words may be said again, by `late_words`; () opens none.
+        The other two are as the nodes' parameters.
+        """
+        self._observation, self._desk = observation, desk
+        self._wire = Wire(site_id, node_count)
+        self._context = rclpy.Context()
+        rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO)
+        self._node = rclpy.create_node('swarm_demo', context=self._context,
+                                       start_parameter_services=False, enable_rosout=False)
+        self._endpoints = Endpoints(self._node, site_id, Traffic(),
+                                    guard_of_user(self._wire))
+        self.clock = (FollowerClock(self._node, self._endpoints, self._wire, '/swarm_demo')
+                      if simulation_time else SteadyClock())
+        self._has_time = not simulation_time
+        if frame_groups:
+            self._endpoints.frames = Frames(self._endpoints, self._node, self._wire, frame_groups)
+        self._orders = self._endpoints.outlet(self._node, topics.ORDER)
+        self._batches = self._endpoints.outlet(self._node, topics.ORDERS)
+        (self._leases, self._views, self._statuses, self._diagnostics, self._reports,
+         self._sites) = (self._endpoints.inbox(self._node, topic) for topic in (
+             topics.LEASE, topics.FLEET_STATUS, topics.TASK_STATUS, topics.DIAGNOSTICS,
+             topics.ROBOT_REPORT, topics.SITE))
+        self._reports_due_s = 0.0
+        self._joined_ns = None  # the fleet's time when this client first knew it
+        self.late_words = LateWords(
+            self._node, self._endpoints, observation.robots, repeats,
+            self.clock.now_s) if repeats else None
+
+    @property
+    def has_time(self) -> bool:
+        """Return whether `clock` tells the fleet's time yet."""
+        self._has_time = self._has_time or self.clock.simulation is not None
+        return self._has_time
+
+    def poll(self, for_s: float) -> None:
+        """Hear what comes within a time; no longer in real time either."""
+        clock = self.clock
+        until_s, real_until_s = clock.now_s() + for_s, time.monotonic() + for_s
+        while True:
+            due_s = min(until_s, clock.now_s() + LOOK_EVERY_S)
+            if clock.simulation is not None:
+                clock.acknowledge(due_s + SLACK_S, clock.run)
+            clock.wait(due_s)
+            self._look(clock.now_s())
+            if clock.now_s() >= until_s or time.monotonic() >= real_until_s:
+                return
+
+    def send(self, orders: Sequence[Order]) -> None:
+        """Hand orders in."""
+        self._wire.set_time(self.clock.ros_ns())
+        tied = tuple(order for order in orders if order.terms)
+        if tied:
+            self._batches.send(self._wire.write_batch(tied))
+        for order in orders:
+            if not order.terms:
+                self._orders.send(self._wire.write_order(order))
+
+    def close(self) -> None:
+        """Leave ROS."""
+        self.clock.acknowledge(inf)
+        self._endpoints.close()
+        self._node.destroy_node()
+        rclpy.try_shutdown(context=self._context)
+
+    def hear_sent(self, sent_s: float, status) -> None:
+        """Take an order's state in with when the leader sent it; a subclass may want to."""
+
+    def _look(self, now_s: float) -> None:
+        """Take in all that has come."""
+        if not self.has_time:
+            return
+        if self._joined_ns is None:
+            self._joined_ns = self.clock.ros_ns()
+        wire, observation = self._wire, self._observation
+        for msg in wire.lease_messages(self._leases):
+            lease = wire.hear(wire.read_lease, msg)
+            if lease is not None and self._is_of_this_run(msg.header.stamp):
+                observation.hear_lease(self._sent_s(msg.header.stamp, now_s), lease)
+        if now_s < self._reports_due_s:
+            return
+        self._reports_due_s = now_s + 0.9 * REPORTS_EVERY_S
+        if self._endpoints.frames is not None:
+            self._endpoints.frames.receive()
+        if self.late_words is not None:
+            self.late_words.turn(now_s)
+        for msg in self._views.all():
+            view = wire.hear(wire.read_view, msg)
+            if view is not None and self._is_of_this_run(msg.header.stamp):
+                observation.hear_view(now_s, view)
+        for msg in self._statuses.all():
+            status = wire.hear(wire.read_status, msg)
+            if status is not None:
+                self._desk.hear(now_s, status)
+                self.hear_sent(self._sent_s(msg.header.stamp, now_s), status)
+        for msg in self._sites.all():
+            word = wire.hear(wire.read_site, msg)
+            if word is not None:
+                observation.hear_site(word)
+        for data in self._reports.all_raw():
+            try:
+                stamp_s, report = glance(data)
+            except WireError:
+                continue
+            observation.hear_report(now_s, stamp_s, report)
+        for msg in self._diagnostics.all():
+            self._read_diagnostics(now_s, msg)
+
+    def _is_of_this_run(self, stamp) -> bool:
+        """
+        Return False for a message that may have been sent before a reset of the simulation.
+
+        A reset makes a new client, and terms start again. The old leader's last status is latched,
+        and would look like a second leader of its term.
+        """
+        return not self.clock.run or stamp.sec * 1_000_000_000 + stamp.nanosec > self._joined_ns
+
+    def _sent_s(self, stamp, now_s: float) -> float:
+        """Return when a message was sent [s, as `now_s`]; never later than it was heard."""
+        age_s = 1e-9 * (self.clock.ros_ns() - stamp.sec * 1_000_000_000 - stamp.nanosec)
+        return min(now_s, self.clock.now_s() - age_s)
+
+    def _read_diagnostics(self, now_s: float, msg) -> None:
+        for status in msg.status:
+            text = next((pair.value for pair in status.values if pair.key == 'metrics'), None)
+            if text is None:
+                continue
+            try:
+                metrics = Metrics.from_json(text)
+            except WireError:
+                continue
+            self._observation.hear_metrics(now_s, status.name.lstrip('/'), metrics)

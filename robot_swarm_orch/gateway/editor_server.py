@@ -1,0 +1,89 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The editor of site files by itself, without a fleet: what `swarm map edit` serves.
+
+It writes a file, so it serves this machine only, and the shield keeps web pages of others away as
+it does before a fleet.
+"""
+
+import asyncio
+from contextlib import asynccontextmanager
+from pathlib import Path
+from typing import Any, AsyncIterator
+
+from fastapi import FastAPI
+from fastapi.responses import JSONResponse, Response
+from robot_swarm_orch.gateway.app import add_refusals
+from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute, needs
+from robot_swarm_orch.gateway.middleware.shield import Shield
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.site_editor import add_draft_routes, GivenFile, PATH, SiteFile
+from robot_swarm_orch.gateway.routes.web_ui import add_page
+from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.util.text_files import read_text
+
+BODY_BYTES_MAX = 16 * 2 ** 20
+WORKER_MEMORY_MB = 3000  # no emergency stop depends on this process
+
+
+class _NoFleet:
+    """Stands where the gate writes its notes: there is no log."""
+
+    async def operate(self, act: Any) -> Any:
+        """Write nothing."""
+        return False, 'there is no fleet behind the editor'
+
+
+class EditorServer:
+    """An application that edits one file; `server.WebServer` serves it."""
+
+    def __init__(self, path: Path, port: int):
+        """Edit a file, which need not be there yet. Raises ConfigError if it can't be read."""
+        self.config = GatewayConfig(port=port, local_role='admin', body_max_bytes=BODY_BYTES_MAX)
+        self._path, self._studio = path, SiteWorkers(WORKER_MEMORY_MB)
+        self._file()
+        self._app = self._application()
+        self.asgi = Shield(self._app, self.config)
+
+    def _file(self) -> SiteFile:
+        """Return the file as it is now."""
+        text = read_text(self._path, 'site file') if self._path.exists() else ''
+        return SiteFile(self._path.name, text, can_save=True)
+
+    def _application(self) -> FastAPI:
+        @asynccontextmanager
+        async def life(app: FastAPI) -> AsyncIterator[None]:
+            yield
+            self._studio.close()
+        app = FastAPI(openapi_url=None, docs_url=None, redoc_url=None, lifespan=life,
+                      redirect_slashes=False)
+        app.router.route_class = GuardedRoute
+        app.state.gate = Gate(self.config, None, _NoFleet())
+        add_page(app)
+        add_draft_routes(app, self._studio, self._file)
+
+        @app.post(f'{PATH}/save', include_in_schema=False, openapi_extra=needs('admin'))
+        async def save(given: GivenFile) -> Response:
+            """Write the drawing into its file, and return the text."""
+            answer = await self._studio.ask(do='write', **dict(given))
+            await asyncio.get_running_loop().run_in_executor(None, self._write, answer['text'])
+            return JSONResponse({**answer, 'name': str(self._path)})
+        add_refusals(app)
+        return app
+
+    def _write(self, text: str) -> None:
+        """Write the file whole, or leave it as it is; raise Problem."""
+        new = self._path.with_name(f'{self._path.name}.new')
+        try:
+            new.write_text(text, encoding='utf-8', newline='')
+            new.replace(self._path)
+        except OSError as error:
+            raise Problem('conflict', f'{self._path} cannot be written: {error.strerror}'
+                          ) from error
+
+    def turn_away(self) -> None:
+        """Refuse what comes from now on, and end what is tried."""
+        self.asgi.close()
+        self._studio.close()

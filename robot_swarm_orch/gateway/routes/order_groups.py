@@ -1,0 +1,59 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The routes of groups of orders, such as waves: look at all, change all, cancel all."""
+
+from typing import Annotated, Any
+
+from fastapi import FastAPI, Path, Request
+from fastapi.responses import Response
+from robot_swarm_orch.client.port import GetGroup, GroupPage
+from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.order_submission import what_changes
+from robot_swarm_orch.gateway.problems import of_reason, Problem
+from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
+from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup
+from robot_swarm_orch.gateway.schemas.told import answer, ToldAct
+
+GroupName = Annotated[str, Path(pattern=GROUP, description='name of the group', examples=['W1'])]
+
+
+def add_group_routes(app: FastAPI, gate: Gate) -> None:
+    """Add the routes to an application."""
+    @app.get('/groups/{group}', tags=['orders'], response_model=ToldGroup,
+             openapi_extra=needs('viewer'))
+    async def get_group(group: GroupName) -> Response:
+        """Look how many orders of a group are in which state."""
+        return answer(tell_group(await _known(gate, group)))
+
+    @app.patch('/groups/{group}', tags=['orders'], response_model=ToldAct,
+               openapi_extra=needs('operator', **{'x-conflicts': True}))
+    async def change_group(request: Request, group: GroupName, given: GivenChange) -> ToldAct:
+        """Change priority or deadline of all orders of a group that have not ended."""
+        priority, deadline_s = what_changes(gate.port, given)
+        return await _act(gate, request, GroupAmendment(
+            group, priority, deadline_s, request.state.caller.subject))
+
+    @app.delete('/groups/{group}', tags=['orders'], response_model=ToldAct,
+                openapi_extra=needs('operator', **{'x-conflicts': True}))
+    async def cancel_group(request: Request, group: GroupName) -> ToldAct:
+        """End all orders of a group; loads that were picked are set down again."""
+        return await _act(gate, request, GroupCancellation(group, request.state.caller.subject))
+
+
+async def _known(gate: Gate, group: str) -> GroupPage:
+    """Return how a group does; raise Problem if there is none."""
+    page: GroupPage = await gate.port.ask(GetGroup(group))
+    if not page.group:
+        raise Problem('not-found', f'there is no group {group!r}')
+    return page
+
+
+async def _act(gate: Gate, request: Request, act: Any) -> ToldAct:
+    """Carry out an act on a group; raise Problem if it is refused."""
+    done, reason = await gate.port.operate(act)
+    if not done:
+        gate.note(request.state.caller, what_of(request), f'refused: {reason}')
+        await _known(gate, act.group)
+        raise of_reason(reason, 'conflict')
+    return ToldAct(done=True, text=reason or 'done')

@@ -1,0 +1,102 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The routes on which the editor lives (docs/how_to/sites.md): site files that are being drawn.
+
+They keep nothing: a page sends its whole drawing. They belong to that page and may change with it,
+so the description of the interface leaves them out.
+"""
+
+import json
+from typing import Annotated, Any, AsyncIterator, Callable, Dict, NamedTuple
+
+from fastapi import FastAPI
+from fastapi.responses import JSONResponse, Response, StreamingResponse
+from pydantic import Field
+from robot_swarm_orch.gateway.middleware.gate import needs
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.schemas.given import Given
+from robot_swarm_orch.gateway.site_workers import SiteWorkers
+
+PATH = '/drafts'
+ROBOTS_MAX = 200
+_VIEWER, _OPERATOR = needs('viewer'), needs('operator')
+
+
+class SiteFile(NamedTuple):
+    """What the editor begins with; before a fleet, the site that it has."""
+
+    name: str = 'site.yaml'
+    text: str = ''
+    can_save: bool = False
+
+
+class GivenText(Given):
+    """The text of a site file."""
+
+    text: str
+
+
+class GivenDraft(Given):
+    """A drawing, in the form of a site file."""
+
+    site: Dict[str, Any]
+
+
+class GivenFile(GivenDraft):
+    """A drawing and the text it goes into; `renamed`: names now -> names in the text."""
+
+    text: str = ''
+    renamed: Dict[str, str] = {}
+
+
+class GivenTrial(GivenDraft):
+    """A drawing on which so many robots shall drive."""
+
+    robots: Annotated[int, Field(ge=1, le=ROBOTS_MAX)]
+
+
+def add_draft_routes(app: FastAPI, studio: SiteWorkers,
+                     begin: Callable[[], SiteFile] = SiteFile) -> None:
+    """Add the routes to an application; begin() returns the file that the editor opens."""
+    @app.get(PATH, include_in_schema=False, openapi_extra=_VIEWER)
+    async def begin_draft() -> Response:
+        """Tell the site file to begin with."""
+        studio.prepare()
+        return JSONResponse(begin()._asdict())
+
+    @app.post(f'{PATH}/read', include_in_schema=False, openapi_extra=_VIEWER)
+    async def read_draft(given: GivenText) -> Response:
+        """Return the drawing in a site file's text; a parametric warehouse is written out."""
+        return await _relay(studio, do='read', text=given.text)
+
+    @app.post(f'{PATH}/check', include_in_schema=False, openapi_extra=_VIEWER)
+    async def check_draft(given: GivenDraft) -> Response:
+        """Say what is wrong with a drawing, with the nodes named, or what is on it."""
+        return await _relay(studio, do='check', site=given.site)
+
+    @app.post(f'{PATH}/write', include_in_schema=False, openapi_extra=_VIEWER)
+    async def write_draft(given: GivenFile) -> Response:
+        """Return a site file's text with a drawing in it; comments stay."""
+        return await _relay(studio, do='write', **dict(given))
+
+    @app.post(f'{PATH}/try', include_in_schema=False, openapi_extra=_OPERATOR)
+    async def try_draft(given: GivenTrial) -> Response:
+        """Let robots drive on a drawing, and tell line by line how they get on."""
+        return StreamingResponse(
+            _lines(studio.attempt(do='try', site=given.site, robots=given.robots)),
+            media_type='application/x-ndjson', headers={'X-Accel-Buffering': 'no'})
+
+
+async def _relay(studio: SiteWorkers, **question: Any) -> Response:
+    """Return the worker's answer as it is: it may be megabytes long."""
+    return Response(await studio.ask_json(**question), media_type='application/json')
+
+
+async def _lines(answers: AsyncIterator[Dict[str, Any]]) -> AsyncIterator[str]:
+    """Yield answers as lines; a refusal is the last one: by then the status is sent."""
+    try:
+        async for answer in answers:
+            yield json.dumps(answer) + '\n'
+    except Problem as problem:
+        yield json.dumps({'refused': problem.detail}) + '\n'

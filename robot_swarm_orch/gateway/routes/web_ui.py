@@ -1,0 +1,62 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Serves the desk, the page from which people see and run the fleet, and the editor beside it.
+
+Its files come with the package, are read once, and are the same for everybody; what they show
+comes from the routes that all clients use, by the viewer's own role.
+"""
+
+from importlib import resources
+from typing import Any, Dict, Iterator, Tuple
+
+from fastapi import FastAPI, Request
+from fastapi.responses import RedirectResponse, Response
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.static_content import StaticContent
+
+PAGE_PATH = '/desk/'
+_FOLDER = 'desk'
+_TYPES = {'.html': 'text/html; charset=utf-8', '.js': 'text/javascript; charset=utf-8',
+          '.css': 'text/css; charset=utf-8', '.svg': 'image/svg+xml',
+          '.webmanifest': 'application/manifest+json'}
+# Scripts, styles and data of this gateway alone; nothing is loaded from elsewhere.
+_POLICY = ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; "
+           "connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; "
+           "frame-ancestors 'none'")
+
+
+def load_page() -> Dict[str, StaticContent]:
+    """Return the files of the page and its folders, by their path in it."""
+    def files_in(folder: Any, front: str) -> Iterator[Tuple[str, StaticContent]]:
+        for file in folder.iterdir():
+            kind = _TYPES.get('.' + file.name.rpartition('.')[2])
+            if file.is_dir():
+                yield from files_in(file, f'{front}{file.name}/')
+            elif kind:
+                yield front + file.name, StaticContent.of(file.read_bytes(), kind)
+    return dict(files_in(resources.files('robot_swarm_orch') / _FOLDER, ''))
+
+
+def add_page(app: FastAPI) -> None:
+    """Add the page."""
+    files = load_page()
+
+    @app.get(PAGE_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    async def desk(request: Request) -> Response:
+        return files['index.html'].answer(request, {'Content-Security-Policy': _POLICY})
+
+    @app.get(PAGE_PATH + '{name:path}', include_in_schema=False, openapi_extra=needs(ANYBODY))
+    async def desk_file(name: str, request: Request) -> Response:
+        if f'{name}/index.html' in files:  # what the page names would be looked for beside it
+            return RedirectResponse(f'{PAGE_PATH}{name}/', 308)
+        if name.endswith('/'):
+            name += 'index.html'
+        if name not in files:
+            raise Problem('not-found', f'the page has no file {name[:80]!r}')
+        return files[name].answer(request, {'Content-Security-Policy': _POLICY})
+
+    @app.get(PAGE_PATH.rstrip('/'), include_in_schema=False, openapi_extra=needs(ANYBODY))
+    async def desk_without_slash() -> Response:
+        return RedirectResponse(PAGE_PATH, 308)

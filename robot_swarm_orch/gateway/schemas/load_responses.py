@@ -1,0 +1,65 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Where loads are, as clients get it."""
+
+from typing import Annotated, Iterable, List, Optional
+
+from pydantic import BaseModel, Field
+from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadState
+from robot_swarm_orch.gateway.schemas.told import moment
+from robot_swarm_orch.site import Site
+
+LOAD_STATES = tuple(state.name.lower() for state in LoadState)
+
+
+class ToldLoad(BaseModel):
+    """Where a load is, or was from a moment on."""
+
+    load_id: str
+    state: Annotated[str, Field(json_schema_extra={'enum': list(LOAD_STATES)})]
+    place: Optional[str] = Field(description='where it stands, or goes to if it is carried')
+    robot: Optional[str] = Field(description='who has it or fetches it; in a history: had it')
+    order_id: Optional[str] = Field(description='what moves it; in a history: what moved it')
+    who: Optional[str] = Field(description='who said so; null: the fleet itself')
+    since: Optional[str]
+    kind: Optional[str] = Field(None, description='of load, as the site file names them')
+    mass_kg: Optional[float] = Field(None, description='of that kind')
+    size_m: Optional[List[float]] = Field(
+        None, description='of that kind: length, width, height')
+
+
+class ToldLoads(BaseModel):
+    """A page of loads by name; `next` is the `after` of the next page, null if there is none."""
+
+    loads: List[ToldLoad]
+    next: Optional[str]
+
+
+class ToldSlots(BaseModel):
+    """What came of a stock-taking."""
+
+    done: int = Field(description='places of which it is in the log')
+    missed: List[str] = Field(description='places of which it is not, each with the reason')
+
+
+class ToldLoadPage(ToldLoad):
+    """Where a load is, and where it was, the newest first."""
+
+    text: str = Field(description='where it is, in words')
+    history: List[ToldLoad]
+
+
+def tell_load(one: LoadPlace, site: Site) -> ToldLoad:
+    """Return where a load is or was, and what the site says of its kind."""
+    kind = site.kind_of_load(one.load_id)
+    return ToldLoad(load_id=one.load_id, state=one.state.name.lower(), place=one.place or None,
+                    robot=one.robot or None, order_id=one.order_id or None, who=one.who or None,
+                    since=moment(one.since_s), kind=kind.name if kind else None,
+                    mass_kg=kind.mass_kg or None if kind else None,
+                    size_m=list(kind.size_m) or None if kind else None)
+
+
+def tell_load_page(one: LoadPlace, history: Iterable[LoadPlace], site: Site) -> ToldLoadPage:
+    """Return where a load is and was."""
+    return ToldLoadPage(**tell_load(one, site).model_dump(), text=in_words(one),
+                        history=[tell_load(past, site) for past in history])

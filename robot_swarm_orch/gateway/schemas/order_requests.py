@@ -1,0 +1,159 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Orders as clients send them, as pydantic models."""
+
+import struct
+from typing import Annotated, Any, Dict, List, Literal, Optional, Union
+
+from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainValidator, Tag
+from robot_swarm_orch.domain.action_parameters import (
+    PARAMETERS_MAX, parameters_of, why_no_value, Work)
+from robot_swarm_orch.domain.orders import AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind
+from robot_swarm_orch.gateway.schemas.given import (
+    ACTION, AnyOrderId, Choices, Given, Group, MANY_MAX, Moment, ORDER_ID, Places, Priority,
+    RobotId, Text)
+
+KINDS = Literal['move', 'go', 'inspect', 'charge', 'park', 'sequence', 'act']
+LEG_KINDS = Literal['move', 'go', 'inspect', 'charge', 'park', 'act']
+_SINGLE = struct.Struct('<f')
+
+
+def _parameter(value: Any) -> Any:
+    """Return the value of a parameter; ValueError for what is none."""
+    why_not = why_no_value(value)
+    if why_not:
+        raise ValueError(why_not)
+    return value
+
+
+Action = Annotated[str, Field(pattern=ACTION)]
+Parameters = Annotated[Dict[Action, Annotated[Any, PlainValidator(
+    _parameter, json_schema_input_type=Union[bool, int, float, str])]],
+    Field(max_length=PARAMETERS_MAX)]
+
+
+class GivenWork(Given):
+    """How the steps of an order or leg are done."""
+
+    kind: str
+    place: Annotated[Text, Field(description='act: where; `drop` means the same')] = ''
+    action: Annotated[Optional[Action], Field(
+        description='act: what is done there, by a robot that has it among its tools')] = None
+    repeatable: Annotated[bool, Field(
+        description='act: doing it twice does no harm, so that it is never in doubt')] = False
+    parameters: Annotated[Parameters, Field(
+        description='act, inspect: for the payload device', examples=[{'code': 'ean13'}])] = {}
+    pick_parameters: Annotated[Parameters, Field(
+        description='move: of the pick', examples=[{'height_m': 1.2}])] = {}
+    drop_parameters: Annotated[Parameters, Field(
+        description='move: of the drop', examples=[{'lane': 3}])] = {}
+
+    @model_validator(mode='after')
+    def _name_one_place(self) -> 'GivenWork':
+        """Refuse two names for the place of one act."""
+        if self.place and (self.kind != 'act' or self.drop):
+            raise ValueError('place is for an act that has no drop')
+        return self
+
+    def work(self) -> Work:
+        """Return how the steps are done."""
+        return Work(self.action or '', self.repeatable, *map(parameters_of, (
+            self.parameters, self.pick_parameters, self.drop_parameters)))
+
+
+class GivenLeg(GivenWork):
+    """One part of a sequence."""
+
+    kind: LEG_KINDS
+    pick: Text = ''
+    drop: Text = ''
+    alternates: Choices = []
+    places: Places = []
+    load_id: Text = ''
+
+    def value(self) -> Leg:
+        """Return the leg."""
+        return Leg(OrderKind[self.kind.upper()], self.pick, self.drop or self.place,
+                   tuple(self.alternates), tuple(self.places), self.load_id, self.work())
+
+
+class GivenOrder(GivenWork):
+    """An order to hand in. Which fields a kind needs is for the site's door to say."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
+        {'kind': 'move', 'pick': 'storage_01_1_01', 'drop': 'station_03', 'load_id': 'pallet 4711',
+         'priority': 200, 'deadline': '2036-01-31T18:00:00Z'},
+        {'kind': 'go', 'drop': 'station_03', 'priority': 200},
+        {'kind': 'inspect', 'places': ['storage_01_1_01', 'storage_01_1_02']},
+        {'kind': 'charge', 'robot': 'r001'},
+        {'kind': 'park', 'drop': 'parking_001', 'robot': 'r001'},
+        {'kind': 'act', 'place': 'station_03', 'action': 'scan', 'parameters': {'code': 'ean13'}},
+        {'kind': 'sequence', 'legs': [
+            {'kind': 'move', 'pick': 'storage_01_1_01', 'drop': 'station_03'},
+            {'kind': 'park', 'drop': 'parking_001'}]}]})
+
+    order_id: Annotated[Optional[str], Field(
+        pattern=ORDER_ID, description='instead of the header Idempotency-Key')] = None
+    kind: KINDS
+    pick: Annotated[Text, Field(description='move: where the load stands')] = ''
+    drop: Annotated[Text, Field(description='where the load, or the robot, is to go')] = ''
+    alternates: Annotated[Choices, Field(
+        description='move: where else it may go if drop is blocked or taken, best first')] = []
+    places: Annotated[Places, Field(description='inspect: what to look at')] = []
+    legs: Annotated[List[GivenLeg], Field(
+        max_length=LEGS_MAX, description='sequence: its parts, done by one robot')] = []
+    robot: Annotated[Optional[RobotId], Field(
+        description='the only robot that may do it')] = None
+    load_id: Text = ''
+    load_mass_kg: Annotated[float, Field(ge=0.0, le=1e5, description='0: unknown')] = 0.0
+    tools: Annotated[Choices, Field(description='what the robot must have')] = []
+    priority: Annotated[Priority, Field(description='higher goes first; 100 if not given')] = 100
+    deadline: Annotated[Moment, Field(description='by when it should be done')] = None
+    created_at: Annotated[Moment, Field(
+        description='when you made it up: if the fleet may have forgotten its id since, it is '
+        'refused (too-old) instead of done a second time')] = None
+    group: Annotated[Optional[Group], Field(
+        description='name of its group, such as a wave: see /groups')] = None
+    after: Annotated[List[AnyOrderId], Field(
+        max_length=AFTER_MAX, description='orders that must be done before it begins')] = []
+    not_before: Annotated[Moment, Field(description='when it may begin at the earliest')] = None
+    appointment: Annotated[Moment, Field(
+        description='when it is to be at its last place: it begins as late as is safe')] = None
+    repeat: Annotated[Text, Field(
+        description='when it is to be done, again and again: days, times and a time zone',
+        examples=['mon-fri 06:00 Europe/Berlin'])] = ''
+
+    def value(self, order_id: str, trace_id: str, client: str) -> Order:
+        """Return the order, with what messages do to its numbers done to them here already."""
+        return Order(
+            order_id, trace_id, OrderKind[self.kind.upper()], self.pick, self.drop or self.place,
+            self.load_id, self.priority, self.deadline or 0.0, tuple(self.alternates),
+            tuple(self.places), tuple(leg.value() for leg in self.legs), self.robot or '',
+            _SINGLE.unpack(_SINGLE.pack(self.load_mass_kg))[0], tuple(self.tools), client,
+            self.created_at or 0.0, self.group or '', tuple(self.after), self.not_before or 0.0,
+            self.appointment or 0.0, self.repeat, self.work())
+
+
+class GivenOrders(Given):
+    """Many orders, each with its `order_id`."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
+        {'orders': [
+            {'order_id': 'wms-1', 'kind': 'move', 'pick': 'storage_01_1_01', 'drop': 'station_03',
+             'group': 'W1'},
+            {'order_id': 'wms-2', 'kind': 'move', 'pick': 'storage_01_1_02', 'drop': 'station_03',
+             'group': 'W1', 'after': ['wms-1']}]}]})
+
+    orders: Annotated[List[GivenOrder], Field(min_length=1, max_length=MANY_MAX)]
+    all_or_none: Annotated[bool, Field(
+        description=f'if one is refused, all are; for {BATCH_MAX} orders at most')] = False
+
+
+def _which(body: Any) -> str:
+    """Return which model a body of POST /orders is meant to be."""
+    is_many = isinstance(body, GivenOrders) or isinstance(body, dict) and 'orders' in body
+    return 'GivenOrders' if is_many else 'GivenOrder'
+
+
+OneOrMany = Annotated[Union[Annotated[GivenOrder, Tag('GivenOrder')],
+                            Annotated[GivenOrders, Tag('GivenOrders')]], Discriminator(_which)]

@@ -1,0 +1,275 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What clients get of orders, as pydantic models."""
+
+from collections import Counter
+from dataclasses import replace
+from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
+
+from pydantic import BaseModel, ConfigDict, Field
+from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
+from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.orders import (
+    Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
+from robot_swarm_orch.gateway.schemas.told import ENDED, moment, Problem, STATES, ToldStatus
+from robot_swarm_orch.types import LogLine
+
+
+class ToldGroup(BaseModel):
+    """How the orders of a group do."""
+
+    group: str
+    orders: Dict[str, int] = Field(description='how many are in which state')
+    live: int = Field(description='how many have not ended')
+
+
+class ToldRefusal(Problem):
+    """Why one of many orders was refused."""
+
+    errors: List[Dict[str, str]] = Field(
+        [], description='what is wrong with the order: `where` and `detail`')
+
+
+class ToldAnswer(BaseModel):
+    """What came of one of many orders; `status` as if it had been handed in alone."""
+
+    order_id: str
+    status: int = Field(description='201: accepted; 200: was accepted before; else: see problem')
+    order: Optional[ToldStatus]
+    problem: Optional[ToldRefusal]
+
+
+class ToldAnswers(BaseModel):
+    """What came of many orders, each in its turn."""
+
+    accepted: int = Field(description='how many are accepted, or were before')
+    refused: int
+    orders: List[ToldAnswer]
+
+
+class ToldOrderLine(ToldStatus):
+    """Where an order stands, what it asks for, and when; null: not known, or not yet."""
+
+    # Who names `fields` gets those alone, and `order_id`.
+    model_config = ConfigDict(json_schema_extra={'required': ['order_id']})
+
+    kind: Optional[str] = None
+    load_id: Optional[str] = Field(None, description='of a sequence: of the part under way')
+    pick: Optional[str] = None
+    drop: Optional[str] = Field(None, description='where the load, or the robot, goes or went')
+    client: Optional[str] = None
+    group: Optional[str] = None
+    accepted_at: Optional[str] = None
+    ended_at: Optional[str] = None
+    late_s: Optional[float] = Field(
+        None, description='how long after its deadline it ended, or it is now; null: not late')
+
+
+ORDER_FIELDS = tuple(ToldOrderLine.model_fields)
+
+
+Parameters = Dict[str, Union[bool, int, float, str]]
+
+
+class ToldWork(BaseModel):
+    """How the steps of an order or leg are done."""
+
+    action: Optional[str] = Field(None, description='act: what is done')
+    repeatable: bool = False
+    parameters: Parameters = Field({}, description='act, inspect: for the payload device')
+    pick_parameters: Parameters = {}
+    drop_parameters: Parameters = {}
+
+
+class ToldLeg(ToldWork):
+    """One part of a sequence."""
+
+    kind: str
+    pick: str
+    drop: str
+    alternates: List[str]
+    places: List[str]
+    load_id: str
+
+
+class ToldOrder(ToldWork):
+    """An order as it was handed in, with later changes."""
+
+    order_id: str
+    kind: str
+    pick: str
+    drop: str
+    alternates: List[str]
+    places: List[str]
+    legs: List[ToldLeg]
+    robot: Optional[str]
+    load_id: str
+    load_mass_kg: float
+    tools: List[str]
+    priority: int
+    deadline: Optional[str]
+    client: str
+    group: Optional[str] = Field(None, description='group that it belongs to, if any')
+    after: List[str] = Field([], description='orders that must be done before it begins')
+    not_before: Optional[str] = None
+    appointment: Optional[str] = None
+    repeat: str = Field('', description='when it is to be done again')
+
+
+class ToldHappening(BaseModel):
+    """One line of an order's history."""
+
+    index: int
+    time: Optional[str]
+    state: str
+    robot: Optional[str]
+    reason: str
+    who: str
+    kind: str = Field(description='what happened, as /audit names it; empty: not kept')
+    text: str = Field(description='what happened, in words')
+
+
+class ToldOrderPage(BaseModel):
+    """All about one order."""
+
+    order: Optional[ToldOrder] = Field(
+        description='null when it ended long ago, or the disk does not give it')
+    status: ToldOrderLine
+    history: List[ToldHappening]
+
+
+class ToldOrders(BaseModel):
+    """A page of orders; `next` is the `after` of the next page, null if there is none."""
+
+    orders: List[ToldOrderLine]
+    next: Optional[str]
+    live: int = Field(description='orders that have not ended')
+
+
+def tell_status(status: OrderStatus) -> ToldStatus:
+    """Return where an order stands."""
+    return ToldStatus(
+        order_id=status.order_id, trace_id=status.trace_id, state=status.state.name.lower(),
+        robot=status.robot or None, reason=status.reason, priority=status.priority,
+        deadline=moment(status.deadline_s), missed_deadline=status.missed_deadline,
+        leg=status.leg, legs=status.legs, index=status.seq)
+
+
+def tell_group(page: GroupPage) -> ToldGroup:
+    """Return how a group does."""
+    counts = {state: count for state, count in zip(STATES, page.counts) if count}
+    return ToldGroup(group=page.group, orders=counts, live=sum(
+        count for state, count in counts.items() if state not in ENDED))
+
+
+def tell_order_line(status: OrderStatus, now_s: float) -> ToldOrderLine:
+    """Return where an order stands, with its facts if they are known; now_s: fleet's time."""
+    told, facts = tell_status(status).model_dump(), status.facts
+    if facts is not None:
+        told.update(_tell_facts(facts))
+    if told['state'] not in ENDED:
+        told['ended_at'] = None
+    end_s = facts.ended_s if facts and told['state'] in ENDED else now_s
+    if status.deadline_s and end_s > status.deadline_s:
+        told['late_s'] = round(end_s - status.deadline_s, 3)
+    return ToldOrderLine(**told)
+
+
+def tell_event(status: OrderStatus, now_s: float) -> ToldOrderLine:
+    """Return the data of a live event: as of its own time if that is known, like a webhook."""
+    return tell_order_line(status, status.facts and status.facts.changed_s or now_s)
+
+
+def _tell_facts(facts: OrderFacts) -> Dict[str, Any]:
+    return {'kind': facts.kind.name.lower(), 'load_id': facts.load_id or None,
+            'pick': facts.pick or None, 'drop': facts.drop or None,
+            'client': facts.client or None, 'group': facts.group or None,
+            'accepted_at': moment(facts.accepted_s), 'ended_at': moment(facts.ended_s)}
+
+
+def tell_order(order: Order) -> ToldOrder:
+    """Return an order."""
+    return ToldOrder(
+        order_id=order.order_id, kind=order.kind.name.lower(), pick=order.pick, drop=order.drop,
+        alternates=order.alternates, places=order.places, legs=[
+            ToldLeg(kind=leg.kind.name.lower(), pick=leg.pick, drop=leg.drop,
+                    alternates=leg.alternates, places=leg.places, load_id=leg.load_id,
+                    **_tell_work(leg.work))
+            for leg in order.legs],
+        robot=order.robot or None, load_id=order.load_id, load_mass_kg=order.load_mass_kg,
+        tools=order.tools, priority=order.priority, deadline=moment(order.deadline_s),
+        client=order.client, group=order.group or None, after=order.after,
+        not_before=moment(order.not_before_s), appointment=moment(order.appointment_s),
+        repeat=order.repeat, **_tell_work(order.work))
+
+
+def _tell_work(work: Work) -> Dict[str, Any]:
+    return {'action': work.action or None, 'repeatable': work.repeatable,
+            'parameters': dict(work.parameters), 'pick_parameters': dict(work.pick_parameters),
+            'drop_parameters': dict(work.drop_parameters)}
+
+
+def _facts_of(page: OrderPage) -> Optional[OrderFacts]:
+    """Return the facts of the order of a page, None if it ended long ago."""
+    order, history = page.order, page.history
+    if order is None or page.status is None:
+        return None
+    has_ended = page.status.state.name.lower() in ENDED
+    accepted_s, ended_s = (history[0].time_s, history[-1].time_s) if history else (0.0, 0.0)
+    part, drop = _part_under_way(order, page.status.leg)
+    return OrderFacts(order.kind, part.load_id, part.pick, drop, order.client,
+                      order.group, accepted_s, ended_s if has_ended else 0.0)
+
+
+def _part_under_way(order: Order, leg: int) -> Tuple[Union[Order, Leg], str]:
+    """Return the part of an order that has the leg with a number, and where that leg goes."""
+    parts: Sequence[Union[Order, Leg]] = order.legs or (order,)
+    legs = [(part, place) for part in parts for place in (
+        part.places if part.kind == OrderKind.INSPECT and part.places else (part.drop,))]
+    return legs[min(leg, len(legs) - 1)]
+
+
+async def with_order_terms(port: FleetPort, page: OrderPage) -> OrderPage:
+    """Return a page with its order's group and other terms, which need a request of their own."""
+    if page.order is None:
+        return page
+    terms = (await port.ask(GetGroup(order_id=page.order.order_id))).terms
+    return replace(page, order=with_terms(page.order, **terms)) if terms else page
+
+
+def status_of(page: OrderPage) -> Optional[OrderStatus]:
+    """Return where the order of a page stands, with its facts; None if there is none."""
+    return page.status and replace(page.status, facts=_facts_of(page))
+
+
+def tell_page(page: OrderPage, lines: Sequence[LogLine] = (),
+              now_s: float = 0.0) -> ToldOrderPage:
+    """
+    Return all about one order that is known, with the log's lines about it.
+
+    now_s: the fleet's time.
+
+    A line belongs to what happened at its entry, in the order of both.
+    """
+    told: Dict[int, List[LogLine]] = {}
+    for line in lines:
+        told.setdefault(line.index, []).append(line)
+    counts, seen = Counter(one.index for one in page.history), Counter[int]()
+    status = status_of(page)
+    assert status is not None
+
+    def words(index: int) -> Dict[str, str]:
+        of_entry, number = told.get(index, []), seen[index]
+        seen[index] += 1
+        if len(of_entry) == counts[index]:
+            of_entry = of_entry[number:number + 1]
+        return {'kind': ', '.join(dict.fromkeys(line.kind for line in of_entry)),
+                'text': '; '.join(line.text for line in of_entry)}
+    return ToldOrderPage(
+        order=tell_order(page.order) if page.order else None,
+        status=tell_order_line(status, now_s),
+        history=[
+            ToldHappening(index=one.index, time=moment(one.time_s), state=one.state.name.lower(),
+                          robot=one.robot or None, reason=one.reason, who=one.who,
+                          **words(one.index))
+            for one in page.history])

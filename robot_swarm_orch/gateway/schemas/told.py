@@ -1,0 +1,394 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What clients get, as pydantic models, made of the fleet's own values."""
+
+from datetime import datetime, timezone
+import json
+from typing import Annotated, Any, Dict, List, Literal, Optional
+
+from fastapi.responses import Response
+from pydantic import BaseModel, Field
+from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.gateway.settings import ROLES
+from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.types import FleetView, Report
+
+STATES = tuple(state.name.lower() for state in OrderState)
+ENDED = ('done', 'failed', 'cancelled', 'refused')
+
+
+class Problem(BaseModel):
+    """A refusal (RFC 9457)."""
+
+    type: Annotated[str, Field(description='names the kind; the page of the interface lists them')]
+    title: str
+    status: int
+    detail: str
+
+
+class ToldStatus(BaseModel):
+    """Where an order stands."""
+
+    order_id: str
+    trace_id: str
+    state: Annotated[str, Field(json_schema_extra={'enum': list(STATES)})]
+    robot: Optional[str] = Field(description='who carries it out')
+    reason: str = Field(description='what is wrong, else why that robot; for people')
+    priority: int
+    deadline: Optional[str]
+    missed_deadline: bool
+    leg: int = Field(description='number of the part under way, from 0')
+    legs: int
+    index: int = Field(description='log entry that brought the state about')
+
+
+class ToldPose(BaseModel):
+    """A place and heading in the map frame."""
+
+    x_m: float
+    y_m: float
+    yaw_rad: float
+
+
+class ToldLastPlace(BaseModel):
+    """Where a robot was last: a node of the site, and where that is in the map frame."""
+
+    node: str
+    place: Optional[str] = Field(description='place at that node, if it is one')
+    x_m: float
+    y_m: float
+
+
+class ToldRobot(BaseModel):
+    """One robot; what only its own reports tell is null while it is not heard."""
+
+    robot: str
+    mode: str = Field(description='as the leader hears it')
+    is_paused: bool
+    is_drained: bool
+    heard_ago_s: Optional[float]
+    pose: Optional[ToldPose]
+    speed_mps: Optional[float]
+    battery: Optional[float] = Field(description='0 to 1')
+    order_id: Optional[str]
+    carrying: Optional[bool]
+    limited_by: Optional[str] = Field(description='what limits its speed')
+    emergency_stop: Optional[bool]
+    errors: List[str]
+    last_place: Optional[ToldLastPlace] = Field(
+        None, description='where it was last, if the leader does not hear it; else null')
+
+
+class ToldRobots(BaseModel):
+    """All robots that are enrolled, as the last leader told it."""
+
+    robots: List[ToldRobot]
+    view_age_s: float = Field(description='how long ago a leader told the modes and pauses')
+    is_stale: bool = Field(description='nobody leads now: who is enrolled may have changed')
+
+
+class ToldPlace(BaseModel):
+    """One place of the site."""
+
+    place: str
+    kind: Annotated[str, Field(json_schema_extra={
+        'enum': [kind.name.lower() for kind in PlaceKind]})]
+    node: str
+    areas: List[str]
+    is_occupied: Optional[bool] = Field(
+        None, description='whether a load stands there; null: no storage place, or not known now')
+    load_id: Optional[str] = Field(None, description='the load there, if it has a name')
+
+
+class ToldPlaces(BaseModel):
+    """All places of the site, by name."""
+
+    places: List[ToldPlace]
+
+
+class ToldFleet(BaseModel):
+    """The fleet at a glance, as its leader tells it once a second."""
+
+    site: str
+    leader: str
+    term: int
+    commit_index: int
+    coordinators: List[str]
+    robots: Dict[str, str] = Field(description='mode of each robot')
+    paused: List[str] = Field(description='robots and areas; "*": all')
+    drained: List[str]
+    blocked_nodes: List[str]
+    blocked_streets: List[List[str]]
+    orders_waiting: int
+    orders_open: int
+    orders_done: int
+    queue_bound: int = Field(description='waiting orders that are accepted at most; 0: unknown')
+    emergency_stop: bool
+    alarm: Optional[str] = Field(
+        None, description='why all robots go to refuges, and who said so; null: there is no alarm')
+    in_escape_routes: List[str] = Field(
+        [], description='while there is an alarm: robots that are not out of escape routes yet')
+
+
+class ToldLine(BaseModel):
+    """One fact of the log."""
+
+    index: int
+    position: int
+    time: Optional[str]
+    term: int
+    kind: str
+    text: str
+    order_id: str
+    robot: str
+    who: str
+    fields: Dict[str, Any] = Field(description='the fact in full')
+
+
+class ToldLog(BaseModel):
+    """
+    A page of the log, oldest first; `next` is the `after` of the next page.
+
+    A page without lines is the end; the same `next` brings later what came meanwhile.
+    """
+
+    lines: List[ToldLine]
+    next: int
+    oldest: int = Field(description='oldest entry that is kept')
+
+
+class ToldAct(BaseModel):
+    """What came of an act."""
+
+    done: bool
+    text: str
+    order_id: Optional[str] = Field(None, description='the order that this brought about, if any')
+    order: Optional[ToldStatus] = Field(None, description='where the order stands now, if any')
+
+
+class ToldConfirmation(Problem):
+    """What is about to be done, and what to send with the second call."""
+
+    confirmation: str
+    facts: Dict[str, object]
+
+
+class ToldActiveStop(BaseModel):
+    """An emergency stop that is in force."""
+
+    id: str = Field(description='what a release names')  # noqa: A003
+    scope: Literal['fleet', 'robot']
+    source: str
+    reason: str
+    time: Optional[str] = Field(description="when it was published, by its publisher's clock")
+    robots: List[str] = Field(description='the robots that keep it')
+    coordinators: List[str] = Field(description='the coordinators that keep it')
+
+
+class ToldActiveStops(BaseModel):
+    """The emergency stops in force: those of the fleet first, then the oldest first."""
+
+    stops: List[ToldActiveStop]
+
+
+class ToldStop(BaseModel):
+    """Which robots say that they obey a stop or release; here all, so none is `missing`."""
+
+    obey: List[str]
+    missing: List[str]
+    stops: List[ToldActiveStop] = Field([], description='the stops that hold these robots now')
+    text: str = Field(description='what was said to whom, and what of the asking was not read')
+
+
+class ToldNotObeyed(Problem):
+    """
+    A stop or release that was said, but that not all robots obey (`not-obeyed`, `not-heard`).
+
+    Refusals of other kinds are without these members.
+    """
+
+    obey: List[str]
+    missing: List[str] = Field(description='robots that do not obey, or are not heard')
+
+
+class ToldCause(BaseModel):
+    """One link of a chain of causes."""
+
+    kind: str = Field(description='the word for programs; docs/how_to/troubleshoot.md lists them')
+    who: str = Field(description='the robot or order that it is about')
+    text: str
+    remedy: str = Field(description='what a person must do; empty: nothing')
+    node: int = Field(description='the node that it is about, -1 for none')
+    holder: str = Field(description='the robot that brings it about, if any')
+
+
+class ToldWhy(BaseModel):
+    """Why something does not get on."""
+
+    subject: str
+    text: str
+    person_needed: bool
+    causes: List[ToldCause]
+
+
+class ToldCaller(BaseModel):
+    """Who calls."""
+
+    name: str
+    role: Annotated[str, Field(json_schema_extra={'enum': list(ROLES)})]
+    demo: bool = Field(False, description='whether this fleet is a demo, see /demo/faults')
+
+
+class ToldFault(BaseModel):
+    """One way to harm the fleet of a demo."""
+
+    fault: str
+    text: str
+
+
+class ToldFaults(BaseModel):
+    """All that can be done to it now."""
+
+    faults: List[ToldFault]
+
+
+class ToldWait(BaseModel):
+    """How long robots waited at a node."""
+
+    node: int
+    waited_s: float
+
+
+class ToldHeat(BaseModel):
+    """Where robots had to wait, the worst first."""
+
+    nodes: List[ToldWait]
+    covers_s: float = Field(0.0, description='how long of the time asked for this gateway ran')
+
+
+class ToldMoment(BaseModel):
+    """The fleet at a moment, as the event log tells it."""
+
+    index: int = Field(description='newest log entry before it')
+    time: Optional[str] = Field(description='when that entry was proposed')
+    frame: Dict[str, Any] = Field(description='a full frame, as /frames has it')
+
+
+class ToldWebhook(BaseModel):
+    """How one receiver of events does."""
+
+    name: str
+    events: List[str]
+    taken_upto: int = Field(description='log entry up to which it has taken all')
+    trouble: str = Field(description='why the last try failed; empty: it did not')
+    tries: int = Field(description='how many failed since it took something')
+    again_in_s: float
+
+
+class ToldWebhooks(BaseModel):
+    """All receivers of events that this gateway's configuration names."""
+
+    webhooks: List[ToldWebhook]
+
+
+class ToldHealth(BaseModel):
+    """How the gateway does."""
+
+    ready: bool
+    leader: Optional[str]
+    term: Optional[int]
+    heard_ago_s: Optional[float]
+    coordinators: List[str]
+
+
+def answer(told: BaseModel, status: int = 200, headers: Optional[dict] = None) -> Response:
+    """Return an answer with a body."""
+    return Response(told.model_dump_json(), status, headers, 'application/json')
+
+
+def moment(seconds: float) -> Optional[str]:
+    """Return a ROS time [s] as RFC 3339 writes it, None for 0."""
+    if not seconds:
+        return None
+    return datetime.fromtimestamp(seconds, timezone.utc).isoformat(
+        timespec='milliseconds').replace('+00:00', 'Z')
+
+
+def object_in(text: str) -> dict:
+    """Return the fields of a fact; a line about a gap has none."""
+    fields = json.loads(text) if text else {}
+    return fields if isinstance(fields, dict) else {'value': fields}
+
+
+def tell_log(page) -> ToldLog:
+    """Return a page of the log (port.LogPage)."""
+    return ToldLog(next=page.next, oldest=page.oldest, lines=[
+        ToldLine(index=line.index, position=line.position, time=moment(line.time_s),
+                 term=line.term, kind=line.kind, text=line.text, order_id=line.order_id,
+                 robot=line.robot, who=line.who, fields=object_in(line.json))
+        for line in page.lines])
+
+
+def tell_pose(pose) -> ToldPose:
+    """Return a place and heading."""
+    return ToldPose(x_m=round(pose.x_m, 3), y_m=round(pose.y_m, 3),
+                    yaw_rad=round(pose.yaw_rad, 4))
+
+
+def tell_places(site, held: Optional[Dict[str, str]] = None) -> ToldPlaces:
+    """Return the places of a site; held: {storage place: load there}, None if it is not known."""
+    def stock(name, place):
+        if held is None or place.kind != PlaceKind.STORAGE:
+            return {}
+        return {'is_occupied': name in held, 'load_id': held.get(name) or None}
+    return ToldPlaces(places=[
+        ToldPlace(place=name, kind=place.kind.name.lower(), node=site.node_names[place.node],
+                  areas=[area.name for area in site.areas if place.node in area.nodes],
+                  **stock(name, place))
+        for name, place in sorted(site.places.items())])
+
+
+def tell_last_place(name: str, view: FleetView, site) -> Optional[ToldLastPlace]:
+    """Return where a robot was last that the leader does not hear, None if it does."""
+    last = next((last for last in view.silent if last.robot == name), None)
+    if last is None or last.node >= len(site.node_names):
+        return None
+    place = site.place_at(last.node)
+    return ToldLastPlace(node=site.node_names[last.node], place=place and place.name,
+                         x_m=round(last.x_m, 3), y_m=round(last.y_m, 3))
+
+
+def tell_robot(name: str, view: FleetView, report: Optional[Report] = None,
+               age_s: float = 0.0, site=None) -> ToldRobot:
+    """Return what is known of a robot; site: names where it was last."""
+    modes = dict(zip(view.robots, view.modes))
+    mode = modes[name] if name in modes else report.mode
+    known = dict.fromkeys(('heard_ago_s', 'pose', 'speed_mps', 'battery', 'order_id', 'carrying',
+                           'limited_by', 'emergency_stop'))
+    if report is not None:
+        known = {
+            'heard_ago_s': round(age_s, 3), 'speed_mps': round(report.speed_mps, 3),
+            'pose': tell_pose(report.pose),
+            'battery': None if report.battery != report.battery else round(report.battery, 3),
+            'order_id': report.order_id or None, 'carrying': report.carrying,
+            'limited_by': report.safety.name.lower(), 'emergency_stop': report.emergency_stop}
+    return ToldRobot(
+        robot=name, mode=mode.name.lower(), is_paused=name in view.paused or '*' in view.paused,
+        is_drained=name in view.drained, errors=list(report.errors) if report else [],
+        last_place=site and tell_last_place(name, view, site), **known)
+
+
+def tell_fleet(view: FleetView, site) -> ToldFleet:
+    """Return the fleet at a glance, on a site."""
+    def name(node):
+        return site.node_names[node] if node < len(site.node_names) else str(node)
+    return ToldFleet(
+        site=site.name, leader=view.leader_id, term=view.term, commit_index=view.commit_index,
+        coordinators=view.coordinators, paused=view.paused, drained=view.drained,
+        robots={robot: mode.name.lower() for robot, mode in zip(view.robots, view.modes)},
+        blocked_nodes=[name(node) for node in view.blocked],
+        blocked_streets=[[name(a), name(b)] for a, b in view.blocked_edges],
+        orders_waiting=view.orders_waiting, orders_open=view.orders_open,
+        orders_done=view.orders_done, queue_bound=view.queue_bound,
+        emergency_stop=view.emergency_stop, alarm=view.alarm or None,
+        in_escape_routes=view.in_escape_routes)

@@ -1,0 +1,40 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The site as a map draws it: nodes, streets, places, racks, areas, aisles and free zones."""
+
+from typing import Any, Dict, List
+
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import aisle_names
+
+
+def tell_site(site: Site) -> Dict[str, Any]:
+    """
+    Return a site as values for JSON; lengths in metres, in the map frame.
+
+    Streets and held nodes name nodes by their number, the index in `nodes`. A robot may hold
+    numbers beyond those: they are crossings of streets, and nowhere to be drawn.
+    """
+    real = range(site.real_count)
+    return {
+        'name': site.name, 'hash': f'{site.hash:016x}',
+        'bounds': [round(value, 3) for value in site.bounds],
+        'footprint_radius_m': site.footprint_radius_m,
+        'nodes': [[round(x, 3), round(y, 3)] for x, y in site.xy[:site.real_count].tolist()],
+        'node_names': list(site.node_names[:site.real_count]),
+        'streets': _streets(site, real),
+        'places': [{'place': place.name, 'kind': place.kind.name.lower(), 'node': place.node}
+                   for _, place in sorted(site.places.items())],
+        'racks': [[round(value, 3) for value in rack] for rack in site.racks.tolist()],
+        'areas': [{'area': area.name, 'nodes': sorted(filter(site.is_point, area.nodes)),
+                   'robots_max': area.robots_max or None} for area in site.areas],
+        'aisles': [{'area': name, 'nodes': sorted(aisle.nodes)}
+                   for name, aisle in aisle_names(site).items()],
+        'free_zones': [{'zone': zone.name, 'polygon': [
+            [round(x, 3), round(y, 3)] for x, y in zone.polygon]} for zone in site.free_zones]}
+
+
+def _streets(site: Site, real: range) -> List[List[int]]:
+    """Return [a, b, 1 if it is driven both ways, else 0] of each street."""
+    return [[a, b, int(site.is_edge(b, a))] for a in real for b in site.successors[a]
+            if a < b or not site.is_edge(b, a)]

@@ -1,0 +1,111 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+What is sent: a letter for each change of an order's state that the fleet's log tells.
+
+Its content is that of the event in `GET /events`. Its id is made of what happened alone, so it is
+the same however often, and by whichever gateway, the letter is sent.
+"""
+
+from dataclasses import replace
+from hashlib import blake2b
+import json
+from typing import Any, Dict, List, NamedTuple, Optional, Tuple
+
+from robot_swarm_orch.client.port import LogPage
+from robot_swarm_orch.domain.error_codes import cut
+from robot_swarm_orch.domain.orders import (
+    OrderEvent, OrderFacts, OrderKind, OrderState, OrderStatus)
+from robot_swarm_orch.gateway.schemas.order_responses import tell_order_line
+from robot_swarm_orch.gateway.schemas.told import moment
+
+GAP = 'gap'
+ENDS = frozenset(('order.done', 'order.failed', 'order.cancelled'))
+_REASON_MAX = 256  # as in the message that a live event is made from
+
+
+class EventMessage(NamedTuple):
+    """A message to a receiver, the log entry that it tells of, and its type."""
+
+    entry: int
+    id: str
+    body: bytes
+    kind: str = ''
+
+
+def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
+    """
+    Return what became of orders by a page of the log, oldest first, each with the order's id.
+
+    An entry may change an order more than once; what it is after the entry counts.
+    """
+    found: Dict[Tuple[str, int], OrderEvent] = {}
+    for line in page.lines:
+        for change in _content(line.json).get('orders', ()):
+            key = change['order_id'], line.index
+            found.pop(key, None)
+            found[key] = OrderEvent(line.index, line.time_s, OrderState[change['state']],
+                                    change['robot'], change['reason'])
+    return [(order_id, event) for (order_id, _), event in found.items()]
+
+
+def statuses_in(page: LogPage) -> Dict[Tuple[str, int], OrderStatus]:
+    """Return by (order id, entry) the full statuses in a page; earlier releases logged none."""
+    found = {}
+    for line in page.lines:
+        content = _content(line.json)
+        for change in content.get('orders', ()):
+            order_id = change['order_id']
+            told = content.get('statuses', {}).get(order_id)
+            if told:
+                found[order_id, line.index] = OrderStatus(
+                    order_id, told['trace_id'], line.term, line.index, OrderState[change['state']],
+                    change['robot'], cut(told['reason'], _REASON_MAX), told['priority'],
+                    told['deadline_s'], 0, told['leg'], told['legs'], told['missed_deadline'],
+                    OrderFacts(OrderKind(told['kind']), told['load_id'], told['pick'],
+                               told['drop'], told['client'], told['group'], told['accepted_s']))
+    return found
+
+
+def missing_in(page: LogPage, after: int) -> List[Tuple[int, int]]:
+    """Return (first, last) of the entries behind an index that are gone, and so not in a page."""
+    gone = [(after + 1, page.oldest - 1)] if after + 1 < page.oldest else []
+    told = (_content(line.json) for line in page.lines if line.kind == 'Gap')
+    return gone + [(content['first'], content['last']) for content in told]
+
+
+def _content(text: str) -> Dict[str, Any]:
+    content = json.loads(text) if text else {}
+    return content if isinstance(content, dict) else {}
+
+
+def type_of(event: OrderEvent) -> str:
+    """Return the type of the letter about an event."""
+    return f'order.{event.state.name.lower()}'
+
+
+def letter_of(order_id: str, event: OrderEvent, known: Optional[OrderStatus]) -> EventMessage:
+    """Return the letter about an event; known: the order's state at some time, with its facts."""
+    status = known or OrderStatus(order_id, '', 0, event.index, event.state)
+    if status.seq != event.index or status.state != event.state:
+        status = replace(status, seq=event.index, state=event.state, robot=event.robot,
+                         reason=event.reason)
+    if status.facts is not None:
+        status = replace(status, facts=replace(status.facts, ended_s=event.time_s))
+    return _letter(event.index, type_of(event), event.time_s, order_id,
+                   tell_order_line(status, event.time_s).model_dump())
+
+
+def letter_of_gap(first: int, last: int) -> EventMessage:
+    """Return the letter that says that events are gone from the log."""
+    return _letter(last, GAP, 0.0, str(first), {
+        'text': f'what happened in entries {first} to {last} of the log is not kept any more: '
+                'read /orders once', 'first': first, 'last': last})._replace(entry=first)
+
+
+def _letter(index: int, kind: str, time_s: float, subject: str,
+            data: Dict[str, Any]) -> EventMessage:
+    told = blake2b(f'{kind} {subject} {round(1000.0 * time_s)}'.encode(), digest_size=8)
+    return EventMessage(index, f'{index}-{told.hexdigest()}', json.dumps(
+        {'type': kind, 'timestamp': moment(time_s), 'data': data},
+        separators=(',', ':')).encode(), kind)

@@ -1,0 +1,39 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Commands that undo what keeps a robot, with the words that they need for it."""
+
+from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.site.named_areas import closed_parts
+
+
+def closed_part(picture: Picture, node: int) -> str:
+    """Return the area or aisle with a node that people have closed, '' if there is none."""
+    if picture.site is None or picture.view is None:
+        return ''
+    return next((part.name for part in closed_parts(picture.site, picture.view.blocked_edges)
+                 if node in part.nodes), '')
+
+
+def unblocking(picture: Picture, node: int) -> str:
+    """Return what opens a node again, or the aisle or streets to it if only they are shut."""
+    view, part = picture.view, closed_part(picture, node)
+    if part and view is not None and node not in view.blocked:
+        return picture.command('open', part)
+    streets = () if view is None or node in view.blocked else [
+        f'{a}-{b}' for a, b in view.blocked_edges if b == node]
+    return picture.command('unblock', *(streets or [str(node)]))
+
+
+def resuming(picture: Picture, robot: str) -> str:
+    """Return what ends the pause of a robot: its own, the fleet's, or an area's."""
+    paused = () if picture.view is None else picture.view.paused
+    areas = [name for name in paused if name != '*' and not picture.is_known(name)]
+    whom = (('--robot', robot) if robot in paused else
+            ('--area', areas[0]) if areas and '*' not in paused else ())
+    return picture.command('resume', *whom)
+
+
+def activating(picture: Picture, robot: str) -> str:
+    """Return what activates the program that drives a robot, by its name if it has its own."""
+    node = next((name for name in picture.processes if name.startswith(f'/{robot}/')), 'NODE')
+    return f'`ros2 lifecycle set {node} activate`'

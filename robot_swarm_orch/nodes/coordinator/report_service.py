@@ -1,0 +1,49 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The service that tells what the fleet did, hour by hour.
+
+A call reaches every coordinator; only who leads answers. The past needs no majority to confirm it:
+the sums are the same everywhere.
+"""
+
+from functools import partial
+from itertools import chain
+from typing import Any, Union
+
+from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
+from robot_swarm_orch.coordinator.event_log.report_store import ReportStore
+from robot_swarm_orch.domain.report_fields import Report, SPANS_MAX, SUMS
+from robot_swarm_orch.nodes.coordinator.scribe import Scribe
+from robot_swarm_orch.nodes.process.services import CallInbox
+from robot_swarm_orch.srv import GetReport
+
+
+class ReportService:
+    """Answers who asks for reports, from the sums that a scribe keeps."""
+
+    def __init__(self, scribe: Scribe, calls: CallInbox):
+        """Serve a service; the scribe's answers are delivered by whoever else asks it."""
+        self._scribe, self._calls = scribe, calls
+
+    def serve(self, leads: bool) -> None:
+        """Take calls in; followers let them pass."""
+        for ticket, request in self._calls.requests():
+            if leads:
+                self._scribe.ask_sums(partial(_look, request), partial(self._tell, ticket))
+
+    def _tell(self, ticket: Any, found: Union[Report, ChronicleRefused]) -> None:
+        if isinstance(found, ChronicleRefused):
+            found = Report(reason=str(found))
+        self._calls.answer(ticket, GetReport.Response(
+            reason=found.reason, figures=SUMS, spans=[row.span for row in found.rows],
+            names=[row.name for row in found.rows],
+            sums=list(chain.from_iterable(row.sums for row in found.rows)),
+            oldest=found.oldest, newest=found.newest))
+
+
+def _look(request: Any, hours: ReportStore) -> Report:
+    """Return the report that a request asks for."""
+    if len(request.bounds) > SPANS_MAX + 1:
+        return Report(reason=f'a report has at most {SPANS_MAX} spans: ask for a shorter time')
+    return hours.report(tuple(request.bounds), request.by)

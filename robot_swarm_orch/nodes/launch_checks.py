@@ -1,0 +1,130 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Judges what processes are to be started with, before any of them runs.
+
+A node with a wrong configuration says so and ends. Where many are launched that comes too late:
+the others run by then, and the next launch meets them. So launch files ask here first. The rules
+are the nodes' own: the settings in `kinds.KINDS`, filled in as ROS fills in parameters.
+"""
+
+from dataclasses import fields
+import re
+from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Pattern, Tuple
+
+from rclpy.exceptions import InvalidTopicNameException
+from rclpy.validate_topic_name import validate_topic_name
+from robot_swarm_orch.about import default_site_file
+from robot_swarm_orch.bringup import ProcessSpec
+from robot_swarm_orch.config import (
+    check, check_fleet, CoordinatorConfig, DEFAULT_SITE, RobotConfig)
+from robot_swarm_orch.domain.node_kinds import KINDS, plain_name
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.nodes.parameter_forms import check_policies
+from robot_swarm_orch.nodes.params import check_files, check_ids, check_names, fits
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.util.yaml_files import read_yaml
+
+
+def judge(specs: Iterable[ProcessSpec],
+          check_more: Optional[Callable[[str, Dict[str, Any]], None]] = None) -> None:
+    """
+    Raise ConfigError, which names the process, if one could not run as it is to be started.
+
+    check_more: is given the kind of each process and all of its parameters, defaults included.
+    """
+    site_ids: Dict[str, str] = {}
+    for spec in specs:
+        try:
+            values = _values(spec)
+            path = values.get('site_file') or default_site_file()
+            if path not in site_ids:
+                site_ids[path] = load_site(path).name
+            made = _judge(spec, values, values.get('site_id') or site_ids[path])
+            if check_more is not None:
+                check_more(spec.kind, {
+                    start + item.name: getattr(made[settings], item.name)
+                    for settings, start in KINDS[spec.kind].classes()
+                    for item in fields(settings)})
+        except ConfigError as error:
+            raise type(error)(f'{spec.name}: {error}') from error
+
+
+def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type, Any]:
+    """Judge a process by its parameters, names and remappings; return its settings by class."""
+    check_names(values, site_id)
+    check_policies(values)
+    made: Dict[type, Any] = {}
+    for config_class, start in KINDS[spec.kind].classes():
+        given = {item.name: fits(item, start + item.name, values[start + item.name])
+                 for item in fields(config_class) if start + item.name in values}
+        made[config_class] = config_class(**given)
+    check_ids(site_id)
+    if CoordinatorConfig in made:
+        config = made[CoordinatorConfig]
+        check_ids(site_id, config.cluster_id, config.node_id, *config.voters)
+        check_fleet(made[RobotConfig], config)
+    robot = spec.namespace.strip('/')
+    check(not robot or is_robot_id(robot), f'{robot!r} is no robot id: a letter, then letters, '
+          'digits and single underscores')
+    for ours, theirs in spec.remappings:
+        try:
+            validate_topic_name(theirs)
+        except InvalidTopicNameException as error:
+            raise ConfigError(f'{theirs!r} is no topic for {ours}: '
+                              f'{" ".join(str(error).split())}') from error
+    return made
+
+
+def settings_in(path: str, config_class: Any) -> Any:
+    """Return the settings of a class as a parameter file has them, whichever nodes it is for."""
+    check_files(('--params-file', path))
+    values: Dict[str, Any] = {}
+    for _, given in _sections(read_yaml(path, 'parameter file')):
+        values.update(_flat(given))
+    check_names(values, DEFAULT_SITE)
+    return config_class(**{item.name: fits(item, item.name, values[item.name])
+                           for item in fields(config_class) if item.name in values})
+
+
+def _values(spec: ProcessSpec) -> Dict[str, Any]:
+    """Return the parameters of a process as ROS will see them, strongest last."""
+    values = {name: value for name, value in spec.parameters.items() if name in spec.yielding}
+    node = f'{spec.namespace.rstrip("/")}/{spec.node_name}'
+    for path in spec.parameter_files:
+        check_files(('--params-file', path))
+        for section, given in _sections(read_yaml(path, 'parameter file')):
+            if _pattern(section).fullmatch(node):
+                values.update(_flat(given))
+    # `gateway.port` is a gateway's `port`, and counts before one that is for everybody.
+    values.update({plain_name(spec.kind, name): value for name, value in values.items()
+                   if plain_name(spec.kind, name) != name})
+    values.update((name, value) for name, value in spec.parameters.items()
+                  if name not in spec.yielding)
+    return values
+
+
+def _sections(content: Any, name: str = '') -> Iterator[Tuple[str, dict]]:
+    """Go through (name of nodes, parameters) of a parameter file."""
+    for key, value in content.items() if isinstance(content, dict) else ():
+        if key == 'ros__parameters':
+            yield name, value if isinstance(value, dict) else {}
+        else:
+            yield from _sections(value, f'{name}/{str(key).strip("/")}')
+
+
+def _pattern(section: str) -> Pattern[str]:
+    """Return what the names of nodes match that a section is for: `**` stands for any part."""
+    words = {'**': '(/[^/]+)*', '*': '/[^/]+'}
+    return re.compile(''.join(words.get(word, f'/{re.escape(word)}')
+                              for word in section.split('/') if word))
+
+
+def _flat(values: dict, start: str = '') -> Dict[str, object]:
+    """Return nested parameters by their names with dots."""
+    flat: Dict[str, object] = {}
+    for name, value in values.items():
+        flat.update(_flat(value, f'{start}{name}.') if isinstance(value, dict)
+                    else {f'{start}{name}': value})
+    return flat

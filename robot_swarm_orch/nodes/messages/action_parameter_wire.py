@@ -1,0 +1,66 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""How the steps of an order are done: messages to plain values and back."""
+
+from typing import Any, List, Sequence, Tuple, Union
+
+from rcl_interfaces.msg import Parameter, ParameterType, ParameterValue
+from robot_swarm_orch.domain.action_parameters import (
+    Parameters, PARAMETERS_MAX, PLAIN, why_no_value, Work)
+from robot_swarm_orch.domain.orders import Leg, LEGS_MAX, Order
+from robot_swarm_orch.msg import OrderWork
+from robot_swarm_orch.nodes.messages.wire_checks import refuse, short_text
+
+_FIELDS = {bool: (ParameterType.PARAMETER_BOOL, 'bool_value'),
+           int: (ParameterType.PARAMETER_INTEGER, 'integer_value'),
+           float: (ParameterType.PARAMETER_DOUBLE, 'double_value'),
+           str: (ParameterType.PARAMETER_STRING, 'string_value')}
+_BY_TYPE = dict(_FIELDS.values())
+
+
+def write_parameters(parameters: Parameters) -> List[Parameter]:
+    """Return the messages of parameters."""
+    made = []
+    for name, value in parameters:
+        kind, field = _FIELDS[type(value)]
+        made.append(Parameter(name=name, value=ParameterValue(type=kind, **{field: value})))
+    return made
+
+
+def read_parameters(msg: Any, field: str, told: Sequence[Parameter]) -> Parameters:
+    """Return the parameters in a field of a message."""
+    if len(told) > PARAMETERS_MAX:
+        refuse(msg, field, f'{len(told)} parameters; at most {PARAMETERS_MAX} are allowed')
+    found = []
+    for one in told:
+        if one.value.type not in _BY_TYPE:
+            refuse(msg, field, f'{one.name[:80]!r} must be a text, a number, true or false')
+        value = getattr(one.value, _BY_TYPE[one.value.type])
+        why_not = why_no_value(value)
+        if why_not:
+            refuse(msg, field, f'{one.name[:80]!r} {why_not}')
+        found.append((short_text(msg, field, one.name), value))
+    return tuple(found)
+
+
+def write_work(order: Order) -> List[OrderWork]:
+    """Return the messages of how an order and its legs are done, of those that say something."""
+    parts: Tuple[Union[Order, Leg], ...] = (order, *order.legs)
+    return [OrderWork(
+        leg=number, action=part.work.action, repeatable=part.work.repeatable,
+        parameters=write_parameters(part.work.parameters),
+        pick_parameters=write_parameters(part.work.pick_parameters),
+        drop_parameters=write_parameters(part.work.drop_parameters))
+        for number, part in enumerate(parts, -1) if part.work != PLAIN]
+
+
+def read_work(msg: Any, told: Sequence[OrderWork]) -> Tuple[Tuple[int, Work], ...]:
+    """Return (number of the leg, or -1, and its work) for each of the messages in `msg.work`."""
+    found = {one.leg: Work(
+        short_text(msg, 'work', one.action), one.repeatable,
+        read_parameters(msg, 'work', one.parameters),
+        read_parameters(msg, 'work', one.pick_parameters),
+        read_parameters(msg, 'work', one.drop_parameters)) for one in told[:LEGS_MAX + 2]}
+    if len(found) < len(told) or not all(-1 <= leg < LEGS_MAX for leg in found):
+        refuse(msg, 'work', 'it names a leg twice, or one that there is not')
+    return tuple(found.items())

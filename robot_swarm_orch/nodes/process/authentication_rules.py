@@ -1,0 +1,87 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Who may say what on which topic, where words are signed: one table.
+
+What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
+robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard
+(docs/how_to/authentication.md). A frame has no signature of its own: each message in it has that
+of its topic.
+"""
+
+from struct import error as StructError
+from types import MappingProxyType
+from typing import Mapping
+
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.packed.cdr import (
+    aligned, behind_string, FRAME_AT, HEADER_AT, string_at)
+from robot_swarm_orch.security.message_authentication import Proof, Rule
+from robot_swarm_orch.security.roster import ROLES
+
+
+def _third_text(data: bytes, at: int) -> str:
+    """Return the third of the texts that follow each other in a message, '' if there is none."""
+    try:
+        return string_at(data, aligned(behind_string(data, behind_string(data, at)), 4)).decode()
+    except (StructError, UnicodeDecodeError):
+        return ''
+
+
+def _who_reports(data: bytes) -> str:
+    """Return the robot of a message that begins with header, site_id, robot_id."""
+    return _third_text(data, FRAME_AT)
+
+
+def _who_asks(data: bytes) -> str:
+    """Return the robot of a message that begins with header, robot_id."""
+    try:
+        return string_at(data, aligned(behind_string(data, FRAME_AT), 4)).decode()
+    except (StructError, UnicodeDecodeError):
+        return ''
+
+
+def _who_votes(data: bytes) -> str:
+    """Return the sender of a RaftMessage."""
+    return _third_text(data, HEADER_AT)
+
+
+_COORDINATORS, _ROBOTS, _DEVICES, _OPERATORS = (
+    frozenset((role,)) for role in ('coordinator', 'robot', 'device', 'operator'))
+_CLIENTS = frozenset(('client', 'operator'))
+_ALL = frozenset(ROLES)
+
+RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in (
+    (topics.RAFT, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
+    (topics.PRESENCE, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
+    (topics.LEASE, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _CLIENTS)),
+    (topics.AUTHORITY, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
+    (topics.COMMAND, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
+    (topics.CALL_FOR_BIDS, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
+    (topics.FLEET_STATUS, Rule(Proof.SIGNED, _COORDINATORS, _ALL)),
+    (topics.SITE, Rule(Proof.SIGNED, _COORDINATORS, _ALL, kept=True, latest=True)),
+    (topics.ROBOT_REPORT, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
+    (topics.COMMAND_ACK, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
+    (topics.BID, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
+    (topics.ROBOT_STATE, Rule(Proof.COMMON, _ROBOTS, _ROBOTS)),
+    (topics.FLOOR_NEWS, Rule(Proof.COMMON, _ROBOTS | _COORDINATORS, _ROBOTS | _COORDINATORS)),
+    (topics.MODELS, Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS, kept=True)),
+    (topics.LOOK_REQUEST, Rule(Proof.TAGS, _ROBOTS, _DEVICES, _who_asks)),
+    (topics.LOOK_ANSWER, Rule(Proof.TAGS, _DEVICES, _ROBOTS)),
+    (topics.DEVICE_REQUEST, Rule(Proof.TAGS, _COORDINATORS, _DEVICES)),
+    (topics.DEVICE_STATE, Rule(Proof.TAGS, _DEVICES, _COORDINATORS)),
+    (topics.ORDER, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
+    (topics.ORDERS, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
+    (topics.SUBMIT_ORDER, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
+    (topics.OPERATE, Rule(Proof.TAGS, _OPERATORS, _COORDINATORS)),
+    (topics.TASK_STATUS, Rule(Proof.TAGS, _COORDINATORS, _CLIENTS)),
+    (topics.ORDER_NEWS, Rule(Proof.TAGS, _COORDINATORS, _CLIENTS)),
+    (topics.EMERGENCY_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS | _COORDINATORS, kept=True)),
+    (topics.ROBOT_STOPS, Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _COORDINATORS)),
+    (topics.FLEET_STOPS, Rule(Proof.SIGNED, _COORDINATORS, _ALL, kept=True)),
+    (topics.ROBOT_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS, kept=True)),
+    (topics.ALARM, Rule(Proof.TAGS, _OPERATORS | _DEVICES, _COORDINATORS)),
+    (topics.SIMULATION_TIME, Rule(Proof.TAGS, _DEVICES, _ALL)),
+    (topics.SIMULATION_ACK, Rule(Proof.TAGS, _ROBOTS | _COORDINATORS | _OPERATORS, _DEVICES)),
+    (topics.SIMULATION_CONTROL, Rule(Proof.TAGS, _OPERATORS, _DEVICES)),
+)})

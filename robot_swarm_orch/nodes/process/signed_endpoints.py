@@ -1,0 +1,314 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Publishers, subscriptions and services whose words are signed, where a process has keys.
+
+`Endpoints` makes these in place of its plain ones for topics in `seal_rules.RULES`, so nobody else
+knows of keys. What is refused was never heard: it is counted as `refused.<Message>.<reason>`, and
+the first of a kind is said in the log. A process that only shows what it hears, as it has no role
+among a topic's listeners, reads on as without keys.
+"""
+
+from array import array
+import base64
+import binascii
+from contextlib import suppress
+from functools import partial
+import getpass
+import os
+import secrets
+import time
+from types import MappingProxyType
+from typing import Any, Callable, Iterator, List, Optional, Sequence, Tuple
+
+from rcl_interfaces.msg import SetParametersResult
+from rclpy.node import Node
+from rclpy.qos import QoSProfile
+from rclpy.serialization import serialize_message
+from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.messages.operation_wire import SEALED
+from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire
+from robot_swarm_orch.nodes.process.authentication_rules import RULES
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traffic
+from robot_swarm_orch.nodes.process.services import Caller, CallInbox
+from robot_swarm_orch.nodes.topics import Topic
+from robot_swarm_orch.security.key_files import KeyFiles, KEYS
+from robot_swarm_orch.security.message_authentication import Signer, Verifier
+
+DEPTH = 512
+"""Queues are so deep at least: a thousand false words a second must not push out a true one."""
+
+ANSWERS_S = 1.0
+"""Who calls without keys is told so, but only one in this time [s]."""
+
+ENDS_S = 3600.0
+"""Who still uses a key that ends within this time says so [s]."""
+
+ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim': 'device',
+                          'perception': 'device', 'gateway': 'operator'})
+"""Which role kinds of node have that are no robots'."""
+
+NO_KEYS = ('this fleet takes signed calls only: name your key in SWARM_KEYS, or the parameter '
+           '`fleet_keys` (docs/how_to/authentication.md)')
+
+
+class Guard:
+    """Makes the endpoints of a process that has keys, and looks after these."""
+
+    def __init__(self, files: KeyFiles, wire: Wire):
+        """Seal with the keys in some files; what is refused is counted where `wire` counts."""
+        self.files, self._wire = files, wire
+
+    def troubles(self, now_s: float) -> List[Tuple[int, str]]:
+        """Return (level, sentence) of what is wrong with the keys [s, Unix time]."""
+        left_s = self.files.ring.ends_s() - now_s
+        ends = '' if left_s > ENDS_S else (
+            f'a key in use here ends in {max(0.0, left_s) / 60.0:.0f} min: give this machine the '
+            'new one that `swarm keys rotate` made')
+        return [(1, text) for text in (self.files.trouble, ends) if text]
+
+    def _rule(self, topic: Topic, is_heard: bool) -> Any:
+        """Return the rule of a topic if this process has to keep to it, else None."""
+        rule = RULES.get(topic.key)
+        if rule is None or self.files.ring.roles & (rule.listeners if is_heard else rule.senders):
+            return rule
+        return None
+
+    def _sealer(self, topic: Topic, parts: dict) -> Signer:
+        own = _own_parts(topic, parts)
+        return Signer(self.files.ring, _channel(topic, parts), RULES[topic.key],
+                      own.get('robot') or own.get('coordinator') or '', secrets.randbits(32))
+
+    def _open(self, topic: Topic, parts: dict) -> Callable[[bytes], Optional[bytes]]:
+        """Return what makes a word of sealed bytes, or None of those that do not count."""
+        kind = topic.type_name.rsplit('/', 1)[1]
+        opener = Verifier(self.files.ring, _channel(topic, parts), RULES[topic.key], kind,
+                          time.time_ns())
+        read, hear, now_ns = opener.open, self._wire.hear, time.time_ns
+        return lambda data: hear(read, data, now_ns())
+
+    def signer(self, topic: Topic, parts: dict) -> Optional[Callable[[bytes], bytes]]:
+        """Return what signs messages of a topic in a session of its own, None if none are."""
+        if self._rule(topic, False) is None:
+            return None
+        seal = self._sealer(topic, parts).seal
+        return lambda data: seal(data, time.time_ns())
+
+    def outlet(self, topic: Topic, parts: dict) -> Callable[..., Outlet]:
+        """Return what opens a publisher of a topic."""
+        if self._rule(topic, False) is None:
+            return Outlet
+        return partial(SignedOutlet, self._sealer(topic, parts))
+
+    def inbox(self, topic: Topic, parts: dict) -> Callable[..., Inbox]:
+        """Return what opens a subscription of a topic; each one remembers what it has heard."""
+        if self._rule(topic, True) is None:
+            return Inbox
+        return lambda *given: SignedInbox(self._open(topic, parts), *given)
+
+    def caller(self, topic: Topic) -> Callable[..., Caller]:
+        """Return what opens a client of a service."""
+        if self._rule(topic, False) is None:
+            return Caller
+        return partial(SignedCaller, self._sealer(topic, {}))
+
+    def desk(self, topic: Topic) -> Callable[..., CallInbox]:
+        """Return what opens a service."""
+        if self._rule(topic, True) is None:
+            return CallInbox
+        return partial(SignedServer, self._open(topic, {}))
+
+
+def _channel(topic: Topic, parts: dict) -> str:
+    """Return what both ends call a topic, whatever it is remapped to."""
+    return '/'.join((topic.key, *_own_parts(topic, parts).values()))
+
+
+def _own_parts(topic: Topic, parts: dict) -> dict:
+    """Return those parts of names that tell a topic from others of its kind."""
+    return {name: part for name, part in parts.items() if f'{{{name}}}' in topic.template
+            or name == 'robot' and not topic.is_fleet}
+
+
+class SignedOutlet(Outlet):
+    """A publisher that seals what it says."""
+
+    __slots__ = ('_sealer',)
+
+    def __init__(self, sealer: Signer, *given: Any):
+        """Open it as an Outlet."""
+        super().__init__(*given)
+        self._sealer = sealer
+
+    def send(self, msg: Any) -> None:
+        """Publish a message, or the bytes of one."""
+        data = msg if type(msg) is bytes else serialize_message(msg)
+        super().send(self._sealer.seal(data, time.time_ns()))
+
+
+class SignedInbox(Inbox):
+    """A subscription that hears only what is sealed as it should be."""
+
+    __slots__ = ('_open', '_take_raw')
+
+    def __init__(self, open_: Callable[[bytes], Optional[bytes]], node: Node, message: type,
+                 name: str, qos: QoSProfile, traffic: Traffic):
+        """Open it as an Inbox, with a deeper queue."""
+        super().__init__(node, message, name, QoSProfile(
+            history=qos.history, depth=max(DEPTH, qos.depth), reliability=qos.reliability,
+            durability=qos.durability), traffic)
+        self._open, self._take_raw = open_, self._handle.take_message
+        self._take = self._take_sealed
+
+    def verified(self, data: bytes) -> Optional[bytes]:
+        """Return a message that came by another path, None if this subscription rejects it."""
+        return self._open(data)
+
+    def _take_sealed(self, message: type, raw: bool) -> Optional[Tuple[Any, dict]]:
+        """Take the next word that counts, as rcl takes any."""
+        for _ in range(self._limit):
+            taken = self._take_raw(message, True)
+            if taken is None:
+                return None
+            data = self._open(taken[0])
+            if data is None:
+                continue
+            if raw:
+                return data, taken[1]
+            with suppress(RuntimeError):
+                return message_of(data, message), taken[1]
+        return None
+
+    def discard(self) -> int:
+        """Throw all new messages away, unread, and return how many there were."""
+        self._take = self._take_raw
+        count = super().discard()
+        self._take = self._take_sealed
+        return count
+
+
+def _with_proof(request: Any, proof: bytes) -> Any:
+    """
+    Put a proof where an earlier release has a field for it; return what stood there.
+
+    Services have no room behind their requests, and fields cannot be added to them.
+    """
+    if hasattr(request, 'order'):
+        before, request.order.signature = request.order.signature, array('B', proof)
+    else:
+        before = request.operator_id
+        request.operator_id += SEALED + base64.b64encode(proof).decode()
+    return before
+
+
+def _without_proof(request: Any) -> bytes:
+    """Take the proof out of a request, and return it; b'' if it has none."""
+    if hasattr(request, 'order'):
+        proof, request.order.signature = bytes(request.order.signature), array('B')
+        return proof
+    request.operator_id, _, written = request.operator_id.partition(SEALED)
+    try:
+        return base64.b64decode(written, validate=True)
+    except binascii.Error:
+        return b''
+
+
+def _filled(request: Any) -> bytes:
+    """Return what is sealed of a request: both ends make it anew, and CDR leaves gaps open."""
+    data = canonical_bytes(request)
+    return data + bytes(-len(data) % 4)
+
+
+class SignedCaller(Caller):
+    """A client whose calls are sealed."""
+
+    __slots__ = ('_sealer',)
+
+    def __init__(self, sealer: Signer, *given: Any):
+        """Open it as a Caller."""
+        super().__init__(*given)
+        self._sealer = sealer
+
+    def call(self, request: Any) -> int:
+        """Send a request to all who serve it; return the number that its answers have."""
+        data = _filled(request)
+        before = _with_proof(request, self._sealer.seal(data, time.time_ns())[len(data):])
+        try:
+            return super().call(request)
+        finally:
+            if hasattr(request, 'order'):
+                request.order.signature = before
+            else:
+                request.operator_id = before
+
+
+class SignedServer(CallInbox):
+    """A service that takes sealed calls only."""
+
+    __slots__ = ('_open', '_told_s')
+
+    def __init__(self, open_: Callable[[bytes], Optional[bytes]], *given: Any):
+        """Open it as a CallInbox."""
+        super().__init__(*given)
+        self._open, self._told_s = open_, 0.0
+
+    def requests(self, *most: float) -> list:
+        """Return (ticket, request) of all new calls that count, oldest first."""
+        return [call for call in super().requests(*most) if self._counts(*call)]
+
+    def _counts(self, ticket: Any, request: Any) -> bool:
+        proof = _without_proof(request)
+        if self._open(_filled(request) + proof) is not None:
+            return True
+        now_s = time.monotonic()
+        if not proof and now_s - self._told_s > ANSWERS_S:
+            self._told_s = now_s
+            response = self._type.Response()
+            (response if hasattr(response, 'reason') else response.status).reason = NO_KEYS
+            self.answer(ticket, response)
+        return False
+
+
+def guarded(node: Node, place: str, wire: Wire, kind: str, names: Sequence[str]) -> Guard:
+    """
+    Return the guard of a node, which takes no word from then on that is not signed.
+
+    place, names: as `KeyFiles` has them; kind: of node, a key's name where there are no names.
+    Calls by which anybody may change a node of ROS have no seal, so none of them counts.
+    """
+    guard = Guard(KeyFiles(place, wire.site_id, names, kind, ROLES.get(kind, 'robot')), wire)
+    for service in _changing(node):
+        service.callback = _refuse
+    return guard
+
+
+def guard_of_user(wire: Wire) -> Optional[Guard]:
+    """Return the guard of a program that a person runs, None without `SWARM_KEYS`; ConfigError."""
+    place = os.environ.get(KEYS, '')
+    return Guard(KeyFiles(place, wire.site_id, usual=_user()), wire) if place else None
+
+
+def _user() -> str:
+    try:
+        return getpass.getuser()
+    except (ImportError, KeyError, OSError):
+        return ''
+
+
+def _changing(node: Node) -> Iterator[Any]:
+    """Yield the services of ROS by which anybody may change a node."""
+    for service in node.services:
+        if service.srv_type.__name__ in ('ChangeState', 'SetParameters',
+                                         'SetParametersAtomically'):
+            yield service
+
+
+def _refuse(request: Any, response: Any) -> Any:
+    """Answer a call that would change the node."""
+    refusal = SetParametersResult(successful=False, reason='this node takes signed words only: '
+                                  'change its parameter file, and start it again')
+    if hasattr(response, 'results'):
+        response.results = [refusal] * len(request.parameters)
+    elif hasattr(response, 'result'):
+        response.result = refusal
+    return response

@@ -1,0 +1,66 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Whether a camera's images show anything: what does not is no information, and no clear lane."""
+
+from typing import Any, Optional
+
+import cv2
+import numpy as np
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.types import Image, Odometry
+
+# An image this dark, this bright, or this even everywhere shows nothing [of 255].
+_DARK, _BRIGHT, _EVEN = 6.0, 250.0, 1.5
+# When so much of the lower end has no picture, the rest of the message never came.
+_TORN_SHARE = 0.15
+# Looked at are so many rows and columns, spread over the image.
+_ROWS, _COLUMNS = 48, 64
+# As fast as this an image must change from one to the next [m/s; rad/s].
+_MOVES_MPS, _TURNS_RADPS = 0.1, 0.1
+
+
+def why_blind(image: Image) -> str:
+    """Return why an image shows nothing of the way, '' if it does."""
+    pixels: Any = image.pixels
+    rows, columns = min(pixels.shape[0], _ROWS), min(pixels.shape[1], _COLUMNS)
+    some: Any = cv2.resize(pixels, (columns, rows), interpolation=cv2.INTER_NEAREST)
+    # Plain numbers and bytes: with caches as cold as between two images, each call of NumPy costs
+    # more than these.
+    means, spreads = (values.ravel().tolist()[:3] for values in cv2.meanStdDev(some))
+    last, shows = some[-1].tobytes(), some.reshape(rows, columns, -1)[..., :3]  # not how clear
+    if max(means) <= _DARK and shows.max() <= _DARK:
+        return 'black: the lens is covered, or there is no light'
+    if 2.0 * sum(means) >= _BRIGHT * len(means) and (
+            2 * np.count_nonzero(shows >= _BRIGHT) >= shows.size):
+        return 'over-exposed: it looks into a light, or its exposure is wrong'
+    if max(spreads) < _EVEN:
+        return 'the same colour everywhere: the lens is covered'
+    if last != last[:len(last) // columns] * columns:  # the last rows came
+        return ''
+    varied = np.flatnonzero((shows != shows[:, :1]).any(axis=(1, 2)))
+    shown = int(varied[-1]) + 1 if len(varied) else 0
+    if shown < (1.0 - _TORN_SHARE) * rows and not np.ptp(shows[shown:], axis=(0, 1)).any():
+        return 'torn: its lower part never came'
+    return ''
+
+
+class FrozenImages:
+    """Notices a camera that sends the same image again and again while the robot moves."""
+
+    def __init__(self, config: RobotConfig):
+        """Have seen nothing."""
+        self.is_frozen = False
+        self._frames, self._same = config.camera_frozen_frames, 0
+        self._print: Optional[int] = None
+
+    def look(self, fingerprint: int, seen: Optional[Odometry]) -> bool:
+        """Take the checksum of one more image; return whether the camera is frozen."""
+        known, self._print = self._print, fingerprint
+        if fingerprint != known:
+            self._same, self.is_frozen = 0, False
+        elif seen is not None and (abs(seen.motion.speed_mps) > _MOVES_MPS
+                                   or abs(seen.motion.yaw_rate_radps) > _TURNS_RADPS):
+            self._same += 1
+            self.is_frozen |= self._same >= self._frames
+        return self.is_frozen

@@ -1,0 +1,33 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Names of what a model tells apart: as a person says, as a file lists them, or as it says."""
+
+import ast
+from typing import Any, Dict, Mapping, Sequence, Tuple
+
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.text_files import read_text
+
+
+def labels_of(told: Sequence[str], about: Mapping[str, str], path: Any) -> Tuple[str, ...]:
+    """
+    Return the classes of a model in its order, () if nobody names them.
+
+    told: the names, or one text file with a name a line. about: the model's metadata.
+    """
+    if len(told) == 1 and told[0].endswith('.txt'):
+        lines = read_text(told[0], 'list of classes').splitlines()
+        return tuple(line.strip() for line in lines if line.strip())
+    if told:
+        return tuple(told)
+    if about.get('classes'):
+        return tuple(name.strip() for name in about['classes'].split(','))
+    if not about.get('names'):
+        return ()
+    try:
+        names = ast.literal_eval(about['names'])
+        found: Dict[int, Any] = dict(names if isinstance(names, dict) else enumerate(names))
+        return tuple(str(found[number]) for number in range(len(found)))
+    except (KeyError, SyntaxError, TypeError, ValueError) as error:
+        raise ConfigError(f'{path} names its classes as {about["names"][:80]!r}, which cannot be '
+                          'read: name them in camera_classes') from error

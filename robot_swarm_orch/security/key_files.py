@@ -1,0 +1,113 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The key files of one process, read again when they have changed."""
+
+from math import inf
+from pathlib import Path
+from typing import Dict, List, Sequence, Tuple
+
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.security.key_authority import AUTHORITY, ROSTER
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.keys import read_secret, Secret, SUFFIX
+from robot_swarm_orch.security.roster import read_roster, Roster
+from robot_swarm_orch.util.text_files import read_text
+
+
+def own_files(place: Path, names: Sequence[str], usual: str = '') -> List[Path]:
+    """
+    Return the key files of a process; place: a folder with a roster, or a key in it.
+
+    names: members that it speaks for. Without them it is `usual`, or who alone has a key there.
+    """
+    if place.suffix == SUFFIX and not names:
+        return [place]
+    folder = place.parent if place.suffix == SUFFIX else place
+    if names or usual and (folder / f'{usual}{SUFFIX}').exists():
+        return [folder / f'{name}{SUFFIX}' for name in names or [usual]]
+    found = sorted(path for path in folder.glob(f'*{SUFFIX}') if path.name != AUTHORITY)
+    if len(found) != 1:
+        raise ConfigError(f'{folder} holds {len(found)} keys, and nothing says which is meant: '
+                          f'name the file itself, as {folder / "NAME"}{SUFFIX}')
+    return found
+
+
+KEYS = 'SWARM_KEYS'
+"""Variable with the keys of who uses the command line: their file, or its folder."""
+
+SETTLES_S = 5.0
+"""A new key speaks so long after it was found: by then the others have read the roster, too."""
+
+
+class KeyFiles:
+    """A `Keyring` that follows its files."""
+
+    def __init__(self, place: str, site: str, names: Sequence[str] = (), usual: str = '',
+                 role: str = 'robot'):
+        """
+        Read them; raises ConfigError that says what is missing, and how to get it.
+
+        names, usual: as `own_files` has them. role: that of a member who may have no key yet.
+        """
+        self._role = role
+        self._own = own_files(Path(place).expanduser(), names, usual)
+        self._roster = self._own[0].parent / ROSTER
+        self.trouble = ''  # why the files as they are now are not used; '' if they are
+        self._seen, self._due_s = self._looks(), inf  # when own new keys begin to speak
+        own, roster = self._read()
+        if roster.site != site:
+            raise ConfigError(f'the keys in {self._roster.parent} are for site {roster.site!r}, '
+                              f'this is {site!r}')
+        self.ring = Keyring(own, roster)
+
+    def _read(self) -> Tuple[Sequence[Secret], Roster]:
+        missing = [path.stem for path in self._own if not path.exists()]
+        if missing:
+            raise ConfigError(f'{self._roster.parent} has no key for the {self._role} '
+                              f'{", ".join(missing[:8])}: copy it there; `swarm keys issue '
+                              '--help` says how to make one')
+        read = [read_secret(path) for path in self._own]
+        return [secret for secret, _ in read], read_roster(
+            read_text(self._roster, 'roster'), read[0][1], self._roster)
+
+    def _looks(self) -> Dict[Path, Tuple[int, ...]]:
+        """Return by what one sees that files have changed."""
+        found: Dict[Path, Tuple[int, ...]] = {}
+        for path in (self._roster, *self._own):
+            try:
+                told = path.stat()
+            except OSError:
+                continue
+            found[path] = (told.st_mtime_ns, told.st_ino, told.st_size)
+        return found
+
+    def look(self, now_s: float) -> bool:
+        """
+        Take in what has changed since the last look [s, Unix time]; return whether anything did.
+
+        Files that do not fit together change nothing: `trouble` says so, until they do.
+        """
+        seen = self._looks()
+        if seen == self._seen and now_s < self._due_s:
+            return False
+        is_news, self._seen = seen != self._seen, seen
+        try:
+            own, roster = self._read()
+            if is_news:
+                self._due_s = now_s + SETTLES_S if self._may_wait(own, roster, now_s) else inf
+            if now_s < self._due_s < inf:
+                own = self.ring.own
+            else:
+                self._due_s = inf
+            self.ring.renew(own, roster)
+        except (ConfigError, OSError) as error:
+            self.trouble, self._due_s = f'new keys are not used: {error}', inf
+        else:
+            self.trouble = ''
+        return True
+
+    def _may_wait(self, own: Sequence[Secret], roster: Roster, now_s: float) -> bool:
+        """Return whether there are new keys of our own, and the present ones are good as yet."""
+        good = {member.id for member in roster.members if now_s + SETTLES_S < member.until_s}
+        present = {secret.id for secret in self.ring.own}
+        return present != {secret.id for secret in own} and present <= good

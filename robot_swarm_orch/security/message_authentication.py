@@ -1,0 +1,222 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Seals: what stands behind the bytes of a word and shows whose it is, that it is whole, and new.
+
+A reader of serialized messages passes over what stands behind them, so whoever checks no seals
+reads sealed words as any others. A seal is made of proofs and a foot of fixed length:
+
+    word, filled to four bytes | proofs | sender's key, session, time, size of proofs, kind, SEAL
+
+All of it but the proofs is in the digest that they prove, and with it fleet and topic: a word
+that was heard on one topic is none on another. There are three kinds of proof (`Proof`):
+
+-   TAGS: a keyed hash for each listener, by the key that only the two have. Nobody else can make
+    it, not even another listener, and it costs a hundredth of a signature.
+-   COMMON: one keyed hash by the key that robots and coordinators share. It shows that a member
+    speaks, not which one: for what neighbours tell each other.
+-   SIGNED: a signature, for the few words that are meant for everybody, and members yet to come.
+
+Each seal has a later time than the one before of its session. A listener remembers the newest of
+each session, so nothing counts twice; what was sealed before it listened, or is older than
+`WINDOW_S`, does not count either. Only words that are kept for who comes later (`Rule.kept`) may
+be old: of some each counts, of others the latest alone (`Rule.latest`).
+"""
+
+from enum import IntEnum
+from hashlib import blake2b
+import hmac
+from struct import Struct
+from typing import Callable, Dict, FrozenSet, NamedTuple, Optional, Tuple
+
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.security.keyring import Keyring
+from robot_swarm_orch.security.roster import Member
+
+SEAL = b'SwS'
+WINDOW_S = 30.0
+"""Clocks of members differ by less than this."""
+_WINDOW_NS = int(WINDOW_S * 1e9)
+_FOOT = Struct('<4sIQIB3s')
+_TAG_SIZE, _ID_SIZE = 8, 4
+_ENTRY = _ID_SIZE + _TAG_SIZE
+_SESSIONS_MAX = 4096
+
+
+class Proof(IntEnum):
+    """How a seal shows whose it is."""
+
+    TAGS = 1
+    COMMON = 2
+    SIGNED = 3
+
+
+class Rule(NamedTuple):
+    """Who may say the words of a topic, who checks them, and how."""
+
+    proof: Proof
+    senders: FrozenSet[str]  # roles
+    listeners: FrozenSet[str]  # roles
+    speaker: Optional[Callable[[bytes], str]] = None  # whose word it is, as it says itself
+    kept: bool = False  # whether words of old count for who comes later
+    latest: bool = False  # of these, whether only the latest does, whoever said it
+
+
+class Refused(WireError):
+    """A word whose seal does not count."""
+
+
+def without_seal(data: bytes) -> bytes:
+    """Return a word without its seal, whatever that is worth."""
+    if data[-3:] != SEAL or len(data) < _FOOT.size:
+        return data
+    end = len(data) - _FOOT.size - _FOOT.unpack_from(data, len(data) - _FOOT.size)[3]
+    return data[:end] if end >= 0 else data
+
+
+def keys_named(data: bytes) -> Tuple[bytes, FrozenSet[bytes]]:
+    """Return the key ids of a message's sender, b'' if unsigned, and listeners; unverified."""
+    at = len(data) - _FOOT.size
+    if at < 0 or data[-3:] != SEAL:
+        return b'', frozenset()
+    sender, _, _, size, proof, _ = _FOOT.unpack_from(data, at)
+    starts = range(max(0, at - size), at, _ENTRY) if proof == Proof.TAGS else ()
+    return sender, frozenset(data[start:start + _ID_SIZE] for start in starts)
+
+
+def _digest_of(ring: Keyring, topic: str) -> 'blake2b':
+    """Return the beginning of all digests on a topic."""
+    return blake2b(f'{ring.fleet}\0{topic}\0'.encode(), digest_size=32, person=b'swarm word')
+
+
+class Signer:
+    """Seals the words of one publisher."""
+
+    def __init__(self, ring: Keyring, topic: str, rule: Rule, to: str = '', session: int = 0):
+        """Speak on a topic; to: the only member who listens, if not all of the rule's roles."""
+        self._ring, self._rule, self._to = ring, rule, to
+        self._begun = _digest_of(ring, topic)
+        self._session, self._last_ns = session & 0xffffffff, 0
+        self._listeners: Dict[bytes, Tuple[Tuple[bytes, bytes], ...]] = {}
+        self._version = -1
+
+    def seal(self, data: bytes, now_ns: int) -> bytes:
+        """Return a word with its seal; now_ns: Unix time."""
+        if now_ns <= self._last_ns - _WINDOW_NS:  # the clock was set back
+            self._session = (self._session + 1) & 0xffffffff
+        else:
+            now_ns = max(now_ns, self._last_ns + 1)
+        self._last_ns = now_ns
+        ring, rule = self._ring, self._rule
+        own = ring.speaking_as(rule.speaker(data) if rule.speaker else '')
+        if self._version != ring.version:
+            self._version = ring.version
+            self._listeners.clear()
+        word = data + bytes(-len(data) % 4)
+        if rule.proof == Proof.TAGS:
+            listeners = self._listeners.get(own.id)
+            if listeners is None:
+                listeners = ring.listeners(own, rule.listeners, self._to)
+                self._listeners[own.id] = listeners
+            size = _ENTRY * len(listeners)
+        else:
+            listeners, size = (), 64 if rule.proof == Proof.SIGNED else _ENTRY
+        foot = _FOOT.pack(own.id, self._session, now_ns, size, rule.proof, SEAL)
+        state = self._begun.copy()
+        state.update(word)
+        state.update(foot)
+        digest = state.digest()
+        if rule.proof == Proof.TAGS:
+            proofs = b''.join([name + blake2b(digest, key=key, digest_size=_TAG_SIZE).digest()
+                               for name, key in listeners])
+        elif rule.proof == Proof.SIGNED:
+            proofs = own.sign(digest)
+        else:
+            name, key = ring.common_now(now_ns * 1e-9)
+            proofs = name + blake2b(digest, key=key, digest_size=_TAG_SIZE).digest()
+        return word + proofs + foot
+
+
+class Verifier:
+    """Checks the seals of one subscription."""
+
+    def __init__(self, ring: Keyring, topic: str, rule: Rule, kind: str, since_ns: int):
+        """Listen on a topic from a moment on; kind: the message, for refusals."""
+        self._ring, self._rule, self._kind, self._since_ns = ring, rule, kind, since_ns
+        self._begun = _digest_of(ring, topic)
+        self._newest: Dict[Tuple[bytes, int], int] = {}
+        self._latest_ns = 0
+
+    def open(self, data: bytes, now_ns: int) -> bytes:
+        """Return the word within a seal; raises Refused, and remembers nothing of it."""
+        at = len(data) - _FOOT.size
+        if at < 0 or data[-3:] != SEAL:
+            raise self._refusal('unsigned', 'its sender signs nothing: give it keys '
+                                '(docs/how_to/authentication.md), or find out who that is')
+        sender, session, sealed_ns, size, proof, _ = _FOOT.unpack_from(data, at)
+        member = self._ring.member(sender, now_ns * 1e-9)
+        if member is None:
+            raise self._refusal('stranger', f'key {sender.hex()} is not on the roster of this '
+                                'fleet: revoked, of another fleet, or the roster here is old')
+        if member.role not in self._rule.senders:
+            raise self._refusal('role', f'{member.name} is a {member.role}, who has no say here')
+        word = data[:max(0, at - size)]
+        state = self._begun.copy()
+        state.update(word)
+        state.update(data[at:])
+        if size > at or proof != self._rule.proof or not self._proves(
+                member, state.digest(), data[at - size:at], now_ns):
+            raise self._refusal('forged', f'the seal is not that of {member.name} for this word '
+                                'and listener; if its roster is old, renew it')
+        self._check_time(member, session, sealed_ns, now_ns)
+        if self._rule.speaker and self._rule.speaker(word) != member.name:
+            raise self._refusal('speaker', f'{member.name} speaks as {self._rule.speaker(word)!r}')
+        self._note((sender, session), sealed_ns, now_ns)
+        return word
+
+    def _refusal(self, reason: str, text: str) -> Refused:
+        return Refused(f'{self._kind}.{reason}: {text}')
+
+    def _proves(self, member: Member, digest: bytes, proofs: bytes, now_ns: int) -> bool:
+        """Return whether proofs show that a member has sealed a digest."""
+        if self._rule.proof == Proof.SIGNED:
+            return self._ring.has_signed(member, proofs, digest)
+        if self._rule.proof == Proof.COMMON:
+            key = self._ring.common(proofs[:_ID_SIZE], now_ns * 1e-9)
+            return key is not None and _is_tag(proofs[_ID_SIZE:], digest, key)
+        for own in self._ring.own:
+            at = proofs.find(own.id)
+            while at >= 0:
+                if at % _ENTRY == 0:
+                    return _is_tag(proofs[at + _ID_SIZE:at + _ENTRY], digest,
+                                   self._ring.pair(own, member))
+                at = proofs.find(own.id, at + 1)
+        return False
+
+    def _check_time(self, member: Member, session: int, sealed_ns: int, now_ns: int) -> None:
+        """Raise Refused for what was heard before, or may have been."""
+        age_ns, is_kept = now_ns - sealed_ns, self._rule.kept
+        if sealed_ns <= self._newest.get((member.id, session), -1):
+            raise self._refusal('replayed', f'a word of {member.name} came again, or later than '
+                                'one that it said after it')
+        if age_ns < -_WINDOW_NS or age_ns > _WINDOW_NS and not is_kept:
+            raise self._refusal('old', f'{member.name} sealed it {age_ns * 1e-9:.0f} s ago by its '
+                                'clock: a word of old, or clocks that differ (chrony)')
+        if self._rule.latest and sealed_ns < self._latest_ns - _WINDOW_NS:
+            raise self._refusal('old', f'{member.name} said it before what was heard already')
+        if sealed_ns < self._since_ns and not is_kept:
+            raise self._refusal('before', f'{member.name} sealed it before this process listened')
+
+    def _note(self, who: Tuple[bytes, int], sealed_ns: int, now_ns: int) -> None:
+        """Remember the newest word of a session, and forget sessions that ended long ago."""
+        if who not in self._newest and len(self._newest) >= _SESSIONS_MAX:
+            kept = sorted(self._newest.items(), key=lambda item: item[1])[_SESSIONS_MAX // 2:]
+            self._newest = dict(kept)
+            # What is forgotten could come again; so nothing counts that is as old.
+            self._since_ns = max(self._since_ns, min(kept[0][1], now_ns))
+        self._newest[who] = sealed_ns
+        self._latest_ns = max(self._latest_ns, sealed_ns)
+
+
+def _is_tag(tag: bytes, digest: bytes, key: bytes) -> bool:
+    return hmac.compare_digest(tag, blake2b(digest, key=key, digest_size=_TAG_SIZE).digest())

@@ -1,0 +1,246 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Independent judges of a fleet: what must never happen, found without the code under test.
+
+Each judge is fed plain facts as they come and keeps what it found in `violations`, as text. None
+of them knows a planner, a protocol or a state machine; they know geometry, stamps and counts.
+
+Invariant (docs/concepts/verification.md)  Judge
+1 one history                     LeaderJudge, VoteJudge, PrefixJudge, LossJudge, CommitJudge
+2 nodes and bodies                OverlapJudge, HoldJudge, InsideJudge, OwnerJudge, HushJudge,
+                                  DoorJudge
+3 orders once                     OrderJudge, LoadJudge, SequenceChecker
+4 nothing stale is acted on       CommandJudge, LeaseJudge
+5 no consensus, no motion         LeaseJudge, MandateJudge, RestJudge
+6 the limiter only slows down     LimiterJudge
+7 nothing accepted is lost        AckJudge, OrderJudge (and `linearizability.py`)
+
+    OverlapJudge   bodies that touch, from true positions
+    HoldJudge      nodes held by two robots at once, from the robots' stamped reports
+    InsideJudge    bodies that leave what they hold, from positions and held nodes
+    OrderJudge     picks and drops done twice, or out of order, from what really happened
+
+Those of the log are in `log_checks.py`, those of the words to robots in `word_checks.py`; both are
+to be imported from here.
+"""
+
+from collections import deque
+from itertools import compress
+
+import numpy as np
+
+from robot_swarm_orch.sim.checkers.load_checks import LoadJudge
+from robot_swarm_orch.sim.checkers.log_checks import (
+    AckJudge, CommitJudge, LeaderJudge, LossJudge, OwnerJudge, PrefixJudge, VoteJudge)
+from robot_swarm_orch.sim.checkers.sequence_checks import SequenceChecker
+from robot_swarm_orch.sim.checkers.word_checks import (
+    CommandJudge, HushJudge, LeaseJudge, LimiterJudge, MandateJudge, RestJudge, SentReports)
+from robot_swarm_orch.sim.checkers.zone_checks import ZoneRule
+from robot_swarm_orch.site.lock_sets import point_segment_m
+from scipy.spatial import cKDTree
+
+__all__ = [
+    'AckJudge', 'CommandJudge', 'CommitJudge', 'HoldJudge', 'HushJudge', 'InsideJudge',
+    'LeaderJudge', 'LeaseJudge', 'LimiterJudge', 'LoadJudge', 'LossJudge', 'MandateJudge',
+    'OrderJudge', 'OverlapJudge', 'OwnerJudge', 'PrefixJudge', 'RestJudge', 'SentReports',
+    'SequenceChecker', 'VoteJudge',
+]
+
+# How much of the past a judge keeps, to weigh words that arrive late [s].
+_MEMORY_S = 10.0
+
+
+class OverlapJudge:
+    """Counts contacts: two centres closer than twice the footprint radius."""
+
+    def __init__(self, robots, radius_m: float):
+        """Know the robots' names, in index order, and the radius of all or of each."""
+        self._robots = tuple(robots)
+        radius = np.broadcast_to(radius_m, len(self._robots))
+        self._reach = radius[:, None] + radius
+        self._most_m = 2.0 * radius.max(initial=0.0)
+        self._touching = set()
+        self.violations = []
+
+    def feed(self, time_s: float, x, y):
+        """Judge true positions (n,) [m]; return the contacts that began as (a, b, gap in m)."""
+        near = cKDTree(np.column_stack((x, y))).query_pairs(self._most_m, output_type='ndarray')
+        one, two = np.sort(near, axis=1).T
+        gap_m = np.hypot(x[one] - x[two], y[one] - y[two]) - self._reach[one, two]
+        now = {(i, j): gap for i, j, gap in zip(one.tolist(), two.tolist(), gap_m.tolist())
+               if gap < 0.0}
+        begun = []
+        for i, j in sorted(now.keys() - self._touching):
+            gap = now[i, j]
+            begun.append((self._robots[i], self._robots[j], gap))
+            self.violations.append(f'{time_s:.2f} s: {self._robots[i]} and {self._robots[j]} '
+                                   f'overlap by {-gap:.3f} m')
+        self._touching = now.keys()
+        return begun
+
+
+class HoldJudge:
+    """
+    Finds nodes that two robots held at the same instant, in their own beliefs.
+
+    Proof of a double hold: a robot names a node in two reports that follow each other, and the
+    stamp of another robot's report that names it lies between theirs.
+    """
+
+    def __init__(self):
+        """Start without any report."""
+        self._last = {}  # robot -> (boot, seq, stamp, held)
+        self._spans = {}  # node -> {robot: deque of [first stamp, last stamp, ...]}
+        self.violations = []
+        self._told = set()
+
+    def feed(self, robot: str, boot_id: int, seq: int, stamp_s: float, held) -> None:
+        """Judge one report; stamps of all robots must come from one clock."""
+        before = self._last.get(robot)
+        held = frozenset(held)
+        follows = before is not None and before[:2] == (boot_id, seq - 1)
+        if before is not None and not follows and before[2] > stamp_s:
+            return
+        self._last[robot] = (boot_id, seq, stamp_s, held)
+        for node in held:
+            spans = self._spans.setdefault(node, {})
+            mine = spans.get(robot)
+            if mine is None:
+                mine = spans[robot] = deque(maxlen=64)
+            if follows and node in before[3] and mine:
+                mine[-1][1] = stamp_s
+            else:
+                mine.append([stamp_s, stamp_s])
+            if len(spans) > 1:
+                self._compare(node, robot, mine[-1], spans, stamp_s)
+
+    def _compare(self, node, robot, span, spans, now_s):
+        """Compare a span of one robot with those of others on the same node."""
+        for other in list(spans):
+            if other == robot:
+                continue
+            while spans[other] and spans[other][0][1] < now_s - _MEMORY_S:
+                spans[other].popleft()
+            if not spans[other]:
+                del spans[other]
+                continue
+            for first, last in spans[other]:
+                # Two stretches of certain holding that share an instant.
+                if first <= span[1] and span[0] <= last:
+                    self._tell(node, robot, other, max(first, span[0]))
+
+    def _tell(self, node, one, two, stamp_s):
+        """Write a double hold down once."""
+        key = (node, *sorted((one, two)))
+        if key not in self._told:
+            self._told.add(key)
+            self.violations.append(
+                f'{stamp_s:.2f} s: node {node} held by {key[1]} and {key[2]}')
+
+
+class InsideJudge:
+    """
+    Finds bodies outside what they hold.
+
+    A body is inside if nobody else could rightly drive or stand within reach of it: each node in
+    reach is held, and of each segment in reach at least one locked node is. For free zones see
+    `zone_checks.py`.
+    """
+
+    def __init__(self, site):
+        """Index the site's segments by squares of ground."""
+        self._site = site
+        self._reach = site.clearance_m - site.pose_error_m  # of the largest robot
+        self._cell = self._reach
+        arcs = sorted({(min(a, b), max(a, b)) for a in range(site.real_count)
+                       for b in site.successors[a] if site.is_street(a, b)})
+        self._zones = ZoneRule(site) if site.free_zones else None
+        self._points = points = [complex(x, y) for x, y in site.xy.tolist()]
+        self._segments = [(frozenset(site.lock_set(a, b)), site.room_m(a, b), points[a],
+                           points[b] - points[a]) for a, b in arcs]
+        self._room_at = [site.room_m(node) for node in range(site.real_count)]
+        self._starts = site.xy[[a for a, _ in arcs]]
+        self._ends = site.xy[[b for _, b in arcs]]
+        self._middles = cKDTree((self._starts + self._ends) / 2.0)
+        self._longest_m = max((abs(way) for *_, way in self._segments), default=0.0)
+        self._near = {}
+        self.violations = []
+        self._told = set()
+        self._others = {id(site): self}
+
+    def on(self, site):
+        """Return the judge of robots that go by another version of the site."""
+        judge = self._others.get(id(site))
+        if judge is None:
+            judge = self._others[id(site)] = InsideJudge(site)
+            judge.violations, judge._told, judge._others = (
+                self.violations, self._told, self._others)
+        return judge
+
+    def _segments_near(self, x, y):
+        """Return (lock set, room, start, way to its end) of segments near a point's square."""
+        cell = (int(x // self._cell), int(y // self._cell))
+        found = self._near.get(cell)
+        if found is None:
+            middle = (np.asarray(cell) + 0.5) * self._cell
+            reach = self._reach + 0.75 * self._cell
+            some = self._middles.query_ball_point(middle, reach + self._longest_m / 2.0)
+            away = point_segment_m(middle, self._starts[some], self._ends[some])
+            found = self._near[cell] = [self._segments[i] for i in compress(some, away < reach)]
+        return found
+
+    def feed(self, time_s: float, robot: str, x: float, y: float, held) -> bool:
+        """Judge one body; return whether it is inside what it holds."""
+        held = frozenset(held)
+        if self._zones is not None and self._zones.allows(x, y, held):
+            return True
+        point, own_m = complex(x, y), self._site.footprint_of(robot)
+        touched = [lock for lock, room_m, start, way in self._segments_near(x, y)
+                   if _off_m(point - start, way) < own_m + room_m]
+        inside = bool(touched) and all(lock & held for lock in touched) and not any(
+            abs(self._points[n] - point) < own_m + self._room_at[n]
+            for n in frozenset().union(*touched) - held if self._site.is_point(n))
+        if not inside and robot not in self._told:
+            self._told.add(robot)
+            self.violations.append(f'{time_s:.2f} s: {robot} at ({x:.2f}, {y:.2f}) is outside '
+                                   f'its nodes {sorted(held)}')
+        return inside
+
+
+def _off_m(point: complex, way: complex) -> float:
+    """Return how far a point is from the segment between 0 and `way` [m]."""
+    share = (point / way).real
+    return abs(point if share <= 0.0 else point - way if share >= 1.0 else point - share * way)
+
+
+class OrderJudge:
+    """Finds picks and drops that were started twice, or out of order, and orders lost."""
+
+    def __init__(self):
+        """Start without any order."""
+        self._starts = {}  # (order, 'pick' or 'drop') -> count
+        self.dropped = {}  # order -> (place, time)
+        self.violations = []
+
+    def feed(self, happening) -> None:
+        """Judge one `Happening` of the world."""
+        kind, order = happening.kind, happening.order
+        if kind in ('pick_started', 'drop_started'):
+            key = (order, kind[:4])
+            self._starts[key] = self._starts.get(key, 0) + 1
+            if self._starts[key] == 2:
+                self.violations.append(f'{happening.time_s:.2f} s: the {kind[:4]} of {order} was '
+                                       f'started twice, the second time by {happening.robot}')
+            if kind == 'drop_started' and (order, 'pick') not in self._starts:
+                self.violations.append(f'{happening.time_s:.2f} s: {order} dropped, never picked')
+        elif kind == 'drop':
+            self.dropped[order] = (happening.place, happening.time_s)
+
+    def close(self, ended) -> None:
+        """Judge the orders called DONE, as {order id: name of its drop}."""
+        for order, place in sorted(ended.items()):
+            found = self.dropped.get(order)
+            if found is None or found[0] != place:
+                self.violations.append(f'{order} is called done, but was dropped at '
+                                       f'{found[0] if found else "no place"}, not at {place}')

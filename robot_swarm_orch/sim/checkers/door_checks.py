@@ -1,0 +1,67 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Whether bodies keep out of doors and lifts that are not open: by true positions alone."""
+
+from typing import Iterable, List, Mapping, Sequence, Set, Tuple
+
+import numpy as np
+
+Doorway = Tuple[str, np.ndarray, float]
+"""A door's name, the points in its doorway (k, 2) [m], and how far it is open, 0 to 1."""
+
+Cabin = Tuple[str, Mapping[str, np.ndarray], str, float]
+"""A lift's name, the middle of its cabin at each level [m], where it is, and how far open."""
+
+_IN_IT_M = 0.35
+"""Whose middle is nearer than this to that of a cabin is clear of its door [m]."""
+
+
+class DoorChecker:
+    """Finds bodies that are in a doorway while its door is not all open."""
+
+    def __init__(self, radii_m: np.ndarray):
+        """Know the radius of each robot [m]."""
+        self._radii = radii_m
+        self._told: Set[Tuple[str, int]] = set()
+        self.violations: List[str] = []
+
+    def feed(self, time_s: float, doors: Iterable[Doorway], robots: Sequence[str], x: np.ndarray,
+             y: np.ndarray) -> None:
+        """Judge true positions (n,) [m] of robots, given with their names."""
+        for name, where, opened in doors:
+            if opened >= 1.0:
+                self._told = {pair for pair in self._told if pair[0] != name}
+                continue
+            inside = (np.hypot(x - where[:, :1], y - where[:, 1:]) < self._radii).any(axis=0)
+            for index in np.flatnonzero(inside).tolist():
+                if (name, index) not in self._told:
+                    self._told.add((name, index))
+                    self.violations.append(f'{time_s:.2f} s: {robots[index]} is in the doorway of '
+                                           f'{name}, which is {100 * opened:.0f} % open')
+
+
+class LiftChecker:
+    """Finds bodies in the door of a cabin that is not all open there, or in an empty shaft."""
+
+    def __init__(self, radii_m: np.ndarray):
+        """Know the radius of each robot [m]."""
+        self._radii = radii_m
+        self._told: Set[Tuple[str, str, int]] = set()
+        self.violations: List[str] = []
+
+    def feed(self, time_s: float, lifts: Iterable[Cabin], robots: Sequence[str], x: np.ndarray,
+             y: np.ndarray) -> None:
+        """Judge true positions (n,) [m] of robots, given with their names."""
+        for name, stops, at, opened in lifts:
+            for level, middle in stops.items():
+                away = np.hypot(x - middle[0], y - middle[1])
+                wrong = away < 2.0 * self._radii  # a cabin is no smaller than a robot
+                if level == at:
+                    wrong &= (away >= _IN_IT_M) & (opened < 1.0)
+                found = {(name, level, index) for index in np.flatnonzero(wrong).tolist()}
+                for index in sorted(index for _, _, index in found - self._told):
+                    where = (f'the door of {name} at {level}, which is {100 * opened:.0f} % open'
+                             if level == at else
+                             f'the shaft of {name} at {level}, which is at {at}')
+                    self.violations.append(f'{time_s:.2f} s: {robots[index]} is in {where}')
+                self._told = found | {key for key in self._told if key[:2] != (name, level)}

@@ -1,0 +1,38 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A judge of orders that belong together: whose turn it was when a robot began one."""
+
+from typing import Any, Dict, List, Mapping, Set
+
+
+class SequenceChecker:
+    """
+    Finds orders that a robot began too early: before another one was done, or before their time.
+
+    It knows what was ordered, where loads were really set down, and which commands robots took.
+    """
+
+    def __init__(self) -> None:
+        """Start without any order."""
+        self._dropped: Dict[str, Set[str]] = {}  # order -> places where its load was set down
+        self._begun: Set[str] = set()
+        self.violations: List[str] = []
+
+    def feed(self, happening: Any) -> None:
+        """Take in one `Happening` of the world."""
+        if happening.kind == 'drop':
+            self._dropped.setdefault(happening.order, set()).add(happening.place)
+
+    def begin(self, time_s: float, robot: str, order_id: str, orders: Mapping[str, Any]) -> None:
+        """Judge that a robot took a command for an order; orders: all that were handed in."""
+        order = orders.get(order_id)
+        if order is None or order_id in self._begun:
+            return
+        self._begun.add(order_id)
+        if time_s < order.not_before_s:
+            self.violations.append(f'{time_s:.2f} s: {robot} begins {order_id}, which was not to '
+                                   f'begin before {order.not_before_s:.2f} s')
+        for other in order.after:
+            if orders[other].drop not in self._dropped.get(other, ()):
+                self.violations.append(f'{time_s:.2f} s: {robot} begins {order_id} before {other} '
+                                       'is done')

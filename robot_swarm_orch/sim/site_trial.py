@@ -1,0 +1,90 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+A hall that is only drawn, tried in virtual time: orders an hour, and where robots wait.
+
+Robots have no lasers here and one coordinator leads them: that takes a third less time, and what
+a street takes stays the same.
+"""
+
+from collections import defaultdict
+from typing import Dict, Iterator, NamedTuple, Optional, Tuple
+
+from robot_swarm_orch.client.waiting import is_waiting
+from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import aisles_of
+
+DURATION_S, SETTLE_S = 600.0, 120.0
+_SLICE_S, _TOLD_S = 0.5, 10.0
+_FEW = 12  # orders that must be done before a rate means anything
+_STUCK_S = 180.0
+_GHOST_S = 1800.0
+
+
+class Tried(NamedTuple):
+    """What is known of a hall after some time."""
+
+    time_s: float
+    orders: int                       # done since the fleet has settled
+    orders_per_hour: Optional[float]  # None: too few were done to tell
+    waits_s: Dict[int, float]         # node -> how long robots stood there and were not let on
+    bottleneck: str                   # where they waited most, '' if nowhere
+    bottleneck_share: float           # of all that waiting
+    waiting_share: float              # of the robots' time
+    stuck: int                        # robots that have not got on for minutes
+    without_traffic: Optional[float]  # orders an hour if nobody was in anybody's way; at the end
+
+
+def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION_S,
+            settle_s: float = SETTLE_S) -> Iterator[Tried]:
+    """Let robots carry orders through a hall; tell every few seconds how it goes."""
+    robot = RobotConfig(scan_required=False, footprint_radius_m=site.footprint_radius_m,
+                        position_error_m=site.pose_error_m)
+    cluster = Cluster(site, robots, seed, ClusterOptions(
+        robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=False))
+    waits: Dict[int, float] = defaultdict(float)
+    told_s = 0.0
+    while cluster.now_s < duration_s - _SLICE_S / 2:
+        cluster.run(_SLICE_S)
+        if cluster.now_s > settle_s:
+            for one in cluster.robots.values():
+                if one.report is not None and is_waiting(one.report):
+                    waits[one.report.held[0]] += _SLICE_S
+        if cluster.now_s - told_s >= _TOLD_S - _SLICE_S / 2:
+            told_s = cluster.now_s
+            yield _tell(cluster, waits, settle_s)
+    yield _tell(cluster, waits, settle_s)._replace(
+        without_traffic=orders_per_hour_ghost(site, robots, seed, _GHOST_S))
+
+
+def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
+    """Return what is known now."""
+    counted_s = cluster.now_s - settle_s
+    assert cluster.client is not None  # it hands orders in
+    done = cluster.client.done_between(settle_s, cluster.now_s)
+    total_s = sum(waits.values())
+    name, most_s = _bottleneck(cluster.site, waits)
+    return Tried(
+        cluster.now_s, done, 3600.0 * done / counted_s if done >= _FEW else None, dict(waits),
+        name, most_s / total_s if total_s else 0.0,
+        total_s / (counted_s * len(cluster.robots)) if counted_s > 0.0 else 0.0,
+        len(cluster.stuck(_STUCK_S)), None)
+
+
+def _bottleneck(site: Site, waits: Dict[int, float]) -> Tuple[str, float]:
+    """Return where robots waited most, and how long: an aisle, or the streets near a place."""
+    aisle_at = {node: aisle.name for aisle in aisles_of(site) for node in aisle.nodes}
+    places = sorted(site.places.values(), key=lambda place: place.node)
+    sums: Dict[str, float] = defaultdict(float)
+    for node, waited_s in waits.items():
+        name = aisle_at.get(node)
+        if name is None and places and node < site.real_count:
+            x, y = site.xy[node]
+            near = min(places, key=lambda place: (site.xy[place.node][0] - x) ** 2
+                       + (site.xy[place.node][1] - y) ** 2)
+            name = f'near {near.name}'
+        sums[name or ''] += waited_s
+    return max(sums.items(), key=lambda one: one[1], default=('', 0.0))

@@ -1,0 +1,87 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Escape routes of people, and refuges of robots, as a site file names them.
+
+    escape: {keep_clear: [a7, a8, north_corridor], refuges: [parking_1, parking_2]}
+
+Robots cross an escape route and do not rest in it. When there is an alarm they go to a refuge.
+Without `refuges` that is any place that is in no escape route. Fire panels are devices that guard
+no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble}}`.
+"""
+
+from dataclasses import replace
+from typing import Any, Dict, FrozenSet, List, Mapping, Tuple
+
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
+
+_FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}, both may be left out'
+_PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}'
+_KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}
+
+
+def panels_of(devices: Mapping[Any, Any]) -> Tuple[Dict[str, bool], Dict[Any, Any]]:
+    """
+    Return the fire panels among the devices of a site file, and the other devices.
+
+    A panel has with it whether it counts as an alarm that it is silent for long.
+    """
+    panels, others = {}, {}
+    for name, drawn in devices.items():
+        if not isinstance(drawn, dict) or drawn.get('kind') != 'alarm':
+            others[name] = drawn
+            continue
+        silent = drawn.get('silent', 'alarm')
+        if not set(drawn) <= {'kind', 'silent'} or silent not in ('alarm', 'trouble'):
+            raise SiteError(f'the fire panel {name} is {drawn!r}: it must be {_PANEL_FORM}')
+        panels[as_name(name)] = silent == 'alarm'
+    return panels, others
+
+
+def with_escape(site: Site, drawn: Mapping[str, Any]) -> Site:
+    """Return a site with escape routes, and the refuges that are named, checked."""
+    names, places = site.node_names, site.places
+    if not set(drawn) <= {'keep_clear', 'refuges'}:
+        raise SiteError(f'escape is {dict(drawn)!r}: it must be {_FORM}')
+    number = {name: index for index, name in enumerate(names) if name}
+    nodes = {**{name: frozenset({index}) for name, index in number.items()},
+             **{name: frozenset({place.node}) for name, place in places.items()}}
+    clear = _nodes_of('keep_clear', drawn, {
+        **{area.name: area.nodes for area in site.areas}, **nodes})
+    clear = with_curves(clear, site.curves, names)
+    refuges = _nodes_of('refuges', drawn, nodes)
+    resting = [place for place in places.values() if place.node in clear
+               and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)]
+    if resting:
+        raise SiteError(f'the {_KINDS[resting[0].kind]} {resting[0].name} is in an escape route, '
+                        'where no robot may rest: move it, or take it out of `keep_clear`',
+                        {names[place.node] for place in resting})
+    inside = sorted(refuges & clear)
+    if inside:
+        raise SiteError(f'the refuge {names[inside[0]]} is in an escape route: robots would stand '
+                        'in the way of people; take it out of `refuges` or of `keep_clear`',
+                        {names[node] for node in inside})
+    closed = {node: f'in the doorway of {device.name}' for node, device in site.guards.items()}
+    closed.update((door, f'the way into the free zone {zone.name}')
+                  for zone in site.free_zones for door in zone.doors)
+    no_room = sorted(refuges & closed.keys())
+    if no_room:
+        raise SiteError(f'the refuge {names[no_room[0]]} is {closed[no_room[0]]}, where no robot '
+                        'may stand: name another one', {names[node] for node in no_room})
+    return replace(site, escape=clear, named_refuges=refuges)
+
+
+def _nodes_of(key: str, drawn: Mapping[str, Any],
+              known: Mapping[str, FrozenSet[int]]) -> FrozenSet[int]:
+    """Return all nodes that one list names."""
+    told = drawn.get(key)
+    told = [] if told is None else told if isinstance(told, list) else [told]
+    named: List[str] = list(map(as_name, told))
+    unknown = [name for name in named if name not in known]
+    if unknown:
+        raise SiteError(f'escape: {key} names what is not on this site: {some(unknown)}'
+                        + did_you_mean(unknown[0], known))
+    return frozenset().union(*(known[name] for name in named))

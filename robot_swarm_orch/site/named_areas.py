@@ -1,0 +1,181 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Parts of the floor by the names that people call them: areas, aisles, all between two places.
+
+*Areas* are drawn and named in the site file. *Aisles* nobody has to draw: an aisle is a stretch of
+streets from one crossing to the next with storage places on it, or in dead ends beside it. It is
+called by the numbers that the names of its places share: `storage_07_2_01` to `storage_07_2_04`
+are `aisle_07_2`. `aisle_07` are all whose names begin so. Where places are only counted, as
+`shelf_001`, aisles are counted, too, in the order of their places.
+
+*All between two places* is `A - B`: both, and the shortest way from one to the other, crossings
+and dead ends beside it included.
+"""
+
+from functools import lru_cache
+from heapq import heappop, heappush
+from math import hypot
+from os.path import commonprefix
+from typing import Dict, FrozenSet, Iterable, List, Optional, Sequence, Set, Tuple
+
+from robot_swarm_orch.site.model import Area, PlaceKind, Site
+from robot_swarm_orch.util.spelling import composed, words_and_numbers
+
+BETWEEN = ' - '
+"""What stands between the names of two places that mean all between them."""
+
+_AISLE = 'aisle_'
+_PLACES_MIN = 2  # fewer along a stretch make no aisle
+
+
+def part_named(name: str, site: Site) -> Optional[Area]:
+    """Return the part of the floor that a name means, None if it means none."""
+    name = composed(name)
+    area = next((area for area in site.areas if area.name == name), None)
+    if area is not None:
+        return area
+    if name.startswith(_AISLE) and name in aisle_names(site):
+        return aisle_names(site)[name]
+    at = name.find(BETWEEN)
+    while at >= 0:
+        start, goal = site.node_named(name[:at]), site.node_named(name[at + len(BETWEEN):])
+        if start is not None and goal is not None:
+            return Area(name, _between(site, start, goal))
+        at = name.find(BETWEEN, at + 1)
+    return None
+
+
+def part_names(site: Site) -> Tuple[str, ...]:
+    """Return all names of areas and aisles."""
+    return tuple(dict.fromkeys((*(area.name for area in site.areas), *aisle_names(site))))
+
+
+def named_parts(site: Site) -> Tuple[Area, ...]:
+    """
+    Return all areas and aisles, `aisle_07` before `aisle_07_1`, which is a part of it.
+
+    What has two names, since an aisle has but one part, is called by the shorter one.
+    """
+    drawn = {area.name for area in site.areas}
+    aisles: Dict[FrozenSet[int], Area] = {}
+    for name, aisle in aisle_names(site).items():
+        if name not in drawn:
+            aisles.setdefault(aisle.nodes, aisle)
+    return (*site.areas, *aisles.values())
+
+
+@lru_cache(maxsize=4)
+def aisle_names(site: Site) -> Dict[str, Area]:
+    """Return what each name of aisles means: `aisle_07` all that begin so, `aisle_07_2` one."""
+    nodes: Dict[str, Set[int]] = {}
+    for aisle in aisles_of(site):
+        parts = aisle.name.split('_')
+        for end in range(2, len(parts) + 1):
+            nodes.setdefault('_'.join(parts[:end]), set()).update(aisle.nodes)
+    return {name: Area(name, frozenset(found)) for name, found in nodes.items()}
+
+
+def ways_in(site: Site, nodes: FrozenSet[int]) -> Tuple[Tuple[int, int], ...]:
+    """Return the edges that lead from elsewhere into some nodes, sorted."""
+    return tuple((a, b) for a in range(site.real_count) if a not in nodes
+                 for b in site.successors[a] if b in nodes)
+
+
+def closed_parts(site: Site, shut: Iterable[Tuple[int, int]]) -> Tuple[Area, ...]:
+    """Return the parts of `named_parts` into which no way leads that is not among `shut`."""
+    closed = set(shut)
+    if not closed:
+        return ()
+    behind = {b for _, b in closed}
+    return tuple(part for part in named_parts(site)
+                 if part.nodes & behind and closed.issuperset(ways_in(site, part.nodes)))
+
+
+@lru_cache(maxsize=4)
+def aisles_of(site: Site) -> Tuple[Area, ...]:
+    """Return the aisles of a site in the order of their places' names."""
+    found = []
+    for nodes in _stretches(site):
+        names = sorted((words_and_numbers(place.name) for node in nodes
+                        if (place := site.place_at(node)) and place.kind == PlaceKind.STORAGE),
+                       key=_in_order)
+        if len(names) >= _PLACES_MIN:
+            found.append((names, nodes))
+    found.sort(key=lambda one: _in_order(one[0][0]))
+    fronts = _without_kind([list(commonprefix([name[:-1] for name in names]))
+                            for names, _ in found])
+    result: Dict[str, Set[int]] = {}
+    counts: Dict[str, int] = {}
+    for front, (_, nodes) in zip(fronts, found):
+        name = _AISLE + '_'.join(front)
+        if not front or fronts.count(front) > 1:
+            counts[name] = number = counts.get(name, 0) + 1
+            width = max(2, len(str(fronts.count(front))))
+            name = f'{name.rstrip("_")}_{number:0{width}d}'
+        result.setdefault(name, set()).update(nodes)
+    return tuple(Area(name, frozenset(nodes)) for name, nodes in result.items())
+
+
+def _in_order(parts: Sequence[str]) -> List[Tuple[int, int, str]]:
+    """Return what sorts names as people do: 9 before 10."""
+    return [(0, int(part), part) if part.isdigit() else (1, 0, part) for part in parts]
+
+
+def _without_kind(fronts: List[List[str]]) -> List[List[str]]:
+    """Return fronts of names without the words with which all begin, such as `storage`."""
+    shared = commonprefix(fronts)
+    words = next((at for at, part in enumerate(shared) if part.isdigit()), len(shared))
+    return [front[words:] for front in fronts]
+
+
+def _stretches(site: Site) -> List[FrozenSet[int]]:
+    """Return the nodes between crossings, each stretch with the dead ends beside it."""
+    near = _neighbours(site)
+    ends = {node for node, beside in enumerate(near) if len(beside) == 1}
+    left = {node for node, beside in enumerate(near)
+            if beside and len(beside - ends) <= 2 and site.free_zone_at(node) is None}
+    result = []
+    for first in sorted(left):
+        if first not in left:
+            continue
+        left.remove(first)
+        stretch = [first]
+        for node in stretch:  # it grows
+            more = near[node] & left
+            left -= more
+            stretch += sorted(more)
+        nodes = frozenset(stretch)
+        if any(near[node] - nodes for node in nodes):  # else it is a ring, without crossings
+            result.append(nodes)
+    return result
+
+
+def _neighbours(site: Site) -> List[Set[int]]:
+    """Return the nodes next to each node, in whichever direction one may drive."""
+    near: List[Set[int]] = [set() for _ in range(site.real_count)]
+    for a, after in enumerate(site.successors[:site.real_count]):
+        for b in after:
+            near[a].add(b)
+            near[b].add(a)
+    return near
+
+
+def _between(site: Site, start: int, goal: int) -> FrozenSet[int]:
+    """Return two nodes, the shortest way between them and the dead ends beside it."""
+    near, x_y = _neighbours(site), site.xy.tolist()
+    came: Dict[int, int] = {}
+    queue = [(0.0, start, start)]
+    while queue and goal not in came:
+        way_m, node, before = heappop(queue)
+        if node in came:
+            continue
+        came[node] = before
+        for after in near[node] - came.keys():
+            (ax, ay), (bx, by) = x_y[node], x_y[after]
+            heappush(queue, (way_m + hypot(bx - ax, by - ay), after, node))
+    way = [goal]
+    while way[-1] != start:
+        way.append(came[way[-1]])
+    beside = {after for node in way[1:-1] for after in near[node] if len(near[after]) == 1}
+    return frozenset(beside.union(way))

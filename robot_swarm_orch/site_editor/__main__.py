@@ -1,0 +1,134 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Answers questions on drawings of sites: a line of JSON each, on standard input and output.
+
+    {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
+    {"do": "check", "site"}                      {"flaws", "facts", "hints"}
+    {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
+    {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
+    {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
+
+What cannot be done is answered with {"refused": why}. The process ends with its standard input,
+and when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
+niceness.
+"""
+
+from base64 import b64decode
+import json
+import os
+import resource
+import signal
+import sys
+import traceback
+from typing import Any, Callable, Dict, Iterator
+
+import psutil
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.maps import report
+from robot_swarm_orch.site import load_site, written_out
+from robot_swarm_orch.site.changes import changes_between, in_words
+from robot_swarm_orch.site.drafts import judge
+from robot_swarm_orch.site.editing import drawing_in, edited_text
+from robot_swarm_orch.site.loading import packed
+from robot_swarm_orch.site.versions import next_drawing
+from robot_swarm_orch.util.codec import unpack
+
+MEMORY_BYTES_MAX = 3 * 2 ** 30
+ANSWER_BYTES_MAX = 16 * 2 ** 20
+_REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
+_HEAD = 'Drawn with `swarm map edit`; docs/reference/site_format.md explains the keys.'
+
+Answer = Dict[str, Any]
+
+
+def read(asked: Answer) -> Iterator[Answer]:
+    """Return the drawing in a site file's text."""
+    yield {'site': written_out(drawing_in(asked['text']))}
+
+
+def check(asked: Answer) -> Iterator[Answer]:
+    """Say all that is wrong with a drawing, or what is on it and what would help."""
+    site, flaws = judge(asked['site'])
+    yield {'flaws': [flaw._asdict() for flaw in flaws],
+           'facts': report.facts(site) if site else [],
+           'hints': report.hints(site) if site else []}
+
+
+def write(asked: Answer) -> Iterator[Answer]:
+    """Put a drawing into the text of its file."""
+    yield {'text': edited_text(asked.get('text', ''), asked['site'], [_HEAD],
+                               asked.get('renamed'))}
+
+
+def plan(asked: Answer) -> Iterator[Answer]:
+    """Return what a site file changes of the version in force."""
+    now = unpack(b64decode(asked['now']))
+    changes = changes_between(now, next_drawing(now, packed(asked['text'])))
+    yield {'changes': in_words(changes), 'places': list(changes.places)}
+
+
+def attempt(asked: Answer) -> Iterator[Answer]:
+    """Let robots drive on a drawing."""
+    site = load_site(asked['site'])
+    # The compiler of the route search maps far more than it uses. Gateways watch what is used.
+    _allow(MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
+    from robot_swarm_orch.sim.site_trial import (  # half of the package
+        DURATION_S, SETTLE_S, try_out)
+    for told in try_out(site, asked['robots']):
+        yield {**told._asdict(), 'of_s': DURATION_S, 'is_over': told.without_traffic is not None,
+               'counted_s': max(0.0, told.time_s - SETTLE_S),
+               'waits_s': {site.node_names[node]: round(waited_s, 1)
+                           for node, waited_s in told.waits_s.items() if node < site.real_count}}
+
+
+ACTS: Dict[str, Callable[[Answer], Iterator[Answer]]] = {
+    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt}
+
+
+def _allow(address_bytes: int) -> None:
+    """Limit the address space; beyond it, allocations raise MemoryError."""
+    _, hard = resource.getrlimit(resource.RLIMIT_AS)
+    resource.setrlimit(resource.RLIMIT_AS, (
+        address_bytes if hard == resource.RLIM_INFINITY else min(address_bytes, hard), hard))
+
+
+def _answer(line: str, memory_mb: int) -> str:
+    """Print the answers to a question; return why it is rejected, '' if it is not."""
+    try:
+        asked = json.loads(line)
+        signal.setitimer(signal.ITIMER_REAL, asked.get('within_s', 0.0))
+        for answer in ACTS[asked['do']](asked):
+            text = json.dumps(answer, allow_nan=False, separators=(',', ':'))
+            if len(text) > ANSWER_BYTES_MAX:
+                return (f'written out, this site has more than {ANSWER_BYTES_MAX >> 20} MiB: it '
+                        'is too large for the editor')
+            print(text, flush=True)
+    except ConfigError as error:
+        return str(error)
+    except MemoryError:
+        return (f'this site takes more than {memory_mb} MB of memory to process: check it with '
+                '`swarm map check FILE`')
+    except (ArithmeticError, TypeError, ValueError) as error:
+        traceback.print_exc()
+        return f'this site holds a value that cannot be used ({error}): check its numbers'
+    finally:
+        signal.setitimer(signal.ITIMER_REAL, 0.0)
+    return ''
+
+
+def main() -> int:
+    """Answer until nobody asks any more."""
+    memory_mb, niceness = map(int, sys.argv[1:] or (MEMORY_BYTES_MAX // 10 ** 6, 10))
+    os.nice(niceness)
+    used = psutil.Process().memory_info()
+    _allow(used.vms - used.rss + memory_mb * 10 ** 6)
+    for line in sys.stdin:
+        refusal = _answer(line, memory_mb)
+        if refusal:
+            print(json.dumps({'refused': refusal[:_REFUSAL_MAX]}), flush=True)
+    return 0
+
+
+if __name__ == '__main__':
+    sys.exit(main())

@@ -1,0 +1,38 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What takes too long for a control period or for consensus, made beside it."""
+
+from typing import Any, Callable, Dict, Optional
+
+
+class BackgroundJobs:
+    """Things under way and things made, by keys."""
+
+    def __init__(self, run: Optional[Callable[[Callable[[], Any]], Any]] = None,
+                 screening: Optional['BackgroundJobs'] = None,
+                 why_not_change: Callable[[Any, str], str] = lambda now, text: ''):
+        """
+        `run(function)` returns a concurrent.futures.Future; None: make it at once.
+
+        screening: for submitted site files, so that a slow one delays no accepted site; None: this
+        workshop. why_not_change(drawing in force, text): tries such a file under resource limits,
+        and returns why it is rejected, '' if it is not.
+        """
+        self._run = run
+        self.screening, self.why_not_change = screening or self, why_not_change
+        self._made: Dict[Any, Any] = {}
+
+    def begin(self, key: Any, make: Callable[[], Any]) -> None:
+        """Have something made, unless it is made or under way."""
+        if key not in self._made:
+            self._made[key] = make() if self._run is None else self._run(make)
+
+    def is_ready(self, key: Any) -> bool:
+        """Return whether `take` need not wait."""
+        return key in self._made and (self._run is None or self._made[key].done())
+
+    def take(self, key: Any, make: Callable[[], Any]) -> Any:
+        """Return what was made, and forget it; wait for it, or make it, if need be."""
+        self.begin(key, make)
+        made = self._made.pop(key)
+        return made if self._run is None else made.result()

@@ -1,0 +1,136 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Writes what a vehicle is told: orders and instant actions in its version of the standard."""
+
+from datetime import datetime, timezone
+import json
+from math import isfinite
+from typing import Any, Dict, Iterable, Sequence
+
+from robot_swarm_orch.devices.mqtt import MqttMessage
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.vda5050.dialects import Address, Dialect
+from robot_swarm_orch.vda5050.factsheet import Factsheet
+from robot_swarm_orch.vda5050.released_base import Action, Stop
+
+_HEADER_BYTES = 250  # more than a header takes
+
+
+class Names:
+    """What nodes and streets of the site are called towards one vehicle."""
+
+    def __init__(self, site: Site):
+        """Take the site's own names, for a vehicle that takes words."""
+        self.site = site
+        self.are_numbers = False
+
+    def node(self, node: int) -> str:
+        """Return what a node is called."""
+        return str(node) if self.are_numbers else self.site.node_names[node]
+
+    def stop(self, stop: Stop) -> str:
+        """Return the id of a node of an order; a temporary one has an id that no other has."""
+        if stop.at is None:
+            return self.node(stop.node)
+        return str(self.site.node_count + stop.node) if self.are_numbers else (
+            f'{self.node(stop.node)}.start')
+
+    def street(self, a: int, b: int) -> str:
+        """Return what the street from a to b is called."""
+        return f'{a}{b:06d}' if self.are_numbers else f'{self.node(a)}-{self.node(b)}'
+
+
+class MessageWriter:
+    """Writes to one vehicle; each topic counts its own messages."""
+
+    def __init__(self, address: Address, names: Names, map_id: str,
+                 always_sends_speed: bool = False):
+        """Begin with message 0 of each topic."""
+        self._always_sends_speed = always_sends_speed
+        self._address, self._names, self._map_id = address, names, map_id
+        self._written: Dict[str, int] = {}
+
+    def order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
+              sheet: Factsheet, utc: datetime) -> MqttMessage:
+        """Write an order or update whose first stop is the order's stop number `first`."""
+        return self._letter('order', self._order(order_id, update_id, first, stops, sheet), utc)
+
+    def sends_speed(self, sheet: Factsheet) -> bool:
+        """Return whether edges carry their speed limit for a vehicle with this factsheet."""
+        return self._always_sends_speed or sheet.takes(
+            f'order.edges.{self._address.dialect["maximum_speed"]}')
+
+    def fits(self, stops: Sequence[Stop], sheet: Factsheet) -> bool:
+        """Return whether an order with these stops is short enough for the vehicle."""
+        if len(stops) > sheet.nodes:
+            return False
+        told = self._order('0' * 20, 999, 999, stops, sheet)
+        return _HEADER_BYTES + len(_packed(told)) <= sheet.message_bytes
+
+    def _order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
+               sheet: Factsheet) -> Dict[str, Any]:
+        words = self._address.dialect
+        edges = [self._edge(words, before, stop, 2 * (first + number) + 1, sheet)
+                 for number, (before, stop) in enumerate(zip(stops, stops[1:]))]
+        nodes = [self._node(words, stop, 2 * (first + number), sheet)
+                 for number, stop in enumerate(stops)]
+        return {'orderId': order_id, 'orderUpdateId': update_id, 'nodes': nodes, 'edges': edges}
+
+    def acts(self, actions: Iterable[Action], utc: datetime) -> MqttMessage:
+        """Write instant actions."""
+        words = self._address.dialect
+        told = [_action(words, action, 'NONE') for action in actions]
+        return self._letter('instantActions', {
+            name: told for name in ('actions', words['draft_actions']) if name}, utc)
+
+    def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Dict[str, Any]:
+        x_m, y_m = stop.at or map(float, self._names.site.xy[stop.node])
+        where: Dict[str, Any] = {'x': round(x_m, 4), 'y': round(y_m, 4), 'mapId': self._map_id}
+        if sheet.takes('order.nodes.nodePosition.allowedDeviationXY'):
+            radius = round(stop.deviation_m, 4)
+            where['allowedDeviationXY'] = ({'a': radius, 'b': radius, 'theta': 0.0}
+                                           if words.version == '3.0' else radius)
+        return {'nodeId': self._names.stop(stop), 'sequenceId': sequence, 'released': True,
+                'nodePosition': where,
+                'actions': [_action(words, action, 'HARD') for action in stop.actions]}
+
+    def _edge(self, words: Dialect, before: Stop, stop: Stop, sequence: int,
+              sheet: Factsheet) -> Dict[str, Any]:
+        told: Dict[str, Any] = {'edgeId': self._names.street(before.node, stop.node),
+                                'sequenceId': sequence, 'released': True, 'actions': []}
+        if words['start_node']:
+            told[words['start_node']] = self._names.stop(before)
+            told[words['end_node']] = self._names.node(stop.node)
+        if isfinite(stop.speed_mps) and self.sends_speed(sheet):
+            told[words['maximum_speed']] = round(stop.speed_mps, 3)
+        return told
+
+    def _letter(self, topic: str, told: Dict[str, Any], utc: datetime) -> MqttMessage:
+        number = self._written.get(topic, 0)
+        self._written[topic] = number + 1
+        return write(self._address, topic, number, told, utc)
+
+
+def write(address: Address, topic: str, number: int, told: Dict[str, Any], utc: datetime,
+          qos: int = 0, retain: bool = False) -> MqttMessage:
+    """Return a message with its header; number: how many came before on this topic."""
+    stamp = utc.astimezone(timezone.utc).strftime('%Y-%m-%dT%H:%M:%S.%f')[:-3]
+    header = {'headerId': number % 2 ** 32, 'timestamp': f'{stamp}Z',
+              'version': address.dialect['version'], 'manufacturer': address.manufacturer,
+              'serialNumber': address.serial_number}
+    return MqttMessage(address.topic(topic), _packed({**header, **told}), qos, retain)
+
+
+def _packed(told: Dict[str, Any]) -> bytes:
+    return json.dumps(told, separators=(',', ':'), ensure_ascii=False, allow_nan=False).encode()
+
+
+def _action(words: Dialect, action: Action, blocking: str) -> Dict[str, Any]:
+    told: Dict[str, Any] = {'actionType': action.kind, 'actionId': action.action_id,
+                            'blockingType': blocking}
+    if words['action_name']:
+        told[words['action_name']] = action.kind
+    if action.parameters:
+        told['actionParameters'] = [{'key': key, 'value': value}
+                                    for key, value in action.parameters]
+    return told
