@@ -2,17 +2,15 @@
 <?xml-model href="http://download.ros.org/schema/package_format3.xsd" schematypens="http://www.w3.org/2001/XMLSchema"?>
 <package format="3">
   <name>robot_swarm_orch</name>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <description>
-    Orchestration for fleets of mobile robots: coordinators that elect a leader by consensus over DDS,
-    edge nodes that drive only what they hold, and a simulated 100-robot warehouse.
+    Fleet management for mobile robots: replicated coordinators (Raft over DDS) assign orders and
+    control traffic, and an edge node on each robot drives only the route reserved for it.
   </description>
   <maintainer email="maintainers@robot-swarm-orch.invalid">robot_swarm_orch contributors</maintainer>
   <license file="LICENSE">Apache-2.0</license>
 
-  <!-- Only for cameras, and from pip: python3-onnxruntime-pip (docs/perception.md) -->
-  <!-- For the gateway, from pip too, since distributions have older ones: fastapi uvicorn httptools uvloop websockets PyJWT[crypto] -->
-  <!-- Optional, from pip too: numba for sites of more than 5,000 nodes, mcap for `swarm log export`, paho-mqtt 2 for robots that speak VDA 5050, mujoco for simulated cameras and physics, ray for a perception node or `swarm verify` on several machines -->
+  <!-- Optional features need packages from pip, and a robot needs only some of those below: see docs/installation.md -->
 
   <buildtool_depend>ament_cmake</buildtool_depend>
   <buildtool_depend>rosidl_default_generators</buildtool_depend>
@@ -61,5 +59,6 @@
 
   <export>
     <build_type>ament_python</build_type>
+    <rosdoc2>rosdoc2.yaml</rosdoc2>
   </export>
 </package>

@@ -15,6 +15,11 @@ from typing import Any, Collection, Dict
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.spelling import did_you_mean
 
+__all__ = [
+    'ALLOCATORS', 'check', 'check_choice', 'check_fleet', 'check_ranges', 'ConfigError',
+    'CoordinatorConfig', 'DEFAULT_SITE', 'did_you_mean', 'LAPSE_S', 'param', 'REPORTS_IN_A_LEASE',
+    'RobotConfig', 'safe_stop_bound_s', 'STILL_MPS', 'why_too_large']
+
 DEFAULT_SITE = 'warehouse'
 """Id of the site that commands are about which name none: the demo's."""
 

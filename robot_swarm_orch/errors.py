@@ -16,6 +16,10 @@ SwarmError
 Each message says what is wrong, where, and what to do.
 """
 
+__all__ = [
+    'ConfigError', 'GivesWay', 'InvariantError', 'NotLeader', 'OtherSite', 'SiteError',
+    'StorageError', 'SwarmError', 'WireError']
+
 
 class SwarmError(Exception):
     """Root of every error that this package raises on purpose."""

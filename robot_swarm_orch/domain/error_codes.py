@@ -13,6 +13,8 @@ from enum import Enum
 import re
 from typing import NamedTuple, Optional, Tuple
 
+__all__ = ['ALSO', 'code_of', 'coded', 'cut', 'Fault', 'faults_of', 'Refusal', 'words_of']
+
 
 class Refusal(Enum):
     """All codes there are."""

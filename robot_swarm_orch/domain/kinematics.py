@@ -4,6 +4,8 @@
 
 from math import pi, sqrt
 
+__all__ = ['speeding_up_s', 'stop_distance_m', 'stoppable_speed_mps', 'wrap_rad']
+
 
 def wrap_rad(angle: float) -> float:
     """Return the same angle in -pi to pi."""

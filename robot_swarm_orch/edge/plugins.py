@@ -16,6 +16,10 @@ from typing import Optional, Protocol
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry
 
+__all__ = [
+    'Base', 'LoadReading', 'LoadRequest', 'Motion', 'MotionDriver', 'Odometry', 'PayloadDriver',
+    'Progress', 'TURNING_MPS']
+
 TURNING_MPS = 0.02
 """A limit above 0 and no higher than this says: turn on the spot towards the way, no more."""
 

@@ -20,6 +20,19 @@ from importlib import import_module
 import sys
 from typing import Dict, Optional, Tuple
 
+__all__ = [
+    'ALARM', 'AUTHORITY', 'BATTERY_STATE', 'BEGIN', 'BID', 'BY_KEY', 'CALL_FOR_BIDS', 'CLOCK',
+    'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS', 'DEVICE_REQUEST', 'DEVICE_STATE',
+    'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'FIND_LOADS', 'FIND_ORDERS', 'FLEET', 'FLEET_STATUS',
+    'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME', 'GET_GROUP', 'GET_LOG', 'GET_ORDER', 'GET_REPORT',
+    'IMAGE', 'INITIAL_POSE', 'LEASE', 'LEVEL', 'LIST_ORDERS', 'LOAD_COMMAND', 'LOAD_STATE',
+    'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP', 'markdown_table', 'MARKERS', 'MODELS',
+    'NEW_ESTIMATE', 'ODOM', 'OF_ROBOT', 'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS', 'OURS', 'POSE',
+    'PRESENCE', 'Qos', 'RAFT', 'ROADMAP', 'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP',
+    'ROBOT_STOPS', 'SAFETY_STATE', 'SCAN', 'SIMULATION_ACK', 'SIMULATION_CONTROL',
+    'SIMULATION_TIME', 'SITE', 'SUBMIT_ORDER', 'TASK_STATUS', 'TF', 'Topic', 'TOPICS',
+    'with_table']
+
 OURS = 'robot_swarm_orch'
 _NAMESPACE = '/{robot}/'
 _OTHERS = frozenset(('operator', 'client', 'base', 'localisation', 'laser', 'camera', 'payload',
