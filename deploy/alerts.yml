@@ -1,9 +1,9 @@
-# Alert rules for a fleet of robot_swarm_orch; docs/how_to/monitor.md says what to do about each.
+# Prometheus alert rules for robot_swarm_orch. Runbook: docs/how_to/monitor.md, "Alerts".
 groups:
   - name: fleet
     rules:
       - alert: FleetWithoutLeader
-        # Who is down tells nothing: the sites are those that were heard of within a day.
+        # Stopped coordinators export nothing, so the rule covers every site seen in the last day.
         expr: >-
           group by (site) (last_over_time(robot_swarm_consensus_is_leader[1d]))
           unless on (site) max by (site) (robot_swarm_consensus_is_leader) == 1
@@ -12,24 +12,24 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'No coordinator{{ with $labels.site }} of {{ . }}{{ end }} leads'
-          description: 'Robots brake within a second and stand until a majority of coordinators is back.'
+          summary: 'The fleet{{ with $labels.site }} of {{ . }}{{ end }} has no leader'
+          description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
       - alert: TwoLeaders
         expr: sum by (site) (robot_swarm_consensus_is_leader) > 1
         for: 15s
         labels:
           severity: critical
         annotations:
-          summary: '{{ $value }} coordinators of {{ $labels.site }} say that they lead'
-          description: 'Two terms overlap for moments at most: look for a frozen coordinator, or two fleets on one site id.'
+          summary: '{{ $value }} coordinators of {{ $labels.site }} claim leadership'
+          description: 'Look for a frozen coordinator, or for two fleets with one site id.'
       - alert: ProcessDown
         expr: up{job="robot_swarm_orch"} == 0 or absent(up{job="robot_swarm_orch"})
         for: 15s
         labels:
           severity: warning
         annotations:
-          summary: '{{ with $labels.instance }}{{ $labels.process }} at {{ . }} does not answer{{ else }}Prometheus knows no process of a fleet{{ end }}'
-          description: 'It has ended or hangs, or its metrics_port is not reachable. None at all: see the lists of targets.'
+          summary: '{{ with $labels.instance }}{{ $labels.process }} at {{ . }} is down{{ else }}Prometheus has no fleet targets{{ end }}'
+          description: 'The process has exited or its metrics_port is unreachable. If there are no targets, check the target files.'
       - alert: RobotsLost
         expr: sum by (site) (robot_swarm_robots{mode="lost"}) > 0
         for: 10s
@@ -37,21 +37,21 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $value }} robots of {{ $labels.site }} are lost'
-          description: 'They are silent, or do not know their pose. Their nodes stay held until a person clears them.'
+          description: 'They are offline or not localized, and keep their reservations. Run `swarm why`; clear robots that were removed.'
       - alert: LeaseStops
         expr: sum by (site) (increase(robot_swarm_safe_stop_total{reason="lease"}[5m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: 'Robots of {{ $labels.site }} stopped because their lease ran out'
-          description: 'Nobody led for longer than the lease, or robots and leader did not hear each other.'
+          summary: 'Robots of {{ $labels.site }} stopped because their lease expired'
+          description: 'There was no leader for longer than the lease, or messages between robots and leader were lost.'
       - alert: FailoverSlow
         expr: histogram_quantile(0.99, sum by (site, le) (rate(robot_swarm_failover_seconds_bucket[1h]))) > 1
         labels:
           severity: warning
         annotations:
           summary: 'Failover in {{ $labels.site }} takes {{ $value | humanizeDuration }}'
-          description: 'Longer than a lease, so every failover stops the fleet: look at cpu_utilization and log_sync_seconds of the coordinators.'
+          description: 'A failover longer than the lease stops the fleet. Check cpu_utilization and log_sync_seconds of the coordinators.'
 
   - name: orders
     rules:
@@ -61,8 +61,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'More than a tenth of the orders of {{ $labels.site }} miss their deadline'
-          description: 'Too few robots for the orders, or robots that wait for each other: compare queue_depth with authority_wait_seconds.'
+          summary: 'More than 10% of the orders of {{ $labels.site }} miss their deadline'
+          description: 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds.'
       - alert: QueueFilling
         expr: sum by (site) (robot_swarm_queue_depth) > 0.8 * max by (site) (robot_swarm_queue_bound)
         for: 1m
@@ -70,29 +70,29 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $value }} orders of {{ $labels.site }} wait for a robot'
-          description: 'At queue_bound, which is not far, new orders are refused.'
+          description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound.'
       - alert: OrdersFail
         expr: sum by (site) (increase(robot_swarm_orders_total{status=~"failed|in_doubt"}[10m])) > 0
         labels:
           severity: warning
         annotations:
           summary: 'Orders of {{ $labels.site }} failed or are in doubt'
-          description: 'Order and reason stand in the log lines order_failed and order_in_doubt. A person settles what is in doubt.'
+          description: 'See the log events order_failed and order_in_doubt. Resolve orders in doubt with `swarm settle`.'
       - alert: RobotsWaitLong
         expr: histogram_quantile(0.95, sum by (site, le) (rate(robot_swarm_authority_wait_seconds_bucket[10m]))) > 30
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: 'One robot in twenty of {{ $labels.site }} stands for more than half a minute for its next node'
-          description: 'A jam, or a robot that stands in the way: `swarm why` names it.'
-      - alert: RobotStuck   # a wait is counted above only once it has ended
+          summary: 'Robots of {{ $labels.site }} wait more than 30 s in 5% of their traffic stops'
+          description: 'Traffic is congested, or a robot blocks a lane. `swarm why` names the cause.'
+      - alert: RobotStuck   # RobotsWaitLong counts only waits that have ended
         expr: max by (site) (robot_swarm_authority_waiting_seconds) > 180
         labels:
           severity: warning
         annotations:
-          summary: 'A robot of {{ $labels.site }} has stood for {{ $value | humanizeDuration }} and waits for its next node'
-          description: 'A jam, a robot that stands in the way, or a pause that somebody forgot: `swarm why` names it.'
+          summary: 'A robot of {{ $labels.site }} has waited {{ $value | humanizeDuration }} for its next node'
+          description: 'Possible causes are congestion, a blocking robot or a forgotten pause. `swarm why` names the cause.'
 
   - name: load
     rules:
@@ -102,16 +102,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The {{ $labels.loop }} loop of {{ $labels.process }} comes late'
-          description: 'One tick in a hundred or more: something keeps the cores of that machine busy.'
-      - alert: ProcessHangs   # a thread of its own answers scrapes, so such a process is not down
+          summary: 'The {{ $labels.loop }} loop of {{ $labels.process }} is running late'
+          description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine.'
+      - alert: ProcessHangs   # a separate thread serves metrics, so ProcessDown does not fire
         expr: rate(robot_swarm_ticks_total[1m]) == 0
         for: 15s
         labels:
           severity: critical
         annotations:
-          summary: 'The {{ $labels.loop }} loop of {{ $labels.process }} stands still'
-          description: 'The process answers scrapes, but does nothing else, and what it told last may be long wrong. Start it again; activate it if somebody deactivated it.'
+          summary: 'The {{ $labels.loop }} loop of {{ $labels.process }} has stalled'
+          description: 'The process serves stale metrics and does no work. Restart it, or activate its node if it was deactivated.'
       - alert: DecisionsSlow
         expr: histogram_quantile(0.99, sum by (site, kind, le) (rate(robot_swarm_decision_seconds_bucket{kind=~"robot|route"}[5m]))) > 0.05
         for: 1m
@@ -119,7 +119,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.kind }} decisions in {{ $labels.site }} take {{ $value | humanizeDuration }}'
-          description: 'The budget is 10 ms for a robot and 50 ms for a route.'
+          description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning.'
       - alert: ProcessorFull
         expr: robot_swarm_cpu_utilization > 0.9
         for: 1m
@@ -127,15 +127,15 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.process }} uses {{ $value | humanizePercentage }} of a core'
-          description: 'A process works in one thread: host fewer robots in it, or give it a faster core.'
+          description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster core.'
       - alert: LogDiskRefuses
         expr: robot_swarm_log_refused > 0
         for: 10s
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.process }} cannot write its log and is silent'
-          description: 'Its disk is full or broken; /diagnostics says which. It comes back by itself once the disk takes the log again.'
+          summary: '{{ $labels.process }} cannot write its Raft log and has stopped voting'
+          description: 'The disk is full or faulty; see /diagnostics. The coordinator rejoins automatically once it can write.'
       - alert: LogDiskSlow
         expr: histogram_quantile(0.99, sum by (site, process, le) (rate(robot_swarm_log_sync_seconds_bucket[5m]))) > 0.05
         for: 1m
@@ -143,11 +143,11 @@ groups:
           severity: warning
         annotations:
           summary: 'The log of {{ $labels.process }} waits {{ $value | humanizeDuration }} for its disk'
-          description: 'Nothing else runs meanwhile, so a stall beyond the election timeout makes an election.'
+          description: 'Log writes block the coordinator, so a stall beyond the election timeout causes an election. Use a dedicated SSD.'
       - alert: TelemetryLeftOut
         expr: increase(robot_swarm_log_lines_dropped_total[5m]) > 0 or robot_swarm_series_dropped > 0
         labels:
           severity: info
         annotations:
-          summary: '{{ $labels.process }} left log lines or metrics out'
-          description: 'More came than the limits allow; what is left out is only counted.'
+          summary: '{{ $labels.process }} dropped log lines or metric series'
+          description: 'A rate or cardinality limit was exceeded. Look for repeating log lines; only telemetry was lost.'

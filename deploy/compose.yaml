@@ -1,8 +1,7 @@
-# The demonstration with its figures, on Linux:
+# The demo with Prometheus and Grafana, on Linux:
 #   docker compose -f deploy/compose.yaml up
-# The fleet is at http://localhost:8080/desk/, its dashboard at http://localhost:3000, Prometheus at
-# http://localhost:9090. Nothing here listens on any other address than this machine's own: that is
-# why all three use its network.
+# Web UI: http://localhost:8080/desk/, Grafana: http://localhost:3000, Prometheus: http://localhost:9090.
+# All three listen on loopback only, so they use the host network.
 name: robot-swarm-demo
 
 services:
@@ -13,7 +12,7 @@ services:
       context: ..
       dockerfile: deploy/Dockerfile
     command: [swarm, demo, --no-open, --duration, '3600', --metrics-port, '9400']
-    init: true                   # the demo kills processes on purpose; somebody has to bury them
+    init: true                   # reaps the processes that the demo kills
     network_mode: host
     stop_grace_period: 30s
     volumes: ['fleet:/var/lib/fleet']
@@ -33,7 +32,7 @@ services:
     image: grafana/grafana:12.1.0
     environment:
       GF_SERVER_HTTP_ADDR: 127.0.0.1
-      GF_AUTH_ANONYMOUS_ENABLED: 'true'        # to look; to change things, log in as admin
+      GF_AUTH_ANONYMOUS_ENABLED: 'true'        # read-only; log in as admin to edit
       GF_ANALYTICS_REPORTING_ENABLED: 'false'
       GF_ANALYTICS_CHECK_FOR_UPDATES: 'false'
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/fleet/grafana_dashboard.json

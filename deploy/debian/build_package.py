@@ -2,13 +2,13 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Makes a Debian package for robots and coordinators that have ROS 2 from Debian packages.
+Build a Debian package for robots and coordinators that have ROS 2 from Debian packages.
 
-    python3 -m pip wheel --no-deps .                        # on the kind of machine that it is for
+    python3 -m pip wheel --no-deps .                        # on the target architecture
     python3 deploy/debian/build_package.py robot_swarm_orch-*.whl
 
-It holds the wheel's content below /opt/fleet, the systemd units, a user for them, and parameter
-files in /etc/fleet, which an upgrade leaves as you changed them.
+It installs the wheel's content in /opt/fleet, the systemd units, their user, and parameter files
+in /etc/fleet. Upgrades preserve your changes to those files.
 """
 
 import argparse
@@ -30,7 +30,7 @@ PARAMETERS = ('robot.yaml', 'coordinator.yaml', 'gateway.yaml')
 MACHINES = {'x86_64': 'amd64', 'aarch64': 'arm64'}
 
 SETUP = """\
-# Makes ROS and the programs of the fleet known: source /{prefix}/setup.bash
+# Sets up ROS and the fleet executables: source /{prefix}/setup.bash
 # /{prefix}/pip is for packages that apt lacks: pip install --target /{prefix}/pip NAME
 source /opt/ros/{ros}/setup.bash
 export AMENT_PREFIX_PATH=/{prefix}:$AMENT_PREFIX_PATH
@@ -53,7 +53,7 @@ Depends: {depends}
 Section: misc
 Priority: optional
 Description: fleet of mobile robots: edge node, coordinator, gateway and command line
- Edge nodes drive only what they hold, coordinators elect a leader over DDS.
+ Fault-tolerant ROS 2 fleet management with Raft consensus and path reservation.
 """
 AFTER_INSTALLATION = """\
 #!/bin/sh
@@ -77,8 +77,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('wheel', type=Path)
-    parser.add_argument('--ros', default='jazzy', help='distribution of ROS 2 (%(default)s)')
-    parser.add_argument('--out', type=Path, default=Path(), help='where the package goes (here)')
+    parser.add_argument('--ros', default='jazzy', help='ROS 2 distribution (%(default)s)')
+    parser.add_argument('--out', type=Path, default=Path(), help='output directory (.)')
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         stage = Path(folder)
@@ -123,7 +123,7 @@ def read_name(wheel: Path) -> Tuple[str, str, str]:
     found = re.fullmatch(rf'{NAME}-([^-]+)-cp3(\d+)-\w+-\w*linux\w*?_(x86_64|aarch64)\.whl',
                          wheel.name)
     if not found:
-        raise SystemExit(f'{wheel} is no wheel of {NAME} with its messages for Linux: make one '
+        raise SystemExit(f'{wheel} is not a Linux wheel of {NAME} with messages. Build one '
                          'with `python3 -m pip wheel --no-deps .`')
     return found[1], f'python3.{found[2]}', found[3]
 
@@ -151,7 +151,7 @@ def described(ros: str, python: str) -> Dict[str, str]:
     manifest = ElementTree.parse(ROOT / 'package.xml').getroot()
     keys: List[str] = sorted({element.text or '' for element in manifest
                               if element.tag in ('depend', 'exec_depend')})
-    # Keys of rosdep: those of Python are Debian's names, the others packages of ROS.
+    # Python rosdep keys equal their Debian names; all other keys are ROS packages.
     depends = [key if key.startswith('python3-') else f'ros-{ros}-{key.replace("_", "-")}'
                for key in keys]
     maintainer = manifest.find('maintainer')

@@ -1,10 +1,10 @@
-# What one site may take of the cluster, whatever happens in it: the others go on.
+# Resource limits for one site, so that it cannot starve other sites in the cluster.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: fleet
   labels:
-    # Pods that use the host's network and nothing else of it.
+    # Needed for hostNetwork; the pods use no other host privileges.
     pod-security.kubernetes.io/enforce: privileged
     pod-security.kubernetes.io/warn: privileged
 ---
@@ -21,7 +21,7 @@ spec:
     requests.storage: 62Gi
     pods: '10'
 ---
-# Of containers that ask for nothing, such as a `swarm` that somebody starts to look around.
+# Defaults for containers without resource requests, such as an interactive `swarm` pod.
 apiVersion: v1
 kind: LimitRange
 metadata:

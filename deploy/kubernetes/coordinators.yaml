@@ -1,4 +1,4 @@
-# Three coordinators, each on a machine and a disk of its own.
+# Three coordinators, each with its own machine and disk.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ spec:
   serviceName: coordinator
   replicas: 3
   ordinals: {start: 1}                 # coordinator-1 is c1
-  podManagementPolicy: Parallel        # none is ready before a majority is there
+  podManagementPolicy: Parallel        # no pod is ready until there is a quorum
   # With Parallel, Kubernetes' own rolling update stops a pod while another one is down, which costs
   # the quorum. rollout.py replaces the pods by evictions, which the disruption budget guards.
   updateStrategy: {type: OnDelete}
@@ -37,8 +37,8 @@ spec:
       labels: {app.kubernetes.io/name: coordinator}
       annotations: {prometheus.io/scrape: 'true', prometheus.io/port: '9400'}
     spec:
-      # DDS finds robots by multicast and speaks with them at the addresses that it finds in itself.
-      # The networks of pods pass no multicast, and translate addresses.
+      # DDS discovers robots by multicast and announces its own interface addresses.
+      # Pod networks block multicast and translate addresses.
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       affinity:
@@ -47,7 +47,7 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: {app.kubernetes.io/name: coordinator}
-      terminationGracePeriodSeconds: 15                    # it hands the lead over within 0.5 s
+      terminationGracePeriodSeconds: 15                    # a leader hands over within 0.5 s
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -80,19 +80,19 @@ spec:
             httpGet: {path: /health/live, port: metrics}
             periodSeconds: 2
             failureThreshold: 150
-          livenessProbe:                                   # a full disk or a lost majority is no death
+          livenessProbe:                                   # passes with a full disk or without quorum
             httpGet: {path: /health/live, port: metrics}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 3
-          readinessProbe:                                  # it votes, and knows who leads
+          readinessProbe:                                  # votes and knows the leader
             httpGet: {path: /health/ready, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 3
           resources:
             requests: {cpu: '1', memory: 512Mi}
-            limits: {cpu: '2', memory: 2Gi}                # it works in one thread; DDS has others
+            limits: {cpu: '2', memory: 2Gi}                # one main thread, plus DDS threads
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -113,7 +113,7 @@ spec:
     - metadata:
         name: data
       spec:
-        storageClassName: fleet-disk   # local: each decision waits for the disks of a majority
+        storageClassName: fleet-disk   # local, because every commit waits for a majority of disks
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 20Gi}

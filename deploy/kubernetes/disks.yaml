@@ -7,7 +7,7 @@ metadata:
   name: fleet-disk
 provisioner: kubernetes.io/no-provisioner
 volumeBindingMode: WaitForFirstConsumer
-reclaimPolicy: Retain                  # a coordinator that comes back must find what it promised
+reclaimPolicy: Retain                  # a restarted coordinator needs its votes and log
 ---
 apiVersion: v1
 kind: PersistentVolume

@@ -1,4 +1,4 @@
-# Parameters of the gateways. All: config/gateway.yaml.
+# Gateway parameters. Full list: config/gateway.yaml.
 /**:
   ros__parameters:
     site_file: ''                      # as in coordinator.yaml

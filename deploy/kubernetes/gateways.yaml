@@ -1,5 +1,5 @@
-# Two gateways, so that one may fail. Either serves any request. Each has a small disk for the delivery
-# state of its webhooks.
+# Two gateways for redundancy; either serves any request. Each has a small disk for its webhook
+# delivery positions.
 apiVersion: v1
 kind: Service
 metadata:
@@ -69,7 +69,7 @@ spec:
             periodSeconds: 2
             failureThreshold: 30
           livenessProbe:
-            httpGet: {path: /health/live, port: metrics}   # its other half: the thread of ROS
+            httpGet: {path: /health/live, port: metrics}   # checks the ROS thread
             periodSeconds: 5
             timeoutSeconds: 3
           # Not /health/ready, which fails without a leader: the Service must keep serving

@@ -1,6 +1,6 @@
-# The coordinators and gateways of one site; docs/how_to/deploy.md. Copy this folder for each site, say
-# here and in the parameters which site it is, then: kubectl apply -k .
-# After a change, also: python3 rollout.py
+# The coordinators and gateways of one site; see docs/how_to/deploy.md. Copy this folder for each
+# site, set the site here and in the parameter files, then run: kubectl apply -k .
+# After a change, also run: python3 rollout.py
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: fleet-warehouse
@@ -16,11 +16,11 @@ resources:
   - gateways.yaml
 configMapGenerator:                    # a change marks the pods that use it as outdated for rollout.py
   - name: coordinator
-    files: [coordinator.yaml]          # and site.yaml, if it names one
+    files: [coordinator.yaml]          # add site.yaml if site_file names it
   - name: gateway
     files: [gateway.yaml]              # likewise
   - name: domain
-    literals: [ROS_DOMAIN_ID=0]        # one for each site, that of its robots
+    literals: [ROS_DOMAIN_ID=0]        # the ROS domain of this site's robots
 patches:                               # machines in the network of the site's robots
   - target: {kind: StatefulSet}
     patch: |-

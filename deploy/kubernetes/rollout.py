@@ -2,7 +2,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Replaces outdated coordinator and gateway pods one at a time, after `kubectl apply -k`.
+Replace outdated coordinator and gateway pods one at a time, after `kubectl apply -k`.
 
 A pod is stopped only after all others of its StatefulSet have been ready for `minReadySeconds`,
 and by an eviction, which the API server refuses if the disruption budget is used up. The script
@@ -127,10 +127,11 @@ def main() -> int:
     """Roll out coordinators, then gateways; return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument('--namespace', '-n', default='fleet-warehouse', help='(%(default)s)')
+    parser.add_argument('--namespace', '-n', default='fleet-warehouse',
+                        help='namespace of the site (default: %(default)s)')
     parser.add_argument('--timeout', type=float, default=600.0, metavar='SECONDS',
-                        help='give up after so long without progress (%(default)g)')
-    parser.add_argument('--only', choices=STATEFUL_SETS, help='leave the other StatefulSet alone')
+                        help='fail after this time without progress (default: %(default)g)')
+    parser.add_argument('--only', choices=STATEFUL_SETS, help='roll out only this StatefulSet')
     options = parser.parse_args()
     try:
         for name in [options.only] if options.only else STATEFUL_SETS:

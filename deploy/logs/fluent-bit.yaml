@@ -1,6 +1,6 @@
-# Fluent Bit 3.2 or newer: log lines of this machine's fleet processes, from the journal to
-# Elasticsearch or OpenSearch. Put it into /etc/fluent-bit/ and start `fluent-bit -c fluent-bit.yaml`;
-# docs/how_to/monitor.md says how lines look and what to ask.
+# Fluent Bit 3.2 or later: ships this machine's fleet logs from the journal to Elasticsearch or
+# OpenSearch. Copy it to /etc/fluent-bit/ and run `fluent-bit -c fluent-bit.yaml`.
+# Log format and queries: docs/how_to/monitor.md.
 service:
   flush: 1
   log_level: warn
@@ -15,7 +15,7 @@ pipeline:
   inputs:
     - name: systemd
       tag: fleet
-      systemd_filter:                  # any of them
+      systemd_filter:                  # matches any of these units
         - _SYSTEMD_UNIT=swarm-robot.service
         - _SYSTEMD_UNIT=swarm-coordinator.service
         - _SYSTEMD_UNIT=swarm-gateway.service
@@ -24,12 +24,12 @@ pipeline:
       strip_underscores: on
 
   filters:
-    - name: parser                     # lines that ROS wrote are no JSON: they stay in MESSAGE
+    - name: parser                     # ROS's own lines are not JSON and stay in MESSAGE
       match: fleet
       key_name: MESSAGE
       parser: fleet
       reserve_data: on
-    - name: record_modifier            # of what the journal adds, this is worth its room
+    - name: record_modifier            # drops the journal fields that are not needed
       match: fleet
       allowlist_key: [HOSTNAME, MESSAGE, node, level, event, trace_id, order_id, robot_id,
                       command_id, reason, outcome, kind, place, seq, term, count]
@@ -45,4 +45,4 @@ pipeline:
       logstash_format: on              # an index for each day: fleet-2026.12.24
       logstash_prefix: fleet
       suppress_type_name: on
-      retry_limit: no_limits           # lines wait while nobody takes them
+      retry_limit: no_limits           # keeps retrying while the server is down

@@ -101,4 +101,4 @@ def test_nothing_but_coordinators_of_this_site_is_harmed(path):
 
 def test_the_page_names_each_of_them():
     told = (FOLDER / 'chaos' / 'README.md').read_text()
-    assert set(re.findall(r'\| `([\w-]+\.yaml)`', told)) == {path.name for path in FILES}
+    assert set(re.findall(r'`([\w-]+\.yaml)`', told)) == {path.name for path in FILES}

@@ -20,8 +20,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, site: ring}
             exp_annotations: &no_leader_of_ring
-              summary: 'No coordinator of ring leads'
-              description: 'Robots brake within a second and stand until a majority of coordinators is back.'
+              summary: 'The fleet of ring has no leader'
+              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
       - eval_time: 60s
         alertname: TwoLeaders
         exp_alerts: []
@@ -59,15 +59,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: 'No coordinator leads'
-              description: 'Robots brake within a second and stand until a majority of coordinators is back.'
+              summary: 'The fleet has no leader'
+              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
       - eval_time: 30s
         alertname: ProcessDown
         exp_alerts:
           - exp_labels: {severity: warning, job: robot_swarm_orch}
             exp_annotations:
-              summary: 'Prometheus knows no process of a fleet'
-              description: &process_down 'It has ended or hangs, or its metrics_port is not reachable. None at all: see the lists of targets.'
+              summary: 'Prometheus has no fleet targets'
+              description: &process_down 'The process has exited or its metrics_port is unreachable. If there are no targets, check the target files.'
 
   - name: a takeover, seen by scrapes that overlap, then a leader that was frozen
     interval: 5s
@@ -85,8 +85,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, site: ring}
             exp_annotations:
-              summary: '2 coordinators of ring say that they lead'
-              description: 'Two terms overlap for moments at most: look for a frozen coordinator, or two fleets on one site id.'
+              summary: '2 coordinators of ring claim leadership'
+              description: 'Look for a frozen coordinator, or for two fleets with one site id.'
 
   - name: one process of two ends
     interval: 5s
@@ -106,7 +106,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: robot_swarm_orch, process: edge_1, instance: 'a:9400'}
             exp_annotations:
-              summary: 'edge_1 at a:9400 does not answer'
+              summary: 'edge_1 at a:9400 is down'
               description: *process_down
 
   - name: two robots fall silent
@@ -126,7 +126,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: '2 robots of ring are lost'
-              description: 'They are silent, or do not know their pose. Their nodes stay held until a person clears them.'
+              description: 'They are offline or not localized, and keep their reservations. Run `swarm why`; clear robots that were removed.'
 
   - name: a robot joins after five minutes, and loses its lease for the first time five minutes later
     interval: 5s
@@ -144,8 +144,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
-              summary: 'Robots of ring stopped because their lease ran out'
-              description: 'Nobody led for longer than the lease, or robots and leader did not hear each other.'
+              summary: 'Robots of ring stopped because their lease expired'
+              description: 'There was no leader for longer than the lease, or messages between robots and leader were lost.'
 
   - name: the first takeover of a process takes four seconds, that of another site a fifth of one
     interval: 5s
@@ -166,7 +166,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'Failover in ring takes 4.97s'
-              description: 'Longer than a lease, so every failover stops the fleet: look at cpu_utilization and log_sync_seconds of the coordinators.'
+              description: 'A failover longer than the lease stops the fleet. Check cpu_utilization and log_sync_seconds of the coordinators.'
 
   - name: a fifth of the orders is late at one site; at the other none came in, and those that wait are late
     interval: 5s
@@ -184,11 +184,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
-              summary: 'More than a tenth of the orders of ring miss their deadline'
-              description: &deadlines 'Too few robots for the orders, or robots that wait for each other: compare queue_depth with authority_wait_seconds.'
+              summary: 'More than 10% of the orders of ring miss their deadline'
+              description: &deadlines 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds.'
           - exp_labels: {severity: warning, site: hall}
             exp_annotations:
-              summary: 'More than a tenth of the orders of hall miss their deadline'
+              summary: 'More than 10% of the orders of hall miss their deadline'
               description: *deadlines
 
   - name: as many orders wait at two sites, but one bears ten times as many
@@ -209,7 +209,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: '90 orders of ring wait for a robot'
-              description: 'At queue_bound, which is not far, new orders are refused.'
+              description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound.'
 
   - name: the first order of a leader that fails, and orders of a program that is none of ours
     interval: 5s
@@ -226,7 +226,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'Orders of ring failed or are in doubt'
-              description: 'Order and reason stand in the log lines order_failed and order_in_doubt. A person settles what is in doubt.'
+              description: 'See the log events order_failed and order_in_doubt. Resolve orders in doubt with `swarm settle`.'
 
   - name: one robot in ten waits for a minute, each time
     interval: 5s
@@ -243,8 +243,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
-              summary: 'One robot in twenty of ring stands for more than half a minute for its next node'
-              description: 'A jam, or a robot that stands in the way: `swarm why` names it.'
+              summary: 'Robots of ring wait more than 30 s in 5% of their traffic stops'
+              description: 'Traffic is congested, or a robot blocks a lane. `swarm why` names the cause.'
 
   - name: a wait that does not end
     interval: 5s
@@ -260,8 +260,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
-              summary: 'A robot of ring has stood for 5m 0s and waits for its next node'
-              description: 'A jam, a robot that stands in the way, or a pause that somebody forgot: `swarm why` names it.'
+              summary: 'A robot of ring has waited 5m 0s for its next node'
+              description: 'Possible causes are congestion, a blocking robot or a forgotten pause. `swarm why` names the cause.'
 
   - name: one tick in fifty comes late on one process of three, and another does nothing any more
     interval: 5s
@@ -281,8 +281,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, site: ring, process: c1, loop: consensus}
             exp_annotations:
-              summary: 'The consensus loop of c1 stands still'
-              description: 'The process answers scrapes, but does nothing else, and what it told last may be long wrong. Start it again; activate it if somebody deactivated it.'
+              summary: 'The consensus loop of c1 has stalled'
+              description: 'The process serves stale metrics and does no work. Restart it, or activate its node if it was deactivated.'
       - eval_time: 4m
         alertname: TicksLate
         exp_alerts: []
@@ -291,8 +291,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, site: ring, process: edge_1, loop: control}
             exp_annotations:
-              summary: 'The control loop of edge_1 comes late'
-              description: 'One tick in a hundred or more: something keeps the cores of that machine busy.'
+              summary: 'The control loop of edge_1 is running late'
+              description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine.'
 
   - name: routes take too long; the leader's own decisions have no such budget
     interval: 5s
@@ -312,7 +312,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, kind: route}
             exp_annotations:
               summary: 'route decisions in ring take 99.5ms'
-              description: 'The budget is 10 ms for a robot and 50 ms for a route.'
+              description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning.'
 
   - name: a process with a full core, and one whose disk is full
     interval: 5s
@@ -330,7 +330,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, process: edge_1}
             exp_annotations:
               summary: 'edge_1 uses 95% of a core'
-              description: 'A process works in one thread: host fewer robots in it, or give it a faster core.'
+              description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster core.'
       - eval_time: 1m
         alertname: LogDiskRefuses
         exp_alerts: []
@@ -339,8 +339,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, site: ring, process: c1}
             exp_annotations:
-              summary: 'c1 cannot write its log and is silent'
-              description: 'Its disk is full or broken; /diagnostics says which. It comes back by itself once the disk takes the log again.'
+              summary: 'c1 cannot write its Raft log and has stopped voting'
+              description: 'The disk is full or faulty; see /diagnostics. The coordinator rejoins automatically once it can write.'
 
   - name: one write of the log in ten waits for a disk that somebody else keeps busy
     interval: 5s
@@ -358,7 +358,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, process: c1}
             exp_annotations:
               summary: 'The log of c1 waits 95ms for its disk'
-              description: 'Nothing else runs meanwhile, so a stall beyond the election timeout makes an election.'
+              description: 'Log writes block the coordinator, so a stall beyond the election timeout causes an election. Use a dedicated SSD.'
 
   - name: a process leaves log lines out, another one metrics
     interval: 5s
@@ -373,6 +373,6 @@ tests:
         alertname: TelemetryLeftOut
         exp_alerts:
           - exp_labels: {severity: info, site: ring, process: c1}
-            exp_annotations: {summary: 'c1 left log lines or metrics out', description: &left_out 'More came than the limits allow; what is left out is only counted.'}
+            exp_annotations: {summary: 'c1 dropped log lines or metric series', description: &left_out 'A rate or cardinality limit was exceeded. Look for repeating log lines; only telemetry was lost.'}
           - exp_labels: {severity: info, site: ring, process: edge_1}
-            exp_annotations: {summary: 'edge_1 left log lines or metrics out', description: *left_out}
+            exp_annotations: {summary: 'edge_1 dropped log lines or metric series', description: *left_out}

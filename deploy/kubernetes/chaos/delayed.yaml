@@ -1,4 +1,6 @@
-# The words of one coordinator reach the others late; README.md, which says what this needs.
+# Delays one coordinator's messages by 0.3 s. Expected: another coordinator leads.
+# Affects all traffic between the machines, and needs allowHostNetworkTesting.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:
@@ -27,7 +29,7 @@ spec:
             pods: {fleet-warehouse: [coordinator-2, coordinator-3]}
     - name: led
       templateType: StatusCheck
-      abortWithStatusCheck: true         # nothing more is harmed when it fails
+      abortWithStatusCheck: true         # inject no further faults if this check fails
       deadline: 60s
       statusCheck:
         mode: Synchronous

@@ -1,4 +1,6 @@
-# Two of three coordinators are killed at once; README.md.
+# Kills two of three coordinators at once.
+# Expected: all robots stop when their lease expires, and resume automatically.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:
@@ -24,7 +26,7 @@ spec:
           labelSelectors: {app.kubernetes.io/name: coordinator}
     - name: led                          # it may take a minute until the pods are back
       templateType: StatusCheck
-      abortWithStatusCheck: true         # nothing more is harmed when it fails
+      abortWithStatusCheck: true         # inject no further faults if this check fails
       deadline: 180s
       statusCheck:
         mode: Synchronous

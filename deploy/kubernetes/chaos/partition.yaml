@@ -1,4 +1,7 @@
-# One coordinator is cut off from the others, in three ways; README.md, which says what this needs.
+# Partitions one coordinator: both directions, then outbound, then inbound.
+# Expected: another coordinator leads.
+# Affects all traffic between the machines, and needs allowHostNetworkTesting.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:
@@ -38,7 +41,7 @@ spec:
         direction: from
     - name: led
       templateType: StatusCheck
-      abortWithStatusCheck: true         # nothing more is harmed when it fails
+      abortWithStatusCheck: true         # inject no further faults if this check fails
       deadline: 60s
       statusCheck:
         mode: Synchronous

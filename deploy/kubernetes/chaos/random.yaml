@@ -1,4 +1,5 @@
-# Every two minutes one coordinator is killed, until this is deleted; README.md.
+# Kills one coordinator every two minutes until deleted. Expected: no robot stops.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Schedule
 metadata:

@@ -1,4 +1,5 @@
-# Each coordinator is asked to end, one after another; README.md.
+# Stops each coordinator gracefully, one at a time. Expected: no robot stops.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:
@@ -16,7 +17,7 @@ spec:
       deadline: 20s
       podChaos: &one
         action: pod-kill
-        gracePeriod: 15                  # it hands the lead over within 0.5 s
+        gracePeriod: 15                  # a leader hands over within 0.5 s
         mode: all
         selector:
           pods: {fleet-warehouse: [coordinator-1]}
@@ -34,9 +35,9 @@ spec:
         <<: *one
         selector:
           pods: {fleet-warehouse: [coordinator-3]}
-    - name: led                          # for a minute, in which the one that was ended catches up
+    - name: led                          # lasts a minute, so the restarted pod can catch up
       templateType: StatusCheck
-      abortWithStatusCheck: true         # nothing more is harmed when it fails
+      abortWithStatusCheck: true         # inject no further faults if this check fails
       deadline: 120s
       statusCheck:
         mode: Synchronous

@@ -1,4 +1,5 @@
-# Each coordinator in turn has to share its cores with others; README.md.
+# Loads the CPU of each coordinator in turn. Expected: no robot stops.
+# See docs/how_to/deploy.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:
@@ -17,7 +18,7 @@ spec:
       stressChaos: &one
         mode: all
         stressors:
-          cpu: {workers: 4, load: 100}   # in its own bounds, which are two cores
+          cpu: {workers: 4, load: 100}   # within the pod's limit of two cores
         selector:
           pods: {fleet-warehouse: [coordinator-1]}
     - name: second
@@ -36,7 +37,7 @@ spec:
           pods: {fleet-warehouse: [coordinator-3]}
     - name: led
       templateType: StatusCheck
-      abortWithStatusCheck: true         # nothing more is harmed when it fails
+      abortWithStatusCheck: true         # inject no further faults if this check fails
       deadline: 60s
       statusCheck:
         mode: Synchronous
