@@ -104,13 +104,13 @@ def test_a_robots_last_word_means(kind, outcome, reason, event):
 
 
 def test_the_page_about_orders_shows_the_table():
-    page = (Path(__file__).resolve().parents[2] / 'docs' / 'orders.md').read_text('utf-8')
+    page = (Path(__file__).resolve().parents[2] / 'docs/reference/orders.md').read_text('utf-8')
     assert diagram() in page and with_diagram(page) == page, (
         'run python -m robot_swarm_orch.coordinator.state.saga_diagram docs/reference/orders.md')
 
 
 def test_the_page_about_orders_tells_every_public_state():
-    page = (Path(__file__).resolve().parents[2] / 'docs' / 'orders.md').read_text('utf-8')
+    page = (Path(__file__).resolve().parents[2] / 'docs/reference/orders.md').read_text('utf-8')
     rows = page.split('(TaskStatus) | States |\n')[1].split('\n\n')[0].splitlines()[1:]
     told = dict(row.strip('| ').split(' | ') for row in rows)
     transient = {State.LEG_DONE, State.SET_DOWN}

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from robot_swarm_orch.domain.error_codes import coded, Refusal
-from robot_swarm_orch.gateway.problems import OF_REFUSAL, Problem
+from robot_swarm_orch.gateway.problems import KINDS, OF_REFUSAL, Problem
 from robot_swarm_orch.gateway.routes.orders import judge
 from robot_swarm_orch.telemetry.event_log import EventLog
 from robot_swarm_orch.telemetry.trail import CoordinatorTrail
@@ -51,6 +51,10 @@ def test_the_command_line_reads_it_off_the_message_and_prints_the_words(code):
     assert sentence(heard) == 'o1 refused (so it is)'
 
 
-def test_the_page_of_topics_explains_every_code():
-    page = (Path(__file__).resolve().parents[2] / 'docs/reference/topics.md').read_text('utf-8')
+def test_the_error_reference_lists_every_code():
+    page = (Path(__file__).resolve().parents[2] / 'docs/reference/errors.md').read_text('utf-8')
     assert all(f'| `{code.value}` |' in page for code in Refusal)
+    table = page.partition('## HTTP errors')[2]
+    rows = [row.split('|') for row in table.splitlines() if '|' in row]
+    assert not [kind for kind, (status, _) in KINDS.items()
+                if not any(str(status) in row[1] and f'`{kind}`' in row[2] for row in rows)]

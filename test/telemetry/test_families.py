@@ -112,7 +112,7 @@ def test_every_alert_fires_in_a_case_of_its_own_and_is_silent_in_another():
 def test_every_alert_is_explained():
     """The page says what to do."""
     groups = yaml.safe_load((ROOT / 'deploy' / 'alerts.yml').read_text())['groups']
-    page = PAGE.read_text(encoding='utf-8').partition('## Alerts')[2]
+    page = (ROOT / 'docs/how_to/monitor.md').read_text('utf-8').partition('## Alerts')[2]
     missing = [rule['alert'] for group in groups for rule in group['rules']
                if rule['alert'] not in page]
     assert not missing

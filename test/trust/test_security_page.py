@@ -11,12 +11,13 @@ import pytest
 from robot_swarm_orch.nodes.policies import policy
 
 HERE = Path(__file__).resolve().parent
-PAGE = (HERE.parent.parent / 'docs' / 'security.md').read_text(encoding='utf-8')
+PAGE = (HERE.parent.parent / 'docs/how_to/authentication.md').read_text(encoding='utf-8')
 
 
 def test_each_threat_names_tests_that_are_there():
-    rows = [line for line in PAGE.split('## Threats')[1].split('## What remains')[0].splitlines()
-            if line.startswith('| ') and not line.startswith('| Try')]
+    section = PAGE.split('## Threats')[1].split('## Remaining risks')[0]
+    rows = [line for line in section.splitlines()
+            if line.startswith('| ') and not line.startswith('| Attack')]
     written = ''.join(path.read_text(encoding='utf-8') for path in HERE.glob('test_*.py'))
     assert len(rows) > 10
     for row in rows:
