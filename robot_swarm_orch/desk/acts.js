@@ -48,7 +48,7 @@ export class Acts {
     for (let attempt = 0; ; attempt += 1) {
       try {
         const told = await this.link.call('POST', '/orders', order, { 'Idempotency-Key': key });
-        note(`Order ${told.order_id ?? key} is accepted`);
+        note(`Order ${told.order_id ?? key} accepted`);
         return told;
       } catch (error) {
         if (!(error instanceof Refused)) throw error;
@@ -64,7 +64,7 @@ export class Acts {
   /** Stop one robot, or all, at once: no question is asked. @param {string} [robot] */
   async stop(robot) {
     note(robot ? `Stopping ${robot} …` : 'Stopping all robots …');
-    await this.act('', '/emergency-stop', robot ? { robot, reason: 'from the desk' } : { reason: 'from the desk' });
+    await this.act('', '/emergency-stop', { ...robot && { robot }, reason: 'from the web UI' });
   }
 
   /** Release the stops of one robot, or of the fleet. Only the stops that the dialog showed are
@@ -80,7 +80,7 @@ export class Acts {
     }
     const { ending, remaining } = byScope(listed.stops, robot);
     if (!ending.length && remaining.length) {
-      note(`${robot ?? 'The fleet as a whole'} has no stop of its own. Still in force: `
+      note(`${robot ?? 'The fleet as a whole'} has no stop of its own. Still active: `
         + remaining.map(describe).join('; '), true);
       return;
     }
@@ -93,16 +93,16 @@ export class Acts {
   /** Send all robots to refuges. */
   async alarm() {
     const given = await ask('Raise an alarm?', [
-      el('p', {}, 'All robots leave escape routes, go to refuges and stand there. It warns no people.'),
-      field('Where, or what', { name: 'text', required: true, maxLength: 128 })],
+      el('p', {}, 'All robots leave the escape routes, drive to refuges and stop. This does not warn people.'),
+      field('Location or cause', { name: 'text', required: true, maxLength: 128 })],
     'Raise the alarm', { isDanger: true });
-    if (given) await this.act('', '/alarm', { text: given.text, why: 'from the desk' });
+    if (given) await this.act('', '/alarm', { text: given.text, why: 'from the web UI' });
   }
 
   /** @param {string} alarm what it is */
   async endAlarm(alarm) {
     const given = await ask('End the alarm?', [
-      el('p', {}, `${alarm}. Robots drive at once, and work goes on. Is nobody in their way?`)],
+      el('p', {}, `${alarm}. Robots resume work immediately. Check that nobody is in their way.`)],
     'End the alarm', { isDanger: true });
     if (given) await this.act('', '/alarm/end', {});
   }
@@ -111,11 +111,12 @@ export class Acts {
    * @param {string} robot @param {boolean} byHand */
   async drive(robot, byHand) {
     const given = await ask(
-      byHand ? `Drive ${robot} by hand?` : `Give ${robot} back?`,
+      byHand ? `Switch ${robot} to manual mode?` : `Switch ${robot} to automatic mode?`,
       [el('p', {}, byHand
-        ? 'It brakes, and then obeys its joystick or panel alone. Who drives it guards it: it stops for nobody.'
-        : 'It drives on by itself. Does it stand at a node, and is nobody in its way?')],
-      byHand ? 'Take it over' : 'Give it back', { isDanger: true });
+        ? 'The robot brakes, then obeys only its joystick or panel. It will not stop for people or obstacles: '
+          + 'the driver is responsible.'
+        : 'The robot will drive on its own. Check that it is at a node and that nobody is in its way.')],
+      byHand ? 'Switch to manual' : 'Switch to automatic', { isDanger: true });
     if (given) await this.act('', `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
   }
 
@@ -136,17 +137,18 @@ export class Acts {
       facts = error.problem;
     }
     const { nodes, heard_ago_s: ago, orders, last_place: last } = facts.facts;
-    const where = last && ` It was last at ${last.place ?? last.node}, x ${last.x_m.toFixed(1)} y ${
+    const where = last && ` Last position: ${last.place ?? last.node}, x ${last.x_m.toFixed(1)} y ${
       last.y_m.toFixed(1)} m.`;
     const given = await ask(`Clear ${robot}?`, [
-      el('p', {}, `Its nodes are given to others, who then drive there${nodes?.length ? `: ${nodes.join(', ')}` : ''}. `
-        + `${ago === null ? 'This gateway has not heard it' : `It was last heard ${Math.round(ago)} s ago`}`
-        + `${orders?.length ? `, and has ${orders.join(', ')}` : ''}.${where ?? ''}`),
-      el('label', {}, el('input', { type: 'checkbox', name: 'off', required: true }), ' It is switched off, or gone'),
+      el('p', {}, `Other robots will drive through its reserved nodes${nodes?.length ? `: ${nodes.join(', ')}` : ''}. `
+        + `${ago === null ? 'This gateway has no report from it' : `It last reported ${Math.round(ago)} s ago`}`
+        + `${orders?.length ? `. Orders: ${orders.join(', ')}` : ''}.${where ?? ''}`),
+      el('label', {}, el('input', { type: 'checkbox', name: 'off', required: true }),
+        ' The robot is switched off or removed'),
       el('label', {}, el('input', { type: 'checkbox', name: 'away', required: true }),
-        ' Its body is on no street, but for what I name here'),
-      field('Nodes or places where it still stands', { name: 'occupied', placeholder: 'none' })],
-    'Clear it', { isDanger: true });
+        ' It blocks no lane, except at the nodes listed below'),
+      field('Nodes or places that it still occupies', { name: 'occupied', placeholder: 'none' })],
+    'Clear robot', { isDanger: true });
     if (!given) return;
     const occupied = given.occupied.split(/[\s,;]+/).filter(Boolean);
     let confirmation = facts.confirmation;
@@ -162,45 +164,45 @@ export class Acts {
         confirmation = error.problem.confirmation;
       }
     }
-    await this.act(`${robot} is cleared`, path, { occupied, confirmation });
+    await this.act(`${robot} cleared`, path, { occupied, confirmation });
   }
 
   /** Say whether a pick or drop in doubt took place. @param {string} robot */
   async settle(robot) {
     const given = await ask(`Where is the load of ${robot}?`, [
-      el('p', {}, 'Nobody can tell whether its last pick or drop took place. Go and look.'),
-      el('label', {}, 'It did', el('select', { name: 'happened' },
-        el('option', { value: 'true' }, 'take place: the load is where the order wanted it'),
-        el('option', { value: 'false' }, 'not take place: the load is where it was before')))], 'Settle it');
+      el('p', {}, 'The result of its last pick or drop is unknown. Check on site.'),
+      el('label', {}, 'The pick or drop', el('select', { name: 'happened' },
+        el('option', { value: 'true' }, 'happened: the load is where the order wanted it'),
+        el('option', { value: 'false' }, 'did not happen: the load is where it was before')))], 'Confirm');
     if (given) {
-      await this.act('Settled', `/robots/${robot}/settle`, { happened: given.happened === 'true' });
+      await this.act('Result recorded', `/robots/${robot}/settle`, { happened: given.happened === 'true' });
     }
   }
 
   /** Say where a load stands that a robot had. @param {string} robot */
   async strand(robot) {
-    const given = await ask(`The load of ${robot} stands elsewhere?`, [
-      el('p', {}, 'Name the place where you put it; another robot fetches it from there.'),
-      field('Place', { name: 'place', required: true, list: 'known' })], 'Let it be fetched');
+    const given = await ask(`Load removed from ${robot}?`, [
+      el('p', {}, 'Enter the place where you put the load. Another robot will pick it up there.'),
+      field('Place', { name: 'place', required: true, list: 'known' })], 'Request pickup');
     if (given) await this.act('', `/robots/${robot}/strand`, { place: given.place });
   }
 
   /** @param {string} robot '' to be asked for its name, too */
   async enrol(robot) {
-    const given = await ask(`Let ${robot || 'a robot'} drive?`, [
-      el('p', {}, 'Name the node or place on which it stands now. From then on the fleet may move it.'),
+    const given = await ask(`Enroll ${robot || 'a robot'}?`, [
+      el('p', {}, 'Enter the node or place where the robot is now. The fleet may then move it.'),
       robot ? '' : field('Robot', { name: 'robot', required: true, list: 'known' }),
-      field('Place or node', { name: 'place', required: true, list: 'known' })], 'Enrol it', { isDanger: true });
+      field('Place or node', { name: 'place', required: true, list: 'known' })], 'Enroll', { isDanger: true });
     if (!given) return;
     const name = robot || given.robot;
-    await this.act(`${name} is enrolled`, `/robots/${name}/enrol`, { place: given.place });
+    await this.act(`${name} enrolled`, `/robots/${name}/enrol`, { place: given.place });
   }
 
   /** Let a robot bring a load of no order somewhere. @param {string} robot */
   async unload(robot) {
-    const given = await ask(`Where shall ${robot} bring its load?`, [
-      el('p', {}, 'It carries a load that belongs to no order, and gets none before that is gone.'),
-      field('Place', { name: 'place', required: true, list: 'known' })], 'Bring it there');
+    const given = await ask(`Where should ${robot} unload?`, [
+      el('p', {}, 'Its load belongs to no order. The robot gets no orders until it is unloaded.'),
+      field('Place', { name: 'place', required: true, list: 'known' })], 'Unload');
     if (given) await this.act('', `/robots/${robot}/unload`, { place: given.place });
   }
 
@@ -211,10 +213,10 @@ export class Acts {
 
   /** Open ways that people have blocked. @param {import('./floor.js').Block[]} blocks */
   async open(blocks) {
-    const given = await ask('What is free again?', [
-      el('p', {}, 'Robots drive there at once. Has somebody looked?'),
+    const given = await ask('Select what to unblock', [
+      el('p', {}, 'Robots will drive there immediately. Check that the area is clear.'),
       ...blocks.map((block, number) => el('label', {}, el('input', {
-        type: 'checkbox', name: String(number), checked: blocks.length === 1 }), ` ${block.words}`))], 'Open it');
+        type: 'checkbox', name: String(number), checked: blocks.length === 1 }), ` ${block.words}`))], 'Unblock');
     const free = blocks.filter((_, number) => given?.[number]);
     if (free.length) {
       await this.act('', '/ways/unblock', {
@@ -226,19 +228,20 @@ export class Acts {
   async cancel(id, kind = 'orders') {
     const given = await ask(
       `Cancel ${id}?`, [el('p', {}, kind === 'groups'
-        ? 'All of its orders that have not ended are cancelled. Loads that were picked already are set down again.'
-        : 'A load that was picked already is set down again.')],
-      kind === 'groups' ? 'Cancel all of them' : 'Cancel the order', { isDanger: true });
+        ? 'All open orders of this group are cancelled. Loads already picked up are set down.'
+        : 'A load already picked up is set down.')],
+      kind === 'groups' ? 'Cancel all orders' : 'Cancel the order', { isDanger: true });
     if (given) await this.act('', `/${kind}/${encodeURIComponent(id)}`, undefined, 'DELETE');
   }
 
   /** @param {string} id @param {number} priority @param {'orders' | 'groups'} [kind] */
   async prioritise(id, priority, kind = 'orders') {
-    const given = await ask(`How urgent is ${id}?`, [
+    const given = await ask(`Change the priority of ${id}`, [
       field('Priority, 0 to 255: higher goes first', {
-        name: 'priority', type: 'number', min: 0, max: 255, value: priority, required: true })], 'Change it');
+        name: 'priority', type: 'number', min: 0, max: 255, value: priority, required: true })], 'Apply');
     if (given) {
-      await this.act('Changed', `/${kind}/${encodeURIComponent(id)}`, { priority: Number(given.priority) }, 'PATCH');
+      await this.act('Priority changed', `/${kind}/${encodeURIComponent(id)}`,
+        { priority: Number(given.priority) }, 'PATCH');
     }
   }
 }

@@ -55,27 +55,27 @@ export function robotCard(desk, robot, why) {
     head(desk, name), ...reason(desk, why, `${doingOf(robot)}${since}`),
     facts([
       ['Order', orderLink(desk, told.order_id)],
-      ['Goes to', told.goal === null ? null : floor.nameOf(told.goal)],
+      ['Destination', told.goal === null ? null : floor.nameOf(told.goal)],
       ['Load', told.carrying ? 'on board' : 'none'],
-      ['Battery', told.battery === null ? 'not told' : `${Math.round(100 * told.battery)} %`],
+      ['Battery', told.battery === null ? 'unknown' : `${Math.round(100 * told.battery)} %`],
       ['Speed', `${Math.abs(robot.speed).toFixed(1)} m/s`],
       ['Near', near < 0 ? null : floor.nameOf(near)],
-      ['At', `${robot.nowX.toFixed(1)}, ${robot.nowY.toFixed(1)} m`],
-      ['Says', told.errors.join('; ')]]),
+      ['Position', `${robot.nowX.toFixed(1)}, ${robot.nowY.toFixed(1)} m`],
+      ['Errors', told.errors.join('; ')]]),
     acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
-      button('Send it …', () => desk.pointer.aim(`Click where ${name} shall go`, (place) => acts.order(
+      button('Send to …', () => desk.pointer.aim(`Click the destination of ${name}`, (place) => acts.order(
         { kind: 'go', drop: place, robot: name, priority: 200 }))),
-      isPaused ? button('Go on', post('resume')) : button('Pause', post('pause')),
-      isDrained ? button('Give orders again', post('undrain')) : button('No new orders', post('drain')),
-      told.mode === 'manual' ? button('Give it back', () => acts.drive(name, false))
-        : button('Drive it by hand …', () => acts.drive(name, true)),
+      isPaused ? button('Resume', post('resume')) : button('Pause', post('pause')),
+      isDrained ? button('Undrain', post('undrain')) : button('Drain', post('drain'), { title: 'No new orders' }),
+      told.mode === 'manual' ? button('Automatic mode …', () => acts.drive(name, false))
+        : button('Manual mode …', () => acts.drive(name, true)),
       button('Charge', () => acts.order({ kind: 'charge', robot: name })),
       // Also while it is stopped: a stop of its own keeps it stopped when the fleet is released.
-      button('Stop it', () => acts.stop(name), { className: 'danger' }),
-      told.emergency_stop && acts.may('admin') && button('Release its stop …', () => acts.release(name)),
-      alarm && told.carrying && button('Its load stands elsewhere …', () => acts.strand(name)),
-      !told.is_heard && acts.may('admin') && button('Clear it …', () => acts.clear(name))),
+      button('Stop robot', () => acts.stop(name), { className: 'danger' }),
+      told.emergency_stop && acts.may('admin') && button('Release robot stop …', () => acts.release(name)),
+      alarm && told.carrying && button('Load removed …', () => acts.strand(name)),
+      !told.is_heard && acts.may('admin') && button('Clear …', () => acts.clear(name))),
   ];
 }
 
@@ -83,7 +83,7 @@ export function robotCard(desk, robot, why) {
 export function orderCard(desk, id, page, why) {
   const { acts, floor } = desk;
   const status = desk.orders.live.get(id) ?? page?.status;
-  if (!status) return [head(desk, id), el('p', { className: 'why' }, 'Looking …')];
+  if (!status) return [head(desk, id), el('p', { className: 'why' }, 'Loading …')];
   const order = page?.order;
   const isOpen = !ENDED.has(status.state);
   const place = (/** @type {string | undefined} */ name) => (name && floor.places.has(name)
@@ -99,13 +99,13 @@ export function orderCard(desk, id, page, why) {
       ['Due', status.deadline
         && new Date(status.deadline).toLocaleTimeString() + (status.missed_deadline ? ', late' : '')],
       ['Group', order?.group && button(order.group, () => desk.choose({ group: order.group }), { className: 'link' })],
-      ['Handed in by', order?.client]]),
-    page?.history?.length > 0 && el('details', {}, el('summary', {}, 'What happened'), el(
+      ['Submitted by', order?.client]]),
+    page?.history?.length > 0 && el('details', {}, el('summary', {}, 'History'), el(
       'ol', {}, ...page.history.map((/** @type {any} */ one) => el(
         'li', {}, `${one.time ? `${new Date(one.time).toLocaleTimeString()} ` : ''}${one.text || one.state}`)))),
     isOpen && acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
-      button('How urgent …', () => acts.prioritise(id, status.priority)),
+      button('Priority …', () => acts.prioritise(id, status.priority)),
       button('Cancel …', () => acts.cancel(id))),
   ];
 }
@@ -114,16 +114,16 @@ export function orderCard(desk, id, page, why) {
  * @param {Desk} desk @param {string} name @param {any} page of GET /groups/{group} */
 export function groupCard(desk, name, page) {
   const { acts } = desk;
-  if (!page) return [head(desk, name), el('p', { className: 'why' }, 'Looking …')];
+  if (!page) return [head(desk, name), el('p', { className: 'why' }, 'Loading …')];
   return [
     head(desk, name),
     el('p', { className: 'why' }, page.live
-      ? `${page.live} of its orders have not ended.` : 'All of its orders have ended.'),
+      ? `Open orders: ${page.live}` : 'All orders have ended.'),
     facts(Object.entries(page.orders).filter(([, count]) => count).map(
       ([state, count]) => [state.replace('_', ' '), String(count)])),
     page.live > 0 && acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
-      button('How urgent …', () => acts.prioritise(name, 100, 'groups')),
+      button('Priority …', () => acts.prioritise(name, 100, 'groups')),
       button('Cancel all …', () => acts.cancel(name, 'groups'))),
   ];
 }
@@ -141,22 +141,22 @@ export function placeCard(desk, name) {
   return [
     head(desk, name),
     facts([
-      ['Kind', place?.kind ?? 'point of a street'], ['Robot here', at?.name], ['Blocked', isBlocked ? 'yes' : null],
-      ['In', parts.join(', ')]]),
+      ['Kind', place?.kind ?? 'node'], ['Robot here', at?.name], ['Blocked', isBlocked ? 'yes' : null],
+      ['Area', parts.join(', ')]]),
     parts.length > 0 && button(`Show ${parts[0]}`, () => desk.choose({ area: parts[0] })),
     acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
-      takes && button('Take the load to …', () => desk.pointer.aim(
-        `Click where the load of ${name} shall go`,
+      takes && button('Move load to …', () => desk.pointer.aim(
+        `Click the destination of the load at ${name}`,
         (to) => acts.order({ kind: 'move', pick: name, drop: to, priority: 200 }))),
       takes && button('Bring a load here …', () => desk.pointer.aim(
-        `Click which load shall come to ${name}`,
+        `Click the load to bring to ${name}`,
         (from) => acts.order({ kind: 'move', pick: from, drop: name, priority: 200 }))),
       place && button('Send a robot here', () => acts.order({ kind: 'go', drop: name, priority: 200 })),
-      isBlocked ? button('Open it', () => acts.act('', '/ways/unblock', { nodes: [nodeName] }))
-        : button('Block it', () => acts.act('', '/ways/block', { nodes: [nodeName] })),
-      place?.kind === 'storage' && button('A load stands here', () => acts.slot(name, true)),
-      place?.kind === 'storage' && button('It is empty', () => acts.slot(name, false))),
+      isBlocked ? button('Unblock', () => acts.act('', '/ways/unblock', { nodes: [nodeName] }))
+        : button('Block node', () => acts.act('', '/ways/block', { nodes: [nodeName] })),
+      place?.kind === 'storage' && button('Mark occupied', () => acts.slot(name, true)),
+      place?.kind === 'storage' && button('Mark empty', () => acts.slot(name, false))),
   ];
 }
 
@@ -172,11 +172,11 @@ export function areaCard(desk, name) {
   const inside = desk.fleet.robots.filter((robot) => !area || area.nodes.includes(robot.facts.held[0]));
   return [
     head(desk, area ? name : 'The fleet'),
-    el('p', { className: 'why' }, isPaused ? `People have paused ${words}: robots keep their orders and rest.`
-      : 'Nobody has paused it.', isClosed && ' People have closed it: who is in it drives out, and nobody comes in.'),
-    facts([['Robots', inside.length], ['At most', area?.robots_max || null]]),
+    el('p', { className: 'why' }, isPaused ? `An operator paused ${words}: robots keep their orders and wait.`
+      : 'Not paused.', isClosed && ' Closed by an operator: robots can leave but not enter.'),
+    facts([['Robots', inside.length], ['Robot limit', area?.robots_max || null]]),
     acts.may('operator') && !desk.past.isPast && el('div', { className: 'acts' }, button(
-      isPaused ? `Let ${words} go on` : `Pause ${words}`,
+      isPaused ? `Resume ${words}` : `Pause ${words}`,
       () => acts.act('', `${path}/${isPaused ? 'resume' : 'pause'}`), { className: 'main' }),
     area && button(`${isClosed ? 'Open' : 'Close'} ${paused(desk, name)[0]}`,
       () => acts.act('', '/acts', { verb: isClosed ? 'open' : 'close', area: name }))),

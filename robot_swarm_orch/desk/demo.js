@@ -20,8 +20,8 @@ export function offerFaults(acts) {
   const buttons = el('div', { className: 'acts' });
   const isWide = matchMedia('(min-width: 46rem)').matches;
   const section = el(
-    'details', { id: 'faults', open: isWide, hidden: true }, el('summary', {}, 'Harm this fleet'), buttons,
-    el('p', {}, 'Networks are cut by ', el('code', {}, 'swarm chaos --scenario partition'), ': here all share one.'));
+    'details', { id: 'faults', open: isWide, hidden: true }, el('summary', {}, 'Inject a fault'), buttons,
+    el('p', {}, 'For a network partition, run ', el('code', {}, 'swarm chaos --scenario partition'), '.'));
   byId('panel', HTMLElement).append(section);
   let shown = '';
   const look = async () => {

@@ -374,7 +374,7 @@ export class Desk {
     const told = await this.link.get(`/heat?minutes=${minutes}`).catch(() => null);
     if (!told || !this.heat) return;
     byId('covers', HTMLOutputElement).value = told.covers_s < 59 * minutes
-      ? `Where robots waited in the ${lasting(told.covers_s)} that this gateway recorded` : 'Where robots waited';
+      ? `Where robots waited (${lasting(told.covers_s)} recorded)` : 'Where robots waited';
     const most = Math.max(60, ...told.nodes.map((/** @type {any} */ one) => one.waited_s));
     this.heat.fill(0);
     for (const { node, waited_s: waited } of told.nodes) this.heat[node] = Math.sqrt(waited / most);

@@ -29,9 +29,9 @@ export async function insist(link, path) {
 
 /** @param {Link} link @param {string} wrong what was wrong with the token before */
 export async function signIn(link, wrong) {
-  const given = await ask('Who are you?', [
-    el('p', {}, 'This fleet wants a token. Whoever runs it issues one with ', el('code', {}, 'swarm token issue'), '.'),
+  const given = await ask('Sign in', [
+    el('p', {}, 'Enter your token. An administrator can create one with ', el('code', {}, 'swarm token issue'), '.'),
     wrong ? el('p', { className: 'wrong' }, wrong) : '',
-    field('Token', { name: 'token', type: 'password', required: true, autocomplete: 'off' })], 'Go on');
+    field('Token', { name: 'token', type: 'password', required: true, autocomplete: 'off' })], 'Sign in');
   link.trust(given?.token ?? '');
 }

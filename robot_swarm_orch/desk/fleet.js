@@ -149,18 +149,18 @@ function wrap(angle) {
 // What people must see: [words, how severe (2: at once)]. What belongs to driving is no alarm.
 /** @type {Record<string, [string, 1 | 2]>} */
 const ALARMS = {
-  emergency: ['Emergency stop', 2], pose: ['Unsure where it is', 2],
-  in_doubt: ['In doubt: was it loaded?', 2], fenced: ['Cut off: it must join again', 2],
-  lease: ['No leader heard', 1], stale_odom: ['No odometry', 1], stale_scan: ['No laser', 1],
+  emergency: ['Emergency stop', 2], pose: ['Position uncertain', 2],
+  in_doubt: ['Load in doubt', 2], fenced: ['Fenced: must rejoin', 2],
+  lease: ['No lease from a leader', 1], stale_odom: ['No odometry', 1], stale_scan: ['No lidar', 1],
   stale_camera: ['No camera', 1], inactive: ['Not active', 1],
 };
 
 /** What is wrong with a robot, null when all is well.
  * @param {Robot} robot @returns {{words: string, severity: 1 | 2} | null} */
 export function alarmOf({ facts }) {
-  if (!facts.is_heard) return { words: 'Not heard', severity: 2 };
+  if (!facts.is_heard) return { words: 'Offline', severity: 2 };
   if (facts.emergency_stop) return { words: 'Emergency stop', severity: 2 };
-  if (facts.mode === 'lost') return { words: 'Lost: it does not know its place', severity: 2 };
+  if (facts.mode === 'lost') return { words: 'Lost: position unknown', severity: 2 };
   const known = ALARMS[facts.limited_by];
   return known ? { words: known[0], severity: known[1] } : null;
 }
@@ -170,13 +170,13 @@ export function doingOf(robot) {
   const { facts } = robot;
   const alarm = alarmOf(robot);
   if (alarm) return alarm.words;
-  if (facts.mode === 'manual') return 'Driven by hand';
+  if (facts.mode === 'manual') return 'Manual mode';
   if (facts.mode === 'joining') return 'Joining';
   if (facts.limited_by === 'payload') return facts.carrying ? 'Setting down' : 'Picking up';
   if (Math.abs(robot.speed) > 0.02) return facts.carrying ? 'Driving, loaded' : 'Driving';
   if (facts.goal === null && !facts.order_id) return 'Idle';
-  if (facts.limited_by === 'authority') return 'Waits for others';
-  if (facts.limited_by === 'scan') return 'Something is in its way';
-  if (facts.limited_by === 'peer') return 'A neighbour is near';
-  return 'Under way';
+  if (facts.limited_by === 'authority') return 'Waiting for traffic';
+  if (facts.limited_by === 'scan') return 'Obstacle ahead';
+  if (facts.limited_by === 'peer') return 'Another robot is close';
+  return 'En route';
 }

@@ -110,7 +110,7 @@ export class Floor {
       const more = stretch.length - 1;
       found.push({
         nodes: stretch.map((node) => this.plan.node_names[node]), streets: [],
-        words: this.nameOf(first) + (more ? ` and ${more} more point${more > 1 ? 's' : ''} beside it` : '') });
+        words: this.nameOf(first) + (more ? ` and ${more} adjacent node${more > 1 ? 's' : ''}` : '') });
     }
     let single = streets;
     for (const area of [...this.areas.values()].sort((one, two) => two.nodes.length - one.nodes.length)) {
@@ -119,7 +119,7 @@ export class Floor {
       single = single.filter((street) => !ways.includes(street));
     }
     return [...found, ...single.map((/** @type {[string, string]} */ street) => ({
-      nodes: [], streets: [street], words: `the street from ${street.join(' to ')}` }))];
+      nodes: [], streets: [street], words: `the lane from ${street.join(' to ')}` }))];
   }
 
   /** The place, or else the node, nearest to a point, within a reach.

@@ -20,18 +20,18 @@ export function isStopped({ present }) {
 
 /** @param {Desk} desk @param {number} now [s, page's clock] @returns {['good' | 'warn' | 'bad', string]} */
 function leading({ link, simulation, view, viewAt }, now) {
-  if (!link.isOpen) return ['bad', 'gateway lost, trying again …'];
-  if (!view && simulation.state?.paused) return ['warn', 'leader unknown during the pause'];
-  if (!view) return ['warn', 'no leader heard yet'];
+  if (!link.isOpen) return ['bad', 'gateway offline, reconnecting …'];
+  if (!view && simulation.state?.paused) return ['warn', 'leader unknown while paused'];
+  if (!view) return ['warn', 'waiting for a leader'];
   if (simulation.timeoutClock(now) - viewAt > LEADER_SILENT_S) {
-    return ['warn', 'no leader: robots stand until there is one'];
+    return ['warn', 'no leader: robots wait for an election'];
   }
   if (view.alarm) {
     if (view.alarm.endsWith('the site defines no escape routes')) return ['bad', `ALARM: ${view.alarm}`];
     const inside = view.in_escape_routes.length;
     return ['bad', `ALARM: ${view.alarm}; ${inside ? `${inside} still in escape routes` : 'escape routes are clear'}`];
   }
-  return ['good', `${view.leader} leads`];
+  return ['good', `leader: ${view.leader}`];
 }
 
 /** @param {Desk} desk @returns {[number | string, string][]} */
@@ -41,9 +41,9 @@ function counted({ orders, present, view }) {
   const rate = orders.perHour;
   /** @type {[number | string, string][]} */
   const counts = [
-    [`${moving} / ${present.robots.length}`, 'moving'], [view?.orders_open ?? '–', 'under way'],
+    [`${moving} / ${present.robots.length}`, 'moving'], [view?.orders_open ?? '–', 'in progress'],
     [view?.orders_waiting ?? '–', 'waiting'], [view?.orders_done ?? '–', 'done']];
-  if (rate) counts.push([rate, 'an hour']);
+  if (rate) counts.push([rate, 'per hour']);
   if (alarms) counts.push([alarms, alarms > 1 ? 'alarms' : 'alarm']);
   return counts;
 }

@@ -97,8 +97,8 @@ export class Link extends EventTarget {
       });
     } catch {
       throw new Refused({
-        type: '#unreachable', title: 'No answer', status: 0,
-        detail: 'The gateway does not answer. If you acted, look whether it was done.',
+        type: '#unreachable', title: 'No response', status: 0,
+        detail: 'The gateway is not responding. If you sent a command, check whether it took effect.',
       });
     }
     if (!response.ok) throw new Refused(await response.json());

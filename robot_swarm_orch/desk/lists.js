@@ -21,7 +21,7 @@ function table(titles, rows, caption, none) {
     el('table', {}, el('caption', { className: 'unseen' }, caption),
       el('thead', {}, el('tr', {}, ...titles.map((title) => el('th', { scope: 'col' }, title)))),
       el('tbody', {}, ...rows.slice(0, ROWS_MAX))),
-    more > 0 && el('p', {}, `and ${more} more: search for them`)];
+    more > 0 && el('p', {}, `${more} more: use the search`)];
 }
 
 /** @param {Desk} desk @param {string} name @param {() => void} act */
@@ -54,27 +54,27 @@ export const LISTS = {
     const isRobot = (/** @type {string} */ name) => desk.fleet.byName.has(name);
     const held = [
       ...paused.map((name) => ({ name, words: 'paused' })),
-      ...drained.map((name) => ({ name, words: 'gets no new orders' })),
+      ...drained.map((name) => ({ name, words: 'drained: no new orders' })),
     ].map(({ name, words }) => el(
       'tr', {}, link(desk, name === '*' ? 'The fleet' : name, () => desk.choose(
         isRobot(name) ? { robot: name } : { area: name })), el('td', {}, words)));
     const queue = bound && waiting >= bound ? [el('tr', { 'data-alarm': 2 }, link(desk, 'Orders', () => {
       desk.tab = 'orders';
       desk.refresh();
-    }), el('td', {}, `The queue is full: ${waiting} wait, and no more are taken`))] : [];
-    return table(['What', 'Needs attention because'], [...queue, ...rows, ...late, ...held, ...closed, ...blocked],
-      'What needs attention', 'All is well: no robot, order or way needs you.');
+    }), el('td', {}, `Queue full: ${waiting} waiting, new orders are rejected`))] : [];
+    return table(['Item', 'Problem'], [...queue, ...rows, ...late, ...held, ...closed, ...blocked],
+      'Items that need attention', 'Nothing needs attention.');
   },
 
   robots(desk) {
     const robots = [...desk.fleet.robots].sort(
       (one, two) => one.name.localeCompare(two.name, undefined, { numeric: true }));
-    return table(['Robot', 'Does', 'Battery'], robots.map((robot) => el(
+    return table(['Robot', 'Status', 'Battery'], robots.map((robot) => el(
       'tr', { 'data-alarm': alarmOf(robot)?.severity },
       link(desk, robot.name, () => desk.choose({ robot: robot.name })),
       el('td', {}, doingOf(robot)),
       el('td', {}, robot.facts.battery === null ? '' : `${Math.round(100 * robot.facts.battery)} %`))),
-    'All robots', 'No robot is known yet.');
+    'All robots', 'No robots yet.');
   },
 
   orders(desk) {
@@ -84,7 +84,7 @@ export const LISTS = {
       'tr', { 'data-alarm': order.missed_deadline ? 1 : undefined },
       link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
       el('td', {}, order.state.replace('_', ' ')), el('td', {}, order.robot ?? ''))),
-    'Orders that live, then those that ended last', 'No order lives. Click a place on the map to make one.');
+    'Open orders, then recently ended orders', 'No open orders. Click a place on the map to create one.');
   },
 
   places(desk) {

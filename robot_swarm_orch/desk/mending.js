@@ -30,19 +30,19 @@ function resuming(desk, robot) {
     (name) => !robot || name === robot || name === '*' || !(name in (desk.view?.robots ?? {})));
   return names.map((name) => {
     const [words, path] = paused(desk, name);
-    return ['operator', `Let ${words} go on`, () => desk.acts.act('', `${path}/resume`)];
+    return ['operator', `Resume ${words}`, () => desk.acts.act('', `${path}/resume`)];
   });
 }
 
 /** @param {Desk} desk @param {string} robot @returns {Remedy} */
 function undraining({ acts }, robot) {
-  return ['operator', `Give ${robot} orders again`, () => acts.act('', `/robots/${robot}/undrain`)];
+  return ['operator', `Undrain ${robot}`, () => acts.act('', `/robots/${robot}/undrain`)];
 }
 
 /** @param {Desk} desk @returns {Remedy[]} */
 function opening({ acts, floor, view }) {
   const blocks = view ? floor.blocks(view.blocked_nodes, view.blocked_streets) : [];
-  return blocks.length ? [['operator', 'Open what is blocked …', () => acts.open(blocks)]] : [];
+  return blocks.length ? [['operator', 'Unblock …', () => acts.open(blocks)]] : [];
 }
 
 /** @type {Record<string, (desk: Desk, cause: Cause) => Remedy[]>} */
@@ -51,9 +51,9 @@ const REMEDIES = {
     fleet.byName.has(who) && !fleet.robots.every((robot) => robot.facts.emergency_stop) ? who : undefined)]],
   paused: (desk, { who }) => resuming(desk, who),
   newcomer: ({ acts }, { who }) => [
-    ['operator', `Let ${who} drive`, () => acts.act('', `/robots/${who}/resume`)]],
+    ['operator', `Resume ${who}`, () => acts.act('', `/robots/${who}/resume`)]],
   drained: (desk, { who }) => [undraining(desk, who)],
-  manual: ({ acts }, { who }) => [['operator', `Give ${who} back …`, () => acts.drive(who, false)]],
+  manual: ({ acts }, { who }) => [['operator', 'Automatic mode …', () => acts.drive(who, false)]],
   way_blocked: opening,
   no_way: opening,
   no_place(desk, { node }) {
@@ -62,23 +62,23 @@ const REMEDIES = {
     const isBlocked = view?.blocked_nodes.includes(floor.plan.node_names[node])
       || floor.isClosed(node, view?.blocked_streets ?? []);
     return place?.kind !== 'storage' || isBlocked ? opening(desk) : [
-      ['operator', `${place.place} is empty`, () => acts.slot(place.place, false)]];
+      ['operator', `Mark ${place.place} empty`, () => acts.slot(place.place, false)]];
   },
   no_robot: (desk) => [
     ...resuming(desk), ...(desk.view?.drained ?? []).map((name) => undraining(desk, name)), ...opening(desk),
   ].slice(0, HELD_BACK_MAX),
   battery: (desk, { who }) => [...opening(desk), [
-    'operator', `Let ${who} charge`, () => desk.acts.order({ kind: 'charge', robot: who, priority: 255 })]],
+    'operator', `Charge ${who}`, () => desk.acts.order({ kind: 'charge', robot: who, priority: 255 })]],
   in_doubt: ({ acts, fleet }, { who, holder }) => {
     const robot = fleet.byName.has(who) ? who : holder;
-    return robot ? [['operator', 'Say where the load is …', () => acts.settle(robot)]] : [];
+    return robot ? [['operator', 'Confirm load location …', () => acts.settle(robot)]] : [];
   },
   stray_load: ({ acts }, { who }) => [
-    ['operator', 'Let it bring its load away …', () => acts.unload(who)]],
+    ['operator', 'Unload …', () => acts.unload(who)]],
   silent: ({ acts }, { who }) => [['admin', `Clear ${who} …`, () => acts.clear(who)]],
-  node_blocked: ({ acts }) => [['admin', 'Enrol what stands there …', () => acts.enrol('')]],
-  unenrolled: ({ acts }, { who }) => [['admin', `Enrol ${who} …`, () => acts.enrol(who)]],
-  fenced: ({ acts }, { who }) => [['admin', `Enrol ${who} …`, () => acts.enrol(who)]],
+  node_blocked: ({ acts }) => [['admin', 'Enroll the robot there …', () => acts.enrol('')]],
+  unenrolled: ({ acts }, { who }) => [['admin', `Enroll ${who} …`, () => acts.enrol(who)]],
+  fenced: ({ acts }, { who }) => [['admin', `Enroll ${who} …`, () => acts.enrol(who)]],
 };
 
 /** The buttons that mend some causes, of those that the viewer's role allows.

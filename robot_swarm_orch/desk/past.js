@@ -150,7 +150,7 @@ export class Past extends EventTarget {
     const back = Math.round(this.present - this.time);
     const ago = `${Math.floor(back / 60)}:${String(back % 60).padStart(2, '0')} ago`;
     const at = new Date(1000 * this.time);
-    const text = this.isTold ? `${at.toLocaleString()}, by the event log: where robots were told to be`
+    const text = this.isTold ? `${at.toLocaleString()}: last positions in the event log`
       : this.isPast ? `${at.toLocaleTimeString()} (${ago})` : 'now';
     if (this.word.value !== text) this.word.value = text;
     this.liveButton.setAttribute('aria-pressed', String(!this.isPast));

@@ -31,7 +31,7 @@ export class Pointer {
   draw() {
     this.leave();
     this.draft = [];
-    this.begin('draw', 'Click where the block begins');
+    this.begin('draw', 'Click the first node to block');
   }
 
   /** @param {string} mode @param {string} words */
@@ -66,7 +66,7 @@ export class Pointer {
   named(said) {
     const { floor } = this.desk;
     const node = floor.find(meant(said, [...floor.places.keys(), ...floor.nodeOf.keys()]) ?? '');
-    if (node < 0 || (this.aimed && !floor.placeAt.has(node))) note(`No place is called ${said}`, true);
+    if (node < 0 || (this.aimed && !floor.placeAt.has(node))) note(`Unknown place: ${said}`, true);
     else this.take(node);
   }
 
@@ -81,15 +81,15 @@ export class Pointer {
     const known = new Set(this.draft);
     this.draft.push(...[...way, node].filter((one) => !known.has(one) && known.add(one)));
     const count = this.draft.length;
-    this.hint(`${count} point${count > 1 ? 's' : ''} of streets: click on along the aisle`,
-      button('Block them', () => this.block()));
+    this.hint(`${count} node${count > 1 ? 's' : ''} selected: click to extend`,
+      button('Block selected', () => this.block()));
   }
 
   async block() {
     const { acts, floor } = this.desk;
     const nodes = (this.draft ?? []).map((node) => floor.plan.node_names[node]);
     this.leave();
-    if (nodes.length) await acts.act(`${nodes.length} points of streets are blocked`, '/ways/block', { nodes });
+    if (nodes.length) await acts.act(`Nodes blocked: ${nodes.length}`, '/ways/block', { nodes });
   }
 
   /** Let clicks choose again; false if they did already. */
@@ -108,7 +108,7 @@ export class Pointer {
     const active = document.activeElement;
     const isTyped = line.hidden ? active?.matches('button:focus-visible') : line.contains(active);
     const input = el('input', {
-      'aria-label': `${words}, or name it`, placeholder: 'or name it', list: 'known', autocomplete: 'off' });
+      'aria-label': `${words}, or type a name`, placeholder: 'or type a name', list: 'known', autocomplete: 'off' });
     line.hidden = !words;
     line.onsubmit = (event) => {
       event.preventDefault();

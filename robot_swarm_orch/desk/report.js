@@ -27,15 +27,15 @@ const the = (name) => (figures) => figures[name] ?? 0;
 
 /** @type {Part[]} */
 const ORDERS = [
-  { word: 'done in time', colour: 'var(--accent)', of: (one) => the('done')(one) - the('late')(one) },
+  { word: 'done on time', colour: 'var(--accent)', of: (one) => the('done')(one) - the('late')(one) },
   { word: 'late', colour: 'var(--warn)', of: the('late') },
   { word: 'failed', colour: 'var(--bad)', of: the('failed') },
 ];
 /** @type {Part[]} */
 const TIME = [
-  { word: 'at work', colour: 'var(--accent)', of: the('working') },
+  { word: 'working', colour: 'var(--accent)', of: the('working') },
   { word: 'charging', colour: 'var(--good)', of: the('charging') },
-  { word: 'held back or driven by people', colour: 'var(--warn)',
+  { word: 'paused or manual', colour: 'var(--warn)',
     of: (one) => the('paused')(one) + the('manual')(one) },
   { word: 'lost to faults', colour: 'var(--bad)', of: the('lost') },
 ];
@@ -58,6 +58,11 @@ const OF_ORDERS = [['Done', 'done', count], ['Late', 'late', count], ['Failed', 
 const OF_ROBOTS = [['Done', 'done', count], ['At work', 'working', share], ['Charging', 'charging', share],
   ['Drove', 'driven_km', way], ['Held back', 'paused', share], ['Lost', 'lost', share],
   ['Fell silent', 'silences', count]];
+/** Column headings on screen, by figure. The CSV file keeps the titles above: programs read them.
+ * @type {Record<string, string>} */
+const HEADINGS = {
+  waiting_s: 'Waiting', driving_s: 'Driving', handling_s: 'Handling', working: 'Working', driven_km: 'Distance',
+  paused: 'Paused', lost: 'Lost to faults', silences: 'Timeouts' };
 
 /** Midnight, some days ago. @param {Date} now @param {number} days */
 function midnight(now, days) {
@@ -93,11 +98,11 @@ function plot(title, parts, bars, full, written, called) {
     el('figcaption', {}, el('b', {}, title), ...used.map((part) => el(
       'span', {}, el('i', { style: `background: ${part.colour}` }), part.word))),
     el('div', { className: `bars${bars.length > 40 ? ' dense' : ''}`, role: 'img',
-      'aria-label': `${title}; the table by time has the figures` },
+      'aria-label': `${title}; the table by time lists the values` },
       el('small', {}, written(full)),
       ...bars.map(({ figures, ...span }) => el(
         'span', { title: `${called({ figures, ...span })}: ${figures ? used.map(
-          (part) => `${written(part.of(figures))} ${part.word}`).join(', ') : 'nothing is known'}` },
+          (part) => `${written(part.of(figures))} ${part.word}`).join(', ') : 'no data'}` },
         ...used.map((part) => figures && el('i', {
           style: `background: ${part.colour}; height: ${(100 * part.of(figures) / full).toFixed(2)}%` })).reverse()))),
     el('p', {}, el('span', {}, ends[0]), el('span', {}, ends[1])));
@@ -185,22 +190,23 @@ export class Report {
       row.name === null ? called({ from: new Date(row.since) }) : row.name || 'from storage to storage',
       ...columns.map(([, name, written]) => written(row.figures[name]))]);
     this.rows = [[title, ...columns.map(([word]) => word)], ...rows];
+    const headings = [title, ...columns.map(([word, name]) => HEADINGS[name] ?? word)];
     const tiles = [
       [count(figures.done), figures.done === 1 ? 'order done' : 'orders done'],
       [count(figures.late), `late${figures.late ? `, by ${time(figures.late_by_s)}` : ''}`],
-      [time(figures.waiting_s), 'waited for a robot'], [share(figures.working), 'of their time robots worked'],
+      [time(figures.waiting_s), 'wait for a robot'], [share(figures.working), 'robot utilization'],
       [share(figures.lost), 'lost to faults']];
     refill(this.content, [
       el('ul', {}, ...tiles.map(([value, words]) => el('li', {}, el('b', {}, value), ` ${words}`))),
-      plot(`Orders ended in each ${period}`, ORDERS, bars, most, count, called),
-      plot('What robots did, when they were not idle', TIME, bars, 1, share, called),
+      plot(`Orders ended per ${period}`, ORDERS, bars, most, count, called),
+      plot('Robot time, excluding idle', TIME, bars, 1, share, called),
       el('div', { className: 'wide' }, el(
-        'table', {}, el('caption', { className: 'unseen' }, `What the fleet did, by ${title}`),
-        el('thead', {}, el('tr', {}, ...this.rows[0].map((word) => el('th', { scope: 'col' }, word)))),
+        'table', {}, el('caption', { className: 'unseen' }, `Fleet report by ${title}`),
+        el('thead', {}, el('tr', {}, ...headings.map((word) => el('th', { scope: 'col' }, word)))),
         el('tbody', {}, ...rows.map(([name, ...cells]) => el(
           'tr', {}, el('th', { scope: 'row' }, name), ...cells.map((text) => el('td', {}, text))))))),
-      el('p', {}, `Times of ${whole.zone}. Counted up to ${new Date(whole.newest).toLocaleTimeString()}.`
-        + `${figures.missing_s ? ` Nothing is known of ${time(figures.missing_s)}.` : ''}`)]);
+      el('p', {}, `Time zone: ${whole.zone}. Data up to ${new Date(whole.newest).toLocaleTimeString()}.`
+        + `${figures.missing_s ? ` No data for ${time(figures.missing_s)}.` : ''}`)]);
   }
 
   /** Hand the table out as a file for spreadsheets. */

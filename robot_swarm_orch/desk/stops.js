@@ -20,7 +20,7 @@ export function byScope(stops, robot) {
 
 /** @param {Stop} stop */
 export function describe({ scope, robots, source, reason, time }) {
-  return `${scope === 'fleet' ? 'all robots' : robots.join(', ')}: stopped by ${source || 'somebody'}`
+  return `${scope === 'fleet' ? 'all robots' : robots.join(', ')}: stopped by ${source || 'an unknown source'}`
     + `${time ? ` at ${new Date(time).toLocaleTimeString()}` : ''}${reason ? ` (${reason})` : ''}`;
 }
 
@@ -29,6 +29,7 @@ export function releaseQuestion(ending, remaining) {
   const list = (/** @type {string} */ title, /** @type {Stop[]} */ stops) => (stops.length
     ? [el('p', {}, title), el('ul', {}, ...stops.map((stop) => el('li', {}, describe(stop))))] : []);
   return [
-    ...list('This ends:', ending), ...list('These stay in force:', remaining),
-    el('p', {}, 'Robots without another stop move at once. Is nobody in their way, and is the cause fixed?')];
+    ...list('Stops to release:', ending), ...list('Stops that stay active:', remaining),
+    el('p', {}, 'Robots without another stop move immediately. '
+      + 'Check that the cause is fixed and that nobody is in their way.')];
 }

@@ -22,7 +22,7 @@ export function readPgm(data) {
   const bytes = new Uint8Array(data);
   const head = new TextDecoder('latin1').decode(bytes.subarray(0, 1000));
   const found = /^P5\s+(?:#[^\n]*\n\s*)*(\d+)\s+(?:#[^\n]*\n\s*)*(\d+)\s+(?:#[^\n]*\n\s*)*(\d+)\s/.exec(head);
-  if (!found || Number(found[3]) > 255) throw new Error('This PGM is not as map savers write it (P5, 8 bits)');
+  if (!found || Number(found[3]) > 255) throw new Error('Unsupported PGM format: use binary (P5) with 8 bits');
   const [width, height] = [Number(found[1]), Number(found[2])];
   const pixels = new Uint8ClampedArray(4 * width * height);
   for (let at = 0; at < width * height; at += 1) {
@@ -69,13 +69,13 @@ export class Backdrop {
     }
     const { x, y, turn } = this.plan;
     const far = { type: 'number', step: 'any', required: true };
-    const given = await ask('The plan beneath', [
+    const given = await ask('Floor plan', [
       el('div', { className: 'pair' }, field('Left edge at x [m]', { name: 'x', value: rounded(x), ...far }),
-        field('Lower edge at y [m]', { name: 'y', value: rounded(y), ...far })),
-      field('Turned by [degrees]', { name: 'turn', value: rounded(turn * 180 / Math.PI), ...far }),
-      el('label', {}, 'And then', el('select', { name: 'then' }, ...Object.entries({
-        '': 'leave it there', scale: 'set its scale by two points', other: 'take another one', away: 'take it away',
-      }).map(([value, words]) => el('option', { value }, words))))], 'Change it');
+        field('Bottom edge at y [m]', { name: 'y', value: rounded(y), ...far })),
+      field('Rotation [degrees]', { name: 'turn', value: rounded(turn * 180 / Math.PI), ...far }),
+      el('label', {}, 'Action', el('select', { name: 'then' }, ...Object.entries({
+        '': 'keep', scale: 'set the scale from two points', other: 'replace', away: 'remove',
+      }).map(([value, words]) => el('option', { value }, words))))], 'Apply');
     if (!given) return;
     this.put({ ...this.plan, x: Number(given.x), y: Number(given.y), turn: Number(given.turn) * Math.PI / 180 });
     if (given.then === 'scale') this.measure();
@@ -94,7 +94,7 @@ export class Backdrop {
     const map = files.find((file) => /\.ya?ml$/i.test(file.name));
     const file = files.find((one) => one !== map);
     try {
-      if (!file) throw new Error('Choose the picture of the map together with its map.yaml');
+      if (!file) throw new Error('Select the map image together with its map.yaml');
       if (/\.dxf$/i.test(file.name)) this.lay(await file.text());
       else await this.show(file, map ? await map.text() : '');
     } catch (error) {
@@ -106,14 +106,14 @@ export class Backdrop {
   async show(file, map) {
     const source = /\.pgm$/i.test(file.name) ? readPgm(await file.arrayBuffer()) : file;
     const picture = await createImageBitmap(source).catch(() => {
-      throw new Error(`${file.name} is no picture that this browser shows: save it as PNG`);
+      throw new Error(`This browser cannot display ${file.name}: save it as PNG`);
     });
     const { width, height } = picture;
     const [left, bottom, right] = this.editor.hall;
     const scale = Number(/^resolution:\s*([\d.eE+-]+)/m.exec(map)?.[1]);
     const origin = /^origin:\s*\[([^\]]*)\]/m.exec(map)?.[1].split(',').map(Number)
       ?? [...map.matchAll(/^\s*-\s*([\d.eE+-]+)\s*$/gm)].map((found) => Number(found[1]));
-    if (map && (!(scale > 0) || !(origin.length >= 2))) throw new Error('The map.yaml names no resolution and origin');
+    if (map && (!(scale > 0) || !(origin.length >= 2))) throw new Error('map.yaml needs resolution and origin');
     if (map) {
       this.put({ picture, width, height, x: origin[0], y: origin[1], turn: origin[2] ?? 0, scale });
       if (!this.editor.drawing.nodes.size) {
@@ -151,7 +151,7 @@ export class Backdrop {
     this.editor.addEventListener('measured', async (event) => {
       const [from, to] = /** @type {CustomEvent<[Point, Point]>} */ (event).detail;
       const drawn = Math.hypot(to[0] - from[0], to[1] - from[1]);
-      const given = await ask('How long is that?', [field('Metres between the two points', {
+      const given = await ask('Floor plan scale', [field('Distance between the two points [m]', {
         name: 'length', type: 'number', min: 0.1, step: 'any', required: true, value: rounded(drawn) })],
       'Set the scale');
       if (given && this.plan) this.put({ ...this.plan, scale: this.plan.scale * Number(given.length) / drawn });

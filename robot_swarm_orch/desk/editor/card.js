@@ -13,7 +13,7 @@ import { pointOf } from './laying.js';
  * @typedef {import('./editor.js').Editor} Editor
  */
 
-const KINDS = [['', 'point of a street'], ['storage', 'storage'], ['station', 'station'], ['charger', 'charger'],
+const KINDS = [['', 'none'], ['storage', 'storage'], ['station', 'station'], ['charger', 'charger'],
   ['parking', 'parking']];
 
 /** A field whose value counts when it is left, or with Enter. @param {string} label @param {string | number} value
@@ -43,13 +43,13 @@ function nodeCard(editor, name) {
     editor.change((paper) => rename(paper, part, old, text));
   };
   return [
-    el('h2', {}, place ? place[0] : `Point ${name}`),
-    el('label', {}, 'What it is', el('select', {
+    el('h2', {}, place ? place[0] : `Node ${name}`),
+    el('label', {}, 'Place kind', el('select', {
       name: 'kind', onchange: (/** @type {Event} */ event) => editor.change((paper) => setPlace(
         paper, name, /** @type {any} */ (event.target).value)) },
     ...KINDS.map(([value, words]) => el('option', { value, selected: value === (place?.[1].kind ?? '') }, words)))),
-    place ? field('Its name', place[0], call('places', place[0])) : undefined,
-    field('Name of the point', name, call('nodes', name)),
+    place ? field('Place name', place[0], call('places', place[0])) : undefined,
+    field('Node name', name, call('nodes', name)),
     el('div', { className: 'pair' }, number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value)))];
 }
@@ -63,11 +63,11 @@ function areaCard(editor, name) {
   });
   return [
     el('h2', {}, 'Area'),
-    field('Its name', name, (text) => {
+    field('Area name', name, (text) => {
       editor.choice.areas.add(text);
       editor.change((paper) => rename(paper, 'areas', name, text));
     }),
-    number('Robots at once, 0 for any number', editor.drawing.areas.get(name)?.robots_max ?? 0, set,
+    number('Robot limit, 0: none', editor.drawing.areas.get(name)?.robots_max ?? 0, set,
       { min: 0, step: 1 })];
 }
 
@@ -78,7 +78,7 @@ function rackCard(editor, key) {
     const changed = /** @type {import('./drawing.js').Rack} */ ([...rack]);
     changed[index] = rounded(value);
     if (changed[0] >= changed[2] || changed[1] >= changed[3]) {
-      return 'Left must lie left of right, and bottom below top';
+      return 'Left must be less than right, and bottom less than top';
     }
     paper.put('racks', key, changed);
     return '';
@@ -91,7 +91,7 @@ function rackCard(editor, key) {
 function streetButtons(editor) {
   const way = (/** @type {'turn' | 'both' | 'oneway'} */ how) => () => editor.change(
     (paper) => direct(paper, editor.choice.streets, how));
-  return [button('Turn round', way('turn')), button('One-way', way('oneway')), button('Both ways', way('both'))];
+  return [button('Reverse', way('turn')), button('One-way', way('oneway')), button('Two-way', way('both'))];
 }
 
 /** @param {Editor} editor @returns {(Node | false | undefined)[]} */
@@ -106,9 +106,9 @@ export function cardOf(editor) {
   const streets = choice.streets.size;
   const told = streets && count === 1 ? editor.drawing.streets.get(street) : null;
   /** @type {(Node | false | undefined)[]} */
-  const card = count > 1 ? [el('h2', {}, `${count} things`)]
+  const card = count > 1 ? [el('h2', {}, `${count} items selected`)]
     : node ? nodeCard(editor, node) : area ? areaCard(editor, area) : rack ? rackCard(editor, rack)
-      : [el('h2', {}, 'Street'), told ? el('p', {}, `${told.a} ${told.both ? '↔' : '→'} ${told.b}`) : false];
+      : [el('h2', {}, 'Lane'), told ? el('p', {}, `${told.a} ${told.both ? '↔' : '→'} ${told.b}`) : false];
   const speeds = new Set([...choice.streets].map((key) => editor.drawing.streets.get(key)?.speed ?? 0));
   return [
     ...card, streets > 0 && number('Speed limit [m/s], 0: none', speeds.size === 1 ? [...speeds][0] : NaN, (speed) => {

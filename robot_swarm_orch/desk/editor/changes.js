@@ -43,7 +43,7 @@ export function join(drawing, a, b, both, speed) {
 export function rename(drawing, part, old, name) {
   const entries = /** @type {Map<string, any>} */ (drawing.parts[part]);
   if (name === old) return '';
-  if (!name || entries.has(name)) return name ? `There is another ${part.slice(0, -1)} ${name}` : 'A name is needed';
+  if (!name || entries.has(name)) return name ? `The ${part.slice(0, -1)} ${name} already exists` : 'Enter a name';
   const value = entries.get(old);
   drawing.put(part, old, undefined);
   drawing.put(part, name, value);

@@ -80,14 +80,14 @@ export class Checker {
     const state = this.isSound;
     list.dataset.state = state === null ? 'asking' : state ? 'good' : 'bad';
     const { flaws, facts, hints } = this.verdict ?? { flaws: [], facts: [], hints: [] };
-    const words = this.editor.drawing.nodes.size < 2 ? 'Nothing is drawn yet' : flaws.length ? 'What is wrong'
-      : state ? 'Robots can drive here' : 'Checking …';
+    const words = this.editor.drawing.nodes.size < 2 ? 'Nothing is drawn yet' : flaws.length ? 'Errors'
+      : state ? 'The site is valid' : 'Checking …';
     refill(list, [
       el('h2', {}, words),
       ...flaws.map((flaw) => el('button', {
         type: 'button', className: 'flaw', disabled: !flaw.nodes.length, onclick: () => this.lead(flaw) }, flaw.text)),
       ...facts.slice(0, 2).map((text) => el('p', {}, text)),
-      hints.length > 0 && el('details', {}, el('summary', {}, 'What would help'), el(
+      hints.length > 0 && el('details', {}, el('summary', {}, 'Suggestions'), el(
         'ul', {}, ...hints.map((text) => el('li', {}, text))))]);
   }
 

@@ -21,7 +21,7 @@ const MOST = 400_000;       // lines
 
 /** @param {string} text @returns {Sheet} */
 export function readDxf(text) {
-  if (text.startsWith('AutoCAD Binary DXF')) throw new Error('This DXF is binary: save it as text (ASCII)');
+  if (text.startsWith('AutoCAD Binary DXF')) throw new Error('Binary DXF is not supported: save it as text (ASCII)');
   const rows = text.split(/\r\n|\r|\n/);
   /** What each block holds, its head first. @type {Entity[][]} */
   const blocks = [];
@@ -32,7 +32,7 @@ export function readDxf(text) {
   let thing = null;
   for (let at = 0; at + 1 < rows.length; at += 2) {
     const [code, word] = [Number(rows[at]), rows[at + 1].trim()];
-    if (!Number.isInteger(code)) throw new Error(`This is no DXF: line ${at + 1} is ${rows[at].slice(0, 40)}`);
+    if (!Number.isInteger(code)) throw new Error(`Not a DXF file: line ${at + 1} is ${rows[at].slice(0, 40)}`);
     if (code !== 0) {
       if (section === '' && code === 2) section = word;
       if (section === 'HEADER' && code === 9 && word === '$INSUNITS') unit = UNITS.get(Number(rows[at + 3])) ?? unit;
@@ -55,7 +55,7 @@ export function readDxf(text) {
   /** @type {Sheet} */
   const sheet = { lines: [], unit, left: new Map() };
   draw(entities, (point) => point, named, sheet, 0);
-  if (!sheet.lines.length) throw new Error('There are no lines in this DXF');
+  if (!sheet.lines.length) throw new Error('This DXF contains no lines');
   return sheet;
 }
 
@@ -75,7 +75,7 @@ function pointOf(told, code = 10) {
  */
 function draw(entities, place, blocks, sheet, depth) {
   for (const { kind, told, inside } of entities) {
-    if (sheet.lines.length > MOST) throw new Error(`This DXF has more than ${MOST} lines: leave out some layers`);
+    if (sheet.lines.length > MOST) throw new Error(`This DXF has more than ${MOST} lines: remove some layers`);
     const block = kind === 'INSERT' ? blocks.get(told[2]?.[0] ?? '') : undefined;
     const line = lineOf(kind, told, inside);
     if (line) {

@@ -183,7 +183,7 @@ export class Editor extends EventTarget {
       if (area) this.take('', { ...nothing(), areas: new Set([area.key]) });
     } else {
       this.version += 1;
-      note(words.startsWith('0 ') ? `${words}: is there a street beside it?` : 'Pull from one point to another', true);
+      note(words.startsWith('0 ') ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
     }
   }
 

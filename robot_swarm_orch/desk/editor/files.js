@@ -13,7 +13,7 @@ import { Refused } from '../link.js';
  */
 
 const SIZE_MAX_M = 2000;
-const LOST = 'What you have drawn since you last saved will be lost.';
+const LOST = 'Unsaved changes will be lost.';
 
 export class SiteFile extends EventTarget {
   /** @param {Editor} editor @param {import('../link.js').Link} link */
@@ -66,7 +66,7 @@ export class SiteFile extends EventTarget {
 
   /** Begin a new hall; what is drawn stays if the viewer thinks better of it. */
   async renew() {
-    const given = await this.ask('A new hall', 'Begin', this.editor.drawing.isSaved ? '' : LOST);
+    const given = await this.ask('New site', 'Create', this.editor.drawing.isSaved ? '' : LOST);
     if (!given) return;
     this.clear();
     this.measure(given);
@@ -74,7 +74,7 @@ export class SiteFile extends EventTarget {
 
   /** Change how large the hall and its robots are. */
   async resize() {
-    const given = await this.ask('The hall', 'Change it');
+    const given = await this.ask('Site settings', 'Apply');
     if (given) this.measure(given);
   }
 
@@ -87,7 +87,7 @@ export class SiteFile extends EventTarget {
       ...(warning && [el('p', {}, warning)]),
       field('Name', { name: 'name', value: facts.get('name') ?? 'site', required: true,
         pattern: '[A-Za-z](_?[A-Za-z0-9]){0,63}',
-        title: 'letters a-z, digits and single underscores, a letter first' }),
+        title: 'letters a-z, digits and single underscores, starting with a letter' }),
       el('div', { className: 'pair' }, field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
         field('Height [m]', { name: 'height', value: hall[3] - hall[1], ...size })),
       field('Radius of the largest robot with its load [m]', {
@@ -112,7 +112,7 @@ export class SiteFile extends EventTarget {
 
   /** Let the viewer choose a file. */
   async open() {
-    if (!this.editor.drawing.isSaved && !await ask('Open another file', [el('p', {}, LOST)], 'Choose it …')) return;
+    if (!this.editor.drawing.isSaved && !await ask('Open another file', [el('p', {}, LOST)], 'Select file …')) return;
     const input = el('input', { type: 'file', accept: '.yaml,.yml' });
     input.onchange = async () => {
       const [file] = input.files ?? [];
@@ -144,7 +144,7 @@ export class SiteFile extends EventTarget {
       const { text, name } = await this.link.call('POST', this.canSave ? '/drafts/save' : '/drafts/write', this.given);
       this.kept(text);
       if (!this.canSave) this.download(text);
-      note(this.canSave ? `Saved in ${name}` : `Saved as ${this.name}`);
+      note(this.canSave ? `Saved to ${name}` : `Saved as ${this.name}`);
       this.dispatchEvent(new Event('save'));
     } catch (error) {
       if (!(error instanceof Refused)) throw error;

@@ -35,15 +35,15 @@ export class Handover {
       const site = await this.file.written();
       const { version, changes } = await this.link.call('POST', '/site/plan', { site });
       if (!changes.length) {
-        note('Robots would drive as before: nothing to change');
+        note('Nothing to apply: no change affects the robots');
         return;
       }
-      const given = await ask(`Version ${version} of the site`, [
+      const given = await ask(`Site version ${version}`, [
         el('ul', {}, ...changes.map((/** @type {string} */ line) => el('li', {}, line))),
-        el('p', {}, this.isAdmin ? 'Robots go over to it while they drive; who stands on what goes leaves it first.'
-          : 'To change it needs the role admin.'),
-        this.isAdmin ? field('Why, for the history', { name: 'note', maxLength: 128 }) : ''],
-      this.isAdmin ? 'Let the fleet go over to it' : 'Good');
+        el('p', {}, this.isAdmin ? 'Robots switch while driving. They first leave any nodes that will be removed.'
+          : 'Applying a site requires the admin role.'),
+        this.isAdmin ? field('Note for the history', { name: 'note', maxLength: 128 }) : ''],
+      this.isAdmin ? 'Apply' : 'OK');
       if (!given || !this.isAdmin) return;
       await this.link.call('POST', '/site/apply', { site, note: given.note });
       this.file.kept(site);
@@ -62,7 +62,7 @@ export class Handover {
     const part = byId('handover', HTMLElement);
     part.hidden = false;
     refill(part, [
-      el('h2', {}, !told || told.is_changing ? 'The fleet goes over to it' : `Version ${told.version} is in force`),
+      el('h2', {}, !told || told.is_changing ? 'Applying the new version …' : `Version ${told.version} is active`),
       ...(told?.in_the_way ?? []).map((line) => el('p', {}, line))]);
     if (!told || told.is_changing) this.timer = setTimeout(() => this.follow(), LOOK_MS);
   }

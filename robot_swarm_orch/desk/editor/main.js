@@ -31,10 +31,10 @@ async function repeat() {
   editor.copy();
   if (!editor.sheet) return;
   const far = { type: 'number', step: 'any', required: true };
-  const given = await ask('Repeat what is chosen', [
-    el('div', { className: 'pair' }, field('To the right by [m]', { name: 'dx', value: editor.how.aisle, ...far }),
-      field('Upwards by [m]', { name: 'dy', value: 0, ...far })),
-    field('Times', { name: 'times', type: 'number', min: 1, max: 200, value: 1, required: true })], 'Repeat it');
+  const given = await ask('Repeat the selection', [
+    el('div', { className: 'pair' }, field('Offset x [m]', { name: 'dx', value: editor.how.aisle, ...far }),
+      field('Offset y [m]', { name: 'dy', value: 0, ...far })),
+    field('Copies', { name: 'times', type: 'number', min: 1, max: 200, value: 1, required: true })], 'Repeat');
   if (given) editor.repeat(Number(given.dx), Number(given.dy), Number(given.times));
 }
 

@@ -16,16 +16,16 @@ import { TOOLS } from './tools.js';
 /** What people choose of a tool: words, and what the field takes; with choices, their values and words.
  * @type {Record<Option, [string, Record<string, any>]>} */
 const OPTIONS = {
-  spacing: ['A point for robots to stop at every … m', { type: 'number', min: 0.5, max: 50, step: 0.1 }],
-  aisle: ['An aisle every … m', { type: 'number', min: 1, max: 100, step: 0.1 }],
-  station: ['A station every … m', { type: 'number', min: 1, max: 100, step: 0.1 }],
-  pocket: ['A place every … m', { type: 'number', min: 1, max: 100, step: 0.1 }],
-  chargerEvery: ['One charger in so many, 0: none', { type: 'number', min: 0, max: 1000, step: 1 }],
-  both: ['Robots drive both ways', { type: 'checkbox' }],
-  run: ['Lanes run', {
-    choices: [['', 'from street to street'], ['up', 'up and down'], ['across', 'from left to right']] }],
+  spacing: ['Node spacing [m]', { type: 'number', min: 0.5, max: 50, step: 0.1 }],
+  aisle: ['Aisle spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
+  station: ['Station spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
+  pocket: ['Place spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
+  chargerEvery: ['Places per charger, 0: no chargers', { type: 'number', min: 0, max: 1000, step: 1 }],
+  both: ['Two-way traffic', { type: 'checkbox' }],
+  run: ['Lane direction', {
+    choices: [['', 'automatic'], ['up', 'vertical'], ['across', 'horizontal']] }],
   clockwise: ['Clockwise', { type: 'checkbox' }],
-  kind: ['What they are', {
+  kind: ['Place kind', {
     choices: ['parking', 'charger', 'storage', 'station'].map((kind) => [kind, kind]) }] };
 
 export class Panel {
@@ -66,11 +66,11 @@ export class Panel {
     const kinds = new Set([...drawing.places.values()].map((place) => place.kind));
     /** @type {[string, boolean, string][]} */
     const steps = [
-      ['A ring around the hall', drawing.streets.size > 0, 'loop'],
-      ['Stations, where loads are brought', kinds.has('station'), 'stations'],
-      ['Racks, where loads are kept', kinds.has('storage'), 'racks'],
-      ['Parking and chargers', kinds.has('parking') || kinds.has('charger'), 'pockets'],
-      ['Try it with robots', this.hasTried, 'try'],
+      ['Draw a loop around the site', drawing.streets.size > 0, 'loop'],
+      ['Add stations for deliveries', kinds.has('station'), 'stations'],
+      ['Add racks for storage', kinds.has('storage'), 'racks'],
+      ['Add parking and chargers', kinds.has('parking') || kinds.has('charger'), 'pockets'],
+      ['Run a simulation', this.hasTried, 'try'],
       ['Save the site file', this.hasSaved, 'save']];
     const list = byId('steps', HTMLElement);
     list.hidden = !drawing.isNew || steps.every(([, isDone]) => isDone)
@@ -79,7 +79,7 @@ export class Panel {
     const key = JSON.stringify([steps, checker.isSound]);
     if (key === this.shown) return;
     this.shown = key;
-    list.replaceChildren(el('h2', {}, 'From an empty page to a hall'), el('ol', {}, ...steps.map((step) => {
+    list.replaceChildren(el('h2', {}, 'Getting started'), el('ol', {}, ...steps.map((step) => {
       const [words, isDone, act] = step;
       const go = () => (act in TOOLS ? editor.take(act) : byId(act, HTMLButtonElement).click());
       return el('li', { 'data-done': isDone, 'aria-current': step === next ? 'step' : undefined },
@@ -92,7 +92,7 @@ export class Panel {
     const { editor } = this;
     const tool = TOOLS[editor.tool];
     return [
-      el('h2', {}, tool.name, button('×', () => editor.take(''), { 'aria-label': 'Put it away' })),
+      el('h2', {}, tool.name, button('×', () => editor.take(''), { 'aria-label': 'Close the tool' })),
       el('p', {}, tool.help), ...tool.options.map((option) => this.option(option)), this.exactly()];
   }
 
@@ -112,7 +112,7 @@ export class Panel {
       onchange: () => {
         const isGood = input.checkValidity() && (isBox || input.value !== '');
         if (isGood) /** @type {any} */ (how)[option] = isBox ? input.checked : Number(input.value);
-        else note(`${words}: ${input.validationMessage || 'a number is needed'}`, true);
+        else note(`${words}: ${input.validationMessage || 'enter a number'}`, true);
       } });
     return isBox ? el('label', { className: 'box' }, input, ` ${words}`) : el('label', {}, words, input);
   }
@@ -122,11 +122,11 @@ export class Panel {
     const { editor } = this;
     const inputs = ['from x', 'from y', 'to x', 'to y'].map((name) => el('input', {
       type: 'number', step: 'any', required: true, name, 'aria-label': `${name} [m]`, placeholder: name }));
-    return el('details', {}, el('summary', {}, 'In figures'), el('form', {
+    return el('details', {}, el('summary', {}, 'Enter coordinates'), el('form', {
       className: 'pair', onsubmit: (/** @type {Event} */ event) => {
         event.preventDefault();
         const [x0, y0, x1, y1] = inputs.map((input) => Number(input.value));
         editor.lay([x0, y0], [x1, y1]);
-      } }, ...inputs, el('button', { type: 'submit', className: 'main' }, 'Draw it')));
+      } }, ...inputs, el('button', { type: 'submit', className: 'main' }, 'Draw')));
   }
 }

@@ -51,8 +51,8 @@ function columns(drawing, rect, { spacing, run }, gap) {
 /** @type {Record<string, Tool>} */
 export const TOOLS = {
   loop: {
-    name: 'Ring', letter: 'o', shape: 'rect', options: ['clockwise', 'both', 'spacing'],
-    help: 'Pull from corner to corner: a one-way street around the hall, on which robots can reach everything.',
+    name: 'Loop', letter: 'o', shape: 'rect', options: ['clockwise', 'both', 'spacing'],
+    help: 'Drag from corner to corner to draw a one-way loop that connects the whole site.',
     lay(drawing, from, to, how) {
       const rect = rectOf(from, to);
       if (rect[0] === rect[2] || rect[1] === rect[3]) return '';
@@ -61,9 +61,9 @@ export const TOOLS = {
     },
   },
   street: {
-    name: 'Street', letter: 's', shape: 'line', options: ['both', 'spacing'], isChained: true,
-    help: 'Pull from where it begins to where it ends, or click point after point. One-way streets lead as you draw '
-      + 'them. Where it crosses another one, they are joined.',
+    name: 'Lane', letter: 's', shape: 'line', options: ['both', 'spacing'], isChained: true,
+    help: 'Drag from start to end, or click point by point. One-way lanes run in the direction you draw '
+      + 'them. Lanes that cross are connected.',
     lay(drawing, from, to, how) {
       layStreet(drawing, from, to, how);
       return `${rounded(Math.hypot(to[0] - from[0], to[1] - from[1]))} m`;
@@ -71,7 +71,7 @@ export const TOOLS = {
   },
   stations: {
     name: 'Stations', letter: 't', shape: 'rect', options: ['station', 'run', 'spacing'],
-    help: 'Pull a rectangle between two streets: a row of stations, each with room for robots that wait.',
+    help: 'Drag a rectangle between two lanes to add a row of stations, each with room for a queue.',
     lay(drawing, from, to, how) {
       const before = count(drawing, 'station');
       layStations(drawing, rectOf(from, to), columns(drawing, rectOf(from, to), how, how.station));
@@ -80,7 +80,7 @@ export const TOOLS = {
   },
   racks: {
     name: 'Racks', letter: 'r', shape: 'rect', options: ['aisle', 'run', 'spacing'],
-    help: 'Pull a rectangle between two streets: racks in rows, one-way aisles between them, and storage places.',
+    help: 'Drag a rectangle between two lanes to add rows of racks, one-way aisles and storage places.',
     lay(drawing, from, to, how) {
       const before = count(drawing, 'storage');
       layRacks(drawing, rectOf(from, to), columns(drawing, rectOf(from, to), how, how.aisle));
@@ -89,14 +89,14 @@ export const TOOLS = {
   },
   pockets: {
     name: 'Parking', letter: 'p', shape: 'line', options: ['kind', 'chargerEvery', 'pocket'],
-    help: 'Pull a line beside a street: places along it where robots rest and charge, off the street.',
+    help: 'Drag a line next to a lane to add parking places and chargers along it.',
     lay(drawing, from, to, how) {
       return many(layPockets(drawing, from, to, { ...how, gap: how.pocket }), 'place');
     },
   },
   wall: {
     name: 'Obstacle', letter: 'w', shape: 'rect', options: [],
-    help: 'Pull a rectangle where something stands: a single rack, a machine, a wall. Streets keep away from it.',
+    help: 'Drag a rectangle over a single rack, a machine or a wall. Lanes must keep clear of it.',
     lay(drawing, from, to) {
       const rect = rectOf(from, to);
       if (rect[0] === rect[2] || rect[1] === rect[3]) return '';
@@ -105,14 +105,14 @@ export const TOOLS = {
     },
   },
   measure: {
-    name: 'Scale of the plan', letter: '', shape: 'line', options: [],
-    help: 'Pull from one point of the plan to another one, between which you know the distance: the ends of a wall, '
+    name: 'Floor plan scale', letter: '', shape: 'line', options: [],
+    help: 'Drag between two points of the floor plan whose distance you know, such as the ends of a wall '
       + 'or two columns.',
-    lay: (_drawing, from, to) => `${rounded(Math.hypot(to[0] - from[0], to[1] - from[1]))} m so far`,
+    lay: (_drawing, from, to) => `${rounded(Math.hypot(to[0] - from[0], to[1] - from[1]))} m at the current scale`,
   },
   area: {
     name: 'Area', letter: 'a', shape: 'rect', options: [],
-    help: 'Pull a rectangle around a part of the hall to give it a name, and a limit of robots if you like.',
+    help: 'Drag a rectangle to name a part of the site and, optionally, limit the number of robots in it.',
     lay(drawing, from, to) {
       const [x0, y0, x1, y1] = rectOf(from, to);
       if (x0 === x1 || y0 === y1) return '';

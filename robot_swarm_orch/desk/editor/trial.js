@@ -30,11 +30,11 @@ export class Trial {
   }
 
   async begin() {
-    const given = await ask('Try this hall', [
-      el('p', {}, 'Robots bring loads from storage places to stations, as fast as they can, in simulated time. '
+    const given = await ask('Simulate this site', [
+      el('p', {}, 'Simulated robots carry loads from storage places to stations as fast as they can. '
         + 'It takes a minute or two.'),
       field('Robots', { name: 'robots', type: 'number', min: 1, max: 200, value: this.robots, required: true })],
-    'Try it');
+    'Start');
     if (!given) return;
     this.stop(true);
     this.robots = Number(given.robots);
@@ -44,7 +44,7 @@ export class Trial {
   async run() {
     const running = new AbortController();
     this.running = running;
-    this.show([el('p', {}, 'The robots drive off …')]);
+    this.show([el('p', {}, 'Starting the simulation …')]);
     try {
       await this.link.lines('/drafts/try', { site: this.editor.drawing.site(), robots: this.robots }, running.signal,
         (/** @type {Tried} */ told) => this.tell(told));
@@ -80,14 +80,14 @@ export class Trial {
       this.done();
     }
     this.show([
-      rate ? el('p', {}, el('b', { id: 'rate' }, `${rate.toLocaleString('en')} orders an hour`),
-        ` with ${this.robots} robots`) : el('p', {}, 'The first orders are under way …'),
+      rate ? el('p', {}, el('b', { id: 'rate' }, `${rate.toLocaleString('en')} orders per hour`),
+        ` with ${this.robots} robots`) : el('p', {}, 'Waiting for the first results …'),
       told.without_traffic && el('p', {},
-        `${Math.round(told.without_traffic).toLocaleString('en')} if nobody were ever in anybody's way`),
-      rate && el('p', {}, isBusy ? `Robots wait ${Math.round(100 * told.waiting_share)} % of their time, most of it `
-        + told.bottleneck.replace(/^(?!near )/, 'in ') : 'Robots hardly ever wait for each other'),
-      told.stuck > 0 && el('p', { className: 'wrong' }, `${told.stuck} robots have not got on for minutes`),
-      told.is_over ? null : el('progress', { max: told.of_s, value: told.time_s, 'aria-label': 'How far it is' }),
+        `${Math.round(told.without_traffic).toLocaleString('en')} without congestion (upper bound)`),
+      rate && el('p', {}, isBusy ? `Robots wait ${Math.round(100 * told.waiting_share)} % of the time, mostly `
+        + told.bottleneck.replace(/^(?!near )/, 'in ') : 'Robots rarely wait for each other'),
+      told.stuck > 0 && el('p', { className: 'wrong' }, `${told.stuck} robots have been stuck for minutes`),
+      told.is_over ? null : el('progress', { max: told.of_s, value: told.time_s, 'aria-label': 'Progress' }),
       told.is_over ? null : el('p', {}, `${lasting(told.time_s)} of ${lasting(told.of_s)}, simulated`)]);
   }
 
@@ -95,8 +95,8 @@ export class Trial {
   show(words) {
     const part = byId('trial', HTMLElement);
     part.hidden = !words.length;
-    refill(part, words.length ? [el('h2', {}, 'Tried with robots'), .../** @type {(Node | null)[]} */ (words),
-      this.running ? button('End it', () => this.stop(true)) : button('Away with it', () => {
+    refill(part, words.length ? [el('h2', {}, 'Simulation'), .../** @type {(Node | null)[]} */ (words),
+      this.running ? button('Stop', () => this.stop(true)) : button('Dismiss', () => {
         this.editor.heat = null;
         this.show([]);
       })] : []);
