@@ -1,9 +1,9 @@
-# Nav2's controller server for a robot whose edge node has `driver: nav2` (docs/reference/robot_requirements.md): it
-# keeps to straight lines, turns on the spot, and stops within a few centimetres. For Jazzy.
+# Nav2 Jazzy controller server for an edge node with `driver: nav2`. It follows straight paths, turns
+# in place, and stops within a few centimeters. See docs/reference/robot_requirements.md.
 /**/controller_server:
   ros__parameters:
     controller_frequency: 20.0
-    enable_stamped_cmd_vel: true  # as the edge node's cmd_vel_stamped
+    enable_stamped_cmd_vel: true  # must match the edge node's cmd_vel_stamped
     progress_checker_plugins: [progress_checker]
     goal_checker_plugins: [goal_checker]
     controller_plugins: [FollowPath]
@@ -15,11 +15,11 @@
     goal_checker:
       plugin: nav2_controller::SimpleGoalChecker
       stateful: true
-      xy_goal_tolerance: 0.04  # not more than the edge node's arrive_m
+      xy_goal_tolerance: 0.04  # at most the edge node's arrive_m
       yaw_goal_tolerance: 0.05
     FollowPath:
       plugin: nav2_regulated_pure_pursuit_controller::RegulatedPurePursuitController
-      desired_linear_vel: 1.0  # until the edge node's speed_limit takes its place
+      desired_linear_vel: 1.0  # overridden by the edge node's speed_limit
       lookahead_dist: 0.4
       use_velocity_scaled_lookahead_dist: false
       min_approach_linear_velocity: 0.05
@@ -42,5 +42,5 @@
     obstacle_layer:
       plugin: nav2_costmap_2d::ObstacleLayer
       observation_sources: scan
-      # With the robot's namespace: Jazzy looks for a relative name below /r101/local_costmap.
+      # Use your robot's namespace. Jazzy resolves a relative name under /r101/local_costmap.
       scan: {topic: /r101/scan, data_type: LaserScan, marking: true, clearing: true}

@@ -2,20 +2,16 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A robot as Nav2 users have it, without the robot: joins a fleet by the ordinary robot launch file.
+A mock robot with the interface of a Nav2 base with AMCL. It uses nothing from this package.
 
-It offers what a base with AMCL offers and nothing of this package: `odom` in an odometry frame
-that begins where the robot was switched on and drifts, `scan` of a bare room, `amcl_pose` whenever
-it has moved, was given an `initialpose` or is asked for a new estimate, and a base that obeys
-`cmd_vel` and stops by itself when that falls silent. It carries no payload, so give it orders to
-drive (KIND_GO).
+It publishes drifting `odom` from where it started, a `scan` of an empty room, and `amcl_pose`
+after it moves, receives `initialpose` or is asked for an update. It follows `cmd_vel` and stops
+when that times out. It has no payload device, so it can only take orders of kind `go`.
 
-Its AMCL vouches for some 10 cm, so its edge node's parameter file has `position_error_m: 0.25`
-and, to fit the site, `footprint_radius_m: 0.3`; by the defaults it stands again and again (POSE).
+Its localization error is about 10 cm, so its edge node needs the parameters in nav2_robot.yaml.
+With the defaults it keeps stopping with reason POSE. See docs/tutorials/nav2_robot.md.
 
-    python3 examples/nav2_shaped_robot.py --ros-args -r __ns:=/r101 -p x:=4.0 -p y:=-2.0
-    ros2 launch robot_swarm_orch robot.launch.py robot_id:=r101 pose_source:=pose \
-        pose_topic:=amcl_pose params_file:=r101.yaml
+    python3 examples/nav2_shaped_robot.py --ros-args -r __ns:=/r101 -p x:=-2.0 -p y:=2.0
 """
 
 from dataclasses import dataclass
@@ -32,12 +28,12 @@ from sensor_msgs.msg import LaserScan
 from std_srvs.srv import Empty
 
 STEP_S = 0.02
-SCAN_EVERY = 5  # steps: odometry comes at 50 Hz, a scan at 10 Hz
+SCAN_EVERY = 5  # steps: odometry is published at 50 Hz, scans at 10 Hz
 BEAMS = 90
 RANGE_MAX_M = 12.0
-# AMCL's defaults: a new estimate after this way or turn.
+# AMCL's defaults: a new estimate after this distance or rotation.
 UPDATE_MIN_M, UPDATE_MIN_RAD = 0.25, 0.2
-# How widely its particles lie after a person gave the pose, and when they have found it.
+# Particle spread after an initial pose, and after convergence.
 FIRST_SPREAD_M, SPREAD_M = 0.5, 0.03
 
 
@@ -57,10 +53,10 @@ class Place:
 
 
 class Base:
-    """A differential drive: where it is, and where its wheels believe that it is."""
+    """A differential drive: its true pose and its odometry."""
 
     def __init__(self, true: Place, watchdog_s: float):
-        """Stand at a place; odometry begins at zero, as on every robot."""
+        """Start at a pose, with odometry at zero."""
         self.true, self.odom = true, Place(0.0, 0.0, 0.0)
         self.speed = self.rate = 0.0
         self._wanted = (0.0, 0.0)
@@ -68,40 +64,40 @@ class Base:
         self._watchdog_s = watchdog_s
 
     def obey(self, speed: float, rate: float, now_s: float) -> None:
-        """Take in a wanted speed [m/s] and turning rate [rad/s]."""
+        """Set the commanded speed [m/s] and yaw rate [rad/s]."""
         self._wanted, self._heard_s = (speed, rate), now_s
 
     def step(self, now_s: float, passed_s: float) -> None:
-        """Drive for a while; stop when nobody has commanded for the watchdog's time."""
+        """Advance by `passed_s`; brake if the last command is older than the watchdog time."""
         silent = now_s - self._heard_s > self._watchdog_s
         speed, rate = (0.0, 0.0) if silent else self._wanted
         self.speed = _towards(self.speed, speed, 1.2 * passed_s)
         self.rate = _towards(self.rate, rate, 4.0 * passed_s)
         way, turn = self.speed * passed_s, self.rate * passed_s
         self.true.move(way, turn)
-        # Wheels slip: 1 % too long, and a slow bend to the left.
+        # Wheel slip: odometry overestimates distance by 1% and drifts to the left.
         self.odom.move(1.01 * way, turn + 0.01 * way)
 
 
 def _towards(value: float, wanted: float, most: float) -> float:
-    """Return a value brought nearer to what is wanted by at most `most`."""
+    """Return `value` moved toward `wanted` by at most `most`."""
     return value + max(-most, min(most, wanted - value))
 
 
 class Localiser:
-    """AMCL seen from outside: an estimate with noise, silent while the robot stands."""
+    """Imitates AMCL: noisy estimates, and none while the robot is at rest."""
 
     def __init__(self, noise: random.Random):
-        """Know the first pose roughly."""
+        """Start with a rough initial pose."""
         self._noise = noise
         self.initialise()
 
     def initialise(self) -> None:
-        """Begin anew with a pose that a person gave, which is a rough one."""
+        """Restart from a rough initial pose."""
         self._told, self.spread_m = None, FIRST_SPREAD_M
 
     def ask(self) -> None:
-        """Give an estimate with the next scan, moved or not."""
+        """Force an estimate with the next scan, even without motion."""
         self._told = None
 
     def estimate(self, true: Place):
@@ -119,7 +115,7 @@ class Localiser:
 
 
 def room_scan(true: Place, walls) -> list:
-    """Return the ranges [m] from a pose to the walls (x0, y0, x1, y1) of a bare room."""
+    """Return the ranges [m] from a pose to the walls (x0, y0, x1, y1) of an empty room."""
     x0, y0, x1, y1 = walls
     ranges = []
     for beam in range(BEAMS):
@@ -128,7 +124,7 @@ def room_scan(true: Place, walls) -> list:
         to_x = ((x1 if dx > 0.0 else x0) - true.x) / dx if abs(dx) > 1e-9 else inf
         to_y = ((y1 if dy > 0.0 else y0) - true.y) / dy if abs(dy) > 1e-9 else inf
         away = min(to_x, to_y)
-        ranges.append(away if away < RANGE_MAX_M else inf)  # REP-117: nothing seen is infinite
+        ranges.append(away if away < RANGE_MAX_M else inf)  # REP-117: no return is +inf
     return ranges
 
 
@@ -136,7 +132,7 @@ class Nav2ShapedRobot(Node):
     """The topics of the robot."""
 
     def __init__(self):
-        """Stand at (x, y, yaw), parameters, in a room whose walls are a parameter too."""
+        """Start at the parameters `x`, `y` and `yaw`, in the room given by `walls`."""
         super().__init__('nav2_shaped_robot')
         start = Place(*(self.declare_parameter(name, 0.0).value for name in ('x', 'y', 'yaw')))
         self._walls = self.declare_parameter('walls', [-4.0, -5.0, 10.0, 8.0]).value
@@ -164,7 +160,7 @@ class Nav2ShapedRobot(Node):
         return answer
 
     def _step(self) -> None:
-        """Drive on, and tell what the sensors say."""
+        """Advance the base and publish the sensor data."""
         now_s = self._now_s()
         self._base.step(now_s, min(now_s - self._stepped_s, 0.1))
         self._stepped_s = now_s
@@ -202,13 +198,13 @@ class Nav2ShapedRobot(Node):
 
 
 def _fill(pose, place: Place) -> None:
-    """Write a place into a pose message."""
+    """Copy a pose into a pose message."""
     pose.position.x, pose.position.y = place.x, place.y
     pose.orientation.z, pose.orientation.w = sin(0.5 * place.yaw), cos(0.5 * place.yaw)
 
 
 def main() -> None:
-    """Run the robot until it is switched off."""
+    """Run the robot until it is interrupted."""
     rclpy.init()
     try:
         rclpy.spin(Nav2ShapedRobot())

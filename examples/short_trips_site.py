@@ -2,13 +2,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A site of many short trips, for runs in which the number of orders matters and not the way.
+Generates a site with very short trips, for runs that need many orders.
 
-A row of cells, each a square of four nodes: a storage place and a station, 2 m apart, to the
-north, a parking place and a node to pass by to the south. With one robot for each cell, and orders
-of trips of at most 2 m, each drives to and fro in its own cell; two lanes join the cells, so that
-any robot can help any other out. All streets are two-way, every two neighbours lie on a round, and
-what is near as the crow flies is near on the road.
+The site is a row of cells. Each is a square of four nodes, with a storage place and a station 2 m
+apart on the north side and a parking place on the south side. With one robot per cell and
+`--trip 2`, each robot shuttles within its own cell. Two lanes join neighboring cells, so any robot
+can take over another's orders. All lanes are two-way and lie on a loop.
 
     python3 examples/short_trips_site.py --cells 60 > short_trips.yaml
     ./swarm chaos --scenario storm --site-file short_trips.yaml --robots 60 --trip 2 \
@@ -20,14 +19,14 @@ import argparse
 import yaml
 
 SIDE_M = 2.0
-PERIOD_M = 26.0  # from one cell to the next: so far that helping out seldom pays
-ZONES = 12  # in which neighbours talk; few enough for robots to listen to all from the start
+PERIOD_M = 26.0  # between cells; far enough that robots rarely change cells
+ZONES = 12  # neighbor zones; few enough that robots subscribe to all of them at start
 
 
 def short_trips(cells: int) -> dict:
-    """Return the drawing of a site of so many cells, at least one, as `load_site` takes it."""
+    """Return the content of a site file with `cells` cells, at least one."""
     if cells < 1:
-        raise ValueError(f'{cells} cells: at least one')
+        raise ValueError(f'--cells is {cells}: the site needs at least one cell')
     nodes, edges, places = {}, [], {}
     for number in range(cells):
         west_m, around = number * PERIOD_M, [f'{corner}{number + 1}' for corner in 'park']
@@ -46,9 +45,9 @@ def short_trips(cells: int) -> dict:
 
 def main() -> None:
     """Print a site file."""
-    parser = argparse.ArgumentParser(description='Print the site file of a site of short trips.')
+    parser = argparse.ArgumentParser(description='Print a site file with very short trips.')
     parser.add_argument('--cells', type=int, default=60, metavar='N',
-                        help='how many cells, each with a storage place, a station and a parking '
+                        help='number of cells, each with a storage place, a station and a parking '
                         'place (default: %(default)s)')
     options = parser.parse_args()
     try:

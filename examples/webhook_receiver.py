@@ -2,9 +2,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Takes the events that a gateway sends by webhook, of which each may come more than once.
+Receives a gateway's webhooks: verifies their signatures and ignores duplicates.
 
-Libraries of https://www.standardwebhooks.com check signatures in other languages.
+For other languages, https://www.standardwebhooks.com lists libraries that verify signatures.
 
     SECRET=whsec_... python3 examples/webhook_receiver.py 9000     # url: http://127.0.0.1:9000/
 """
@@ -19,12 +19,12 @@ import sys
 import time
 
 SECRET = base64.b64decode(os.environ['SECRET'].removeprefix('whsec_'))
-FRESH_S = 300  # what is older may have been overheard, and sent again by others
-known = set()  # in a real program: a table, written in the transaction that does the work
+FRESH_S = 300  # older requests are rejected as possible replays
+known = set()  # in production: a table, updated in the transaction that handles the event
 
 
 def is_ours(headers, body):
-    """Return whether the gateway has sent this, and lately."""
+    """Return whether the request has a valid signature and a recent timestamp."""
     name, sent = headers.get('webhook-id', ''), headers.get('webhook-timestamp', '')
     signature = hmac.digest(SECRET, f'{name}.{sent}.'.encode() + body, hashlib.sha256)
     wanted = 'v1,' + base64.b64encode(signature).decode()
@@ -34,10 +34,10 @@ def is_ours(headers, body):
 
 
 class Receiver(BaseHTTPRequestHandler):
-    """Answers 204 when an event is safe here: until then it is sent again."""
+    """Responds with 204 once an event is stored. Until then the gateway resends it."""
 
-    def do_POST(self):  # noqa: N802: so http.server calls it
-        """Take an event."""
+    def do_POST(self):  # noqa: N802: the name that http.server requires
+        """Handle one event."""
         body = self.rfile.read(int(self.headers.get('Content-Length', 0)))
         if not is_ours(self.headers, body):
             self.send_error(401)

@@ -2,12 +2,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a warehouse management system asks of a fleet: copy what you need of `Fleet`.
+An HTTP client for a warehouse management system. Copy what you need from `Fleet`.
 
-It hands in a wave of orders, makes one urgent, cancels one, follows them until all have ended,
-asks where pallets are meanwhile, and takes the report of the shift. Python alone will do.
+It submits a wave of orders, raises the priority of one, cancels another, follows them to the end,
+looks up pallets, and fetches the shift report. It needs only the standard library.
 
-    python3 examples/wms.py http://127.0.0.1:8080   # beside ./swarm demo; else with TOKEN=...
+    python3 examples/wms.py http://127.0.0.1:8080   # with ./swarm demo; otherwise set TOKEN
 """
 
 from datetime import datetime, timedelta, timezone
@@ -19,16 +19,16 @@ from urllib.error import HTTPError
 from urllib.parse import quote, urlencode
 from urllib.request import Request, urlopen
 
-COME_BACK = (429, 503)  # too much at once, or nobody leads right now
+COME_BACK = (429, 503)  # retry: overloaded, or no leader at the moment
 ENDED = ('done', 'failed', 'cancelled')
 
 
 class Refused(Exception):
-    """The fleet refuses something, and will do so again."""
+    """The fleet rejected a request, and retrying will not help."""
 
 
 class Fleet:
-    """A fleet behind its gateway."""
+    """A client of a fleet's gateway."""
 
     def __init__(self, url, token=''):
         """Use a gateway, such as http://127.0.0.1:8080."""
@@ -37,9 +37,9 @@ class Fleet:
                          **({'Authorization': f'Bearer {token}'} if token else {})}
 
     def hand_in(self, orders):
-        """Hand orders in, 1,000 at most; return {order id: why not} of those that are refused."""
+        """Submit up to 1,000 orders; return {order ID: reason} for the rejected ones."""
         refused = {}
-        while orders:  # each has an id, so it is carried out once however often it is said
+        while orders:  # retrying is safe: the order ID is an idempotency key
             answers = self.call('POST', '/orders', {'orders': orders})['orders']
             again = {one['order_id'] for one in answers if one['status'] in COME_BACK}
             refused.update((one['order_id'], one['problem']['detail']) for one in answers
@@ -49,20 +49,20 @@ class Fleet:
         return refused
 
     def follow(self, group):
-        """Yield each order of a group as it stands and whenever that changes, until all ended."""
+        """Yield each order of a group, then each change, until all orders have ended."""
         known = {}
 
         def news(orders):
             for order in orders:
                 if order.get('group') != group:
-                    continue  # or no order at all: events of other kinds come, too
+                    continue  # another group, or an event that is not about an order
                 if order['index'] > known.get(order['order_id'], {'index': 0})['index']:
                     known[order['order_id']] = order
                     yield order
         while not known or any(order['state'] not in ENDED for order in known.values()):
             try:
                 with self._open('GET', '/events') as stream:
-                    next(stream)  # from here on nothing is missed; what was before, the list has
+                    next(stream)  # the stream is open; the list covers earlier changes
                     yield from news(self.orders(group=group))
                     for line in stream:
                         if all(order['state'] in ENDED for order in known.values()):
@@ -70,10 +70,10 @@ class Fleet:
                         if line.startswith(b'data: '):
                             yield from news([json.loads(line[6:])])
             except (OSError, StopIteration):
-                time.sleep(1.0)  # it went away: begin anew, there or at another gateway
+                time.sleep(1.0)  # connection lost: reconnect, to this or another gateway
 
     def orders(self, **filters):
-        """Yield the orders that fit, such as group='wave-7' or state='failed'."""
+        """Yield the orders that match, such as group='wave-7' or state='failed'."""
         after = {}
         while after is not None:
             page = self.call('GET', f'/orders?{urlencode({**filters, **after})}')
@@ -85,28 +85,28 @@ class Fleet:
         return self.call('PATCH', f'/orders/{order_id}', what)
 
     def cancel(self, order_id):
-        """End an order; a load that was picked is set down again."""
+        """Cancel an order. A load that was already picked is put down again."""
         return self.call('DELETE', f'/orders/{order_id}')
 
     def where(self, load_id):
-        """Return where a load is, and where it was."""
+        """Return a load's location and history."""
         return self.call('GET', f'/loads/{quote(load_id)}')
 
     def report(self, since, by='station'):
-        """Return what the fleet did since a time, a row for each station."""
+        """Return the report since a time, by default with one row per station."""
         return self.call('GET', f'/reports?{urlencode({"since": since.isoformat(), "by": by})}')
 
     def call(self, method, path, content=None):
-        """Return what is answered, however long that takes; raise Refused."""
+        """Return the JSON response, retrying until there is one; raise Refused."""
         while True:
             try:
                 with self._open(method, path, content) as answer:
                     return json.load(answer)
-            except OSError:  # nobody there, or no answer; it does no harm said twice
+            except OSError:  # no connection or no response; retrying is safe
                 time.sleep(1.0)
 
     def _open(self, method, path, content=None):
-        """Return an answer to read; raise Refused, or OSError if another try is worth it."""
+        """Return the open response; raise Refused, or OSError if a retry may help."""
         data = None if content is None else json.dumps(content).encode()
         request = Request(self._url + path, data, self._headers, method=method)
         try:
@@ -119,7 +119,7 @@ class Fleet:
 
 
 def main():
-    """Play a shift."""
+    """Run an example shift."""
     fleet, began = Fleet(sys.argv[1], os.environ.get('TOKEN', '')), datetime.now(timezone.utc)
     places = fleet.call('GET', '/places')['places']
     station = next(one['place'] for one in places if one['kind'] == 'station')

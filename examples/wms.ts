@@ -1,12 +1,12 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 //
-// What a warehouse management system asks of a fleet, as wms.py does it: copy what you need of `Fleet`.
-// Types of everything come from /v1/openapi.json by openapi-typescript; here are those that are used.
+// An HTTP client for a warehouse management system, like wms.py. Copy what you need from `Fleet`.
+// Only the types used here are declared. openapi-typescript generates all from /v1/openapi.json.
 //
-//     node examples/wms.ts http://127.0.0.1:8080      # beside ./swarm demo; else with TOKEN=...
+//     node examples/wms.ts http://127.0.0.1:8080      # with ./swarm demo; otherwise set TOKEN
 //
-// Node runs it as it is from 22.18 on; others compile it first.
+// Node 22.18 and later run this file directly. For older versions, compile it first.
 
 declare const process: { argv: string[]; env: Record<string, string | undefined>; exit(code: number): never };
 
@@ -19,14 +19,14 @@ interface Load { load_id: string; state: string; place: string | null; robot: st
 interface Report { rows: { name: string | null; figures: { done: number | null } }[] }
 interface Place { place: string; kind: string }
 
-const COME_BACK = [429, 503]; // too much at once, or nobody leads right now
+const COME_BACK = [429, 503]; // retry: overloaded, or no leader at the moment
 const ENDED = ['done', 'failed', 'cancelled'];
 const pause = (seconds: number) => new Promise((resolve) => { setTimeout(resolve, 1000 * seconds); });
 
-/** The fleet refuses something, and will do so again. */
+/** The fleet rejected a request, and retrying will not help. */
 class Refused extends Error {}
 
-/** A fleet behind its gateway, such as http://127.0.0.1:8080. */
+/** A client of a fleet's gateway, such as http://127.0.0.1:8080. */
 class Fleet {
   private readonly url: string;
   private readonly headers: Record<string, string>;
@@ -36,11 +36,11 @@ class Fleet {
     this.headers = { 'Content-Type': 'application/json', ...(token && { Authorization: `Bearer ${token}` }) };
   }
 
-  /** Hand orders in, 1,000 at most; return why those that are refused are. */
+  /** Submit up to 1,000 orders; return the reasons for the rejected ones. */
   async handIn(orders: { order_id: string; [field: string]: unknown }[]): Promise<Map<string, string>> {
     const refused = new Map<string, string>();
     let open = orders;
-    while (open.length) { // each has an id, so it is carried out once however often it is said
+    while (open.length) { // retrying is safe: the order ID is an idempotency key
       const answers = (await this.call<Answers>('POST', '/orders', { orders: open })).orders;
       const again = new Set(answers.filter((one) => COME_BACK.includes(one.status)).map((one) => one.order_id));
       for (const one of answers) {
@@ -52,7 +52,7 @@ class Fleet {
     return refused;
   }
 
-  /** Tell each order of a group as it stands and whenever that changes, until all have ended. */
+  /** Yield each order of a group, then each change, until all orders have ended. */
   async* follow(group: string): AsyncGenerator<Order> {
     const known = new Map<string, Order>();
     const isNews = (order: Order) => {
@@ -64,7 +64,7 @@ class Fleet {
     while (!hasEnded()) {
       try {
         for await (const line of this.events()) {
-          if (line.startsWith('retry: ')) { // from here on nothing is missed; what was before, the list has
+          if (line.startsWith('retry: ')) { // the stream is open; the list covers earlier changes
             for await (const order of this.orders({ group })) if (isNews(order)) yield order;
           } else if (line.startsWith('data: ')) {
             const event = JSON.parse(line.slice(6)) as Order;
@@ -75,11 +75,11 @@ class Fleet {
       } catch (error) {
         if (error instanceof Refused) throw error;
       }
-      await pause(1); // it went away: begin anew, there or at another gateway
+      await pause(1); // connection lost: reconnect, to this or another gateway
     }
   }
 
-  /** Tell the orders that fit, such as { group: 'wave-7' } or { state: 'failed' }. */
+  /** Yield the orders that match, such as { group: 'wave-7' } or { state: 'failed' }. */
   async* orders(filters: Record<string, string>): AsyncGenerator<Order> {
     let after: string | null = '';
     while (after !== null) {
@@ -95,35 +95,35 @@ class Fleet {
     return this.call('PATCH', `/orders/${orderId}`, what);
   }
 
-  /** End an order; a load that was picked is set down again. */
+  /** Cancel an order. A load that was already picked is put down again. */
   cancel(orderId: string): Promise<unknown> {
     return this.call('DELETE', `/orders/${orderId}`);
   }
 
-  /** Return where a load is, and where it was. */
+  /** Return a load's location and history. */
   where(loadId: string): Promise<Load> {
     return this.call('GET', `/loads/${encodeURIComponent(loadId)}`);
   }
 
-  /** Return what the fleet did since a time, a row for each station. */
+  /** Return the report since a time, by default with one row per station. */
   report(since: Date, by = 'station'): Promise<Report> {
     return this.call('GET', `/reports?${new URLSearchParams({ since: since.toISOString(), by })}`);
   }
 
-  /** Return what is answered, however long that takes; throw Refused. */
+  /** Return the JSON response, retrying until there is one; throw Refused. */
   async call<Answer>(method: string, path: string, content?: unknown): Promise<Answer> {
     for (;;) {
       try {
         const answer = await this.open(method, path, AbortSignal.timeout(30_000), content);
         return await answer.json() as Answer;
-      } catch (error) { // nobody there, or no answer; it does no harm said twice
+      } catch (error) { // no connection or no response; retrying is safe
         if (error instanceof Refused) throw error;
         await pause(1);
       }
     }
   }
 
-  /** Return an answer to read; throw Refused, or something else if another try is worth it. */
+  /** Return the open response; throw Refused, or another error if a retry may help. */
   private async open(method: string, path: string, signal: AbortSignal, content?: unknown): Promise<Response> {
     const body = content === undefined ? undefined : JSON.stringify(content);
     const answer = await fetch(this.url + path, { method, headers: this.headers, body, signal });
@@ -134,7 +134,7 @@ class Fleet {
     throw new Error(detail);
   }
 
-  /** Tell the lines of the stream of events. */
+  /** Yield the lines of the event stream. */
   private async* events(): AsyncGenerator<string> {
     const leave = new AbortController();
     try {
@@ -152,7 +152,7 @@ class Fleet {
   }
 }
 
-/** Play a shift. */
+/** Run an example shift. */
 async function main(url: string): Promise<void> {
   const fleet = new Fleet(url, process.env.TOKEN);
   const began = new Date();
