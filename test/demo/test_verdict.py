@@ -15,7 +15,7 @@ from robot_swarm_orch.evaluation.demo.report import build_report, robot_process_
 from robot_swarm_orch.evaluation.demo.text import report_text
 from robot_swarm_orch.types import Lease, Reason
 
-# The figures that docs/how_to/simulate.md promises to every reader of report.json.
+# Released fields of report.json, which programs may rely on.
 PROMISED = {
     'robots', 'seed', 'duration_s', 'overlaps', 'nodes_held_twice', 'orders_accepted',
     'orders_done', 'orders_lost', 'orders_duplicated', 'orders_taken_back', 'orders_retried',

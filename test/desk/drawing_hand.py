@@ -10,8 +10,8 @@ from robot_swarm_orch.gateway.editor_server import EditorServer
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.site import load_site
 
-PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'editor.md'
-_PULL = re.compile(r'\*(\w+)\*: pull from (\d+) \| (\d+)[^*]*? to (\d+) \| (\d+)')
+PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'tutorials' / 'draw_a_site.md'
+_PULL = re.compile(r'\*(\w+)\*: drag from \((\d+), (\d+)\)[^*]*? to \((\d+), (\d+)\)')
 
 
 def tutorial():

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Takes the pictures of docs/how_to/sites.md by doing what its tutorial says.
+Takes the pictures of docs/tutorials/draw_a_site.md by following its steps.
 
     python3 test/desk/editor_pictures.py docs/images
 """

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The editor, used as docs/how_to/sites.md says."""
+"""The editor, used as docs/tutorials/draw_a_site.md says."""
 
 from drawing_hand import Hand, tutorial
 from playwright.sync_api import expect

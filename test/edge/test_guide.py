@@ -26,7 +26,7 @@ from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, Grant, GrantStatus, LoadReading, LoadStatus, Mode, Motion, Outcome,
     Peer, Pose, Reason, Scan, Sight, STANDSTILL)
 
-PAGE = Path(__file__).parents[2] / 'docs' / 'my_robot.md'
+PAGE = Path(__file__).parents[2] / 'docs' / 'how_to' / 'write_a_plugin.md'
 CONFIG = RobotConfig(camera=True, camera_required=True)
 
 

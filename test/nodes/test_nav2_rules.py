@@ -36,6 +36,8 @@ def test_the_published_speed_limit_leaves_mppi_a_yaw_rate_to_turn_with():
 
 
 def test_no_example_connects_the_edge_node_to_the_input_of_the_velocity_smoother():
-    page = (Path(__file__).parents[2] / 'docs' / 'my_robot.md').read_text('utf-8')
+    docs = Path(__file__).parents[2] / 'docs'
+    page = ''.join((docs / name).read_text('utf-8')
+                   for name in ('reference/robot_requirements.md', 'tutorials/nav2_robot.md'))
     commands = re.findall(r'ros2 \w+ robot_swarm_orch .*', page.replace('\\\n', ''))
     assert commands and not [command for command in commands if ':=cmd_vel_nav' in command]

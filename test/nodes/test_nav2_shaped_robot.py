@@ -7,8 +7,10 @@ import importlib.util
 from math import hypot
 import os
 from pathlib import Path
+import re
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 
@@ -17,12 +19,14 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from geometry_msgs.msg import PoseWithCovarianceStamped, TwistStamped  # noqa: E402,I100
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
-from robot_swarm_orch.srv import Operate  # noqa: E402
+from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
-import yaml  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'tutorials'))
 from fleet_rig import Fleet, Watcher  # noqa: E402,I100
+from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402
+from tutorial_runner import TutorialRunner  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -54,15 +58,8 @@ class MixedFleet(Fleet):
                  '-p', f'y:={y}', '-p', 'yaw:=1.5708'], env=environment, stdout=log,
                 stderr=subprocess.STDOUT)
 
-    def start_edge(self):
-        """Start its edge node: by the launch file where there is launch, else by bringup."""
-        if HAS_LAUNCH:
-            self.launch_edge()
-        else:
-            self.plan_edge()
-
     def plan_edge(self):
-        """Start it as launch files do, without launch."""
+        """Start its edge node as launch files do, without launch."""
         plan = bringup.FleetPlan(
             site_file=self.plan.site_file, data_dir=str(self.folder), robots=('r101',),
             coordinators=(), remappings=(('pose', 'amcl_pose'),), robot_parameters=ROBOT,
@@ -71,87 +68,68 @@ class MixedFleet(Fleet):
         self.run('edge_r101', spec.executable,
                  spec.arguments(bringup.write_parameters(spec, self.folder)))
 
-    def launch_edge(self):
-        """Start it by `ros2 launch robot.launch.py`, as on a robot."""
-        file = self.folder / 'r101.yaml'
-        file.write_text(yaml.safe_dump({'/**': {'ros__parameters': ROBOT}}))
-        environment = dict(bringup.one_host_environment(os.environ, self.domain),
-                           ROS_LOG_DIR=str(self.folder / 'log'))
-        with open(self.folder / 'edge_r101.log', 'w') as log:
-            self.processes['edge_r101'] = subprocess.Popen(
-                [sys.executable, '-c', 'import sys; from ros2cli.cli import main; '
-                 'sys.exit(main())', 'launch', 'robot_swarm_orch', 'robot.launch.py',
-                 'robot_id:=r101', 'pose_source:=pose', 'pose_topic:=amcl_pose',
-                 f'site:={self.plan.site_file}', f'params_file:={file}',
-                 f'data_dir:={self.folder}'], env=environment, stdin=subprocess.DEVNULL,
-                stdout=log, stderr=subprocess.STDOUT)
 
-
-@pytest.fixture
-def fleet(tmp_path):
-    """Return a running fleet."""
-    made = MixedFleet(tmp_path)
-    try:
-        made.start()
-        made.start_robot()
-        made.start_edge()
-        yield made
-    finally:
-        made.close()
-
-
-@pytest.fixture
-def watcher(fleet):
-    """Return a client of the fleet."""
-    made = Watcher(fleet)
-    yield made
-    made.close()
-
-
-def in_automatic(watcher):
-    """Return the robots that are in automatic mode."""
-    return {robot for robot, report in watcher.reports.items() if report.mode == Mode.AUTOMATIC}
+def tutorial_steps():
+    """Return the tutorial's steps. Where ROS has launch, it starts the edge node as on a robot."""
+    page = read_page('nav2_robot')
+    steps = parse_steps(page)
+    edge, = (step for step in steps if 'edge_node' in step.command)
+    launch = re.search(r'(?m)ros2 launch (.*)$', page.replace('\\\n', ''))[1]
+    if HAS_LAUNCH:
+        edge.command = ("python3 -c 'import sys; from ros2cli.cli import main; sys.exit(main())' "
+                        f'launch {launch} {KEEP_RUNNING}')
+    return steps
 
 
 def gap_m(watcher):
-    """Return the distance between the bodies of both robots, as they report them."""
-    first, second = (watcher.reports[robot] for robot in ('r001', 'r101'))
-    return (hypot(first.pose.x_m - second.pose.x_m, first.pose.y_m - second.pose.y_m)
-            - first.footprint_radius_m - second.footprint_radius_m)
+    """Return the distance from r101's body to the nearest other robot, as they report it."""
+    own = watcher.reports['r101']
+    return min(hypot(own.pose.x_m - other.pose.x_m, own.pose.y_m - other.pose.y_m)
+               - own.footprint_radius_m - other.footprint_radius_m
+               for robot, other in watcher.reports.items() if robot != 'r101')
 
 
-def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(fleet, watcher):
-    """Told where it is, enrolled there, it drives by AMCL's pose and drifting odometry."""
-    told = watcher.node.create_publisher(PoseWithCovarianceStamped, '/r101/initialpose', 1)
-    watcher.until(lambda: told.get_subscription_count() and 'r101' in watcher.reports,
-                  'the robot is there')
-    told.publish(PoseWithCovarianceStamped())
-    watcher.until(lambda: watcher.reports['r101'].mode == Mode.JOINING
-                  and watcher.reports['r101'].pose_error_m < ROBOT['position_error_m'],
-                  'the robot, which stands, has had its AMCL find out where it is')
-    answer = watcher.call(Operate, '/fleet/ring/operate', Operate.Request(
-        verb=Operate.Request.ENROL, robot_id='r101', node=fleet.node, operator_id='tester'))
-    assert answer.done, answer.reason
-    watcher.until(lambda: in_automatic(watcher) == {'r001', 'r101'}, 'both robots have joined')
-    gaps = []
+def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_path):
+    """Follow docs/tutorials/nav2_robot.md, then submit two more orders."""
+    steps, gaps = tutorial_steps(), []
+    enrol, shutdown = (next(index for index, step in enumerate(steps) if part in step.command)
+                       for part in ('swarm enrol', INTERRUPT))
+    with ExitStack() as stack:
+        runner = stack.enter_context(TutorialRunner(tmp_path))
+        watcher = stack.enter_context(closing(Watcher(SimpleNamespace(
+            domain=runner.domain, site=load_site(EXAMPLE.with_name('tutorial_site.yaml')),
+            plan=SimpleNamespace(fleet_keys=''), exits=runner.exits))))
 
-    def done(*names):
-        gaps.append(gap_m(watcher))
-        last = [watcher.statuses[name][-1].state for name in names if name in watcher.statuses]
-        return len(last) == len(names) and set(last) == {OrderState.DONE}
+        def measure():
+            watcher.hear()
+            if [report.mode for report in watcher.reports.values()] == [Mode.AUTOMATIC] * 3:
+                gaps.append(gap_m(watcher))
 
-    for names, places in ((('first', 'second'), ('shelf', 'desk')),
-                          (('third', 'fourth'), ('park_1', 'park_2'))):
-        orders = [Order(name, '', OrderKind.GO, '', place)
-                  for name, place in zip(names, places)]
+        def are_done(*names):
+            measure()
+            return all(name in watcher.statuses
+                       and watcher.statuses[name][-1].state == OrderState.DONE for name in names)
 
-        def hand_in(orders=orders):
-            for order in orders:
-                watcher.orders.send(watcher.wire.write_order(order))
-        watcher.until(lambda names=names: done(*names), f'{names} are done', hand_in)
-    robots = {statuses[-1].robot for statuses in watcher.statuses.values()}
-    assert robots == {'r001', 'r101'}
-    assert min(gaps) > 0.0, min(gaps)
+        def submit():
+            for name, place in (('third', 'dock_1'), ('fourth', 'park_3')):
+                watcher.orders.send(watcher.wire.write_order(
+                    Order(name, '', OrderKind.GO, '', place)))
+        runner.while_waiting = measure
+        runner.run(steps[:enrol])
+        initial = watcher.node.create_publisher(PoseWithCovarianceStamped, '/r101/initialpose', 1)
+        watcher.until(lambda: initial.get_subscription_count() and 'r101' in watcher.reports,
+                      'the robot is discovered')
+        initial.publish(PoseWithCovarianceStamped())
+        watcher.until(lambda: watcher.reports['r101'].mode == Mode.JOINING
+                      and watcher.reports['r101'].pose_error_m < ROBOT['position_error_m'],
+                      'AMCL converges while the robot is at rest')
+        runner.run(steps[enrol:shutdown])
+        watcher.until(lambda: are_done('drive-1', 'drive-2'), "the tutorial's orders are done")
+        watcher.until(lambda: are_done('third', 'fourth'), 'two more orders are done', submit)
+        assert [watcher.statuses[name][-1].robot for name in ('drive-1', 'drive-2')] == [
+            'r001', 'r101']
+        assert min(gaps) > 0.0, min(gaps)
+        runner.run(steps[shutdown:])
 
 
 def test_an_edge_node_warns_when_its_cmd_vel_feeds_a_velocity_smoother(tmp_path):

@@ -21,7 +21,7 @@ from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
 from robot_swarm_orch.types import Command, CommandKind, Lease, Outcome  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
-PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'my_robot.md'
+PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'how_to' / 'write_a_plugin.md'
 
 
 class Forks:
@@ -67,7 +67,7 @@ def rig():
         """Pass requests and answers on, and return how the open command ended."""
         request = runner.load_request(now_s)
         if request is not None:
-            node.asked(write_load_request(request, 'r1', Header()))
+            node.on_command(write_load_request(request, 'r1', Header()))
         return runner.step(now_s, 4, read_load_reading(node.state, 'r1'))
     yield SimpleNamespace(node=node, forks=forks, runner=runner, tell=tell, turn=turn)
     node.destroy_node()
@@ -94,8 +94,8 @@ def test_an_action_is_started_once_however_often_and_late_it_is_asked_for(rig):
         request = write_load_request(rig.runner.load_request(1.0 * seq), 'r1', Header())
         requests.append(request)
         for _ in range(3):
-            rig.node.asked(request)
+            rig.node.on_command(request)
         rig.forks.done(True)
         assert rig.turn(1.0 * seq).outcome == Outcome.DONE
-    rig.node.asked(requests[0])
+    rig.node.on_command(requests[0])
     assert len(rig.forks.started) == 2 and rig.node.state.action_id == 'c2'

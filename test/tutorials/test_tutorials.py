@@ -1,0 +1,60 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The commands in docs/tutorials work and print what the pages show.
+
+test/nodes/test_nav2_shaped_robot.py runs the Nav2 tutorial, and test/desk/test_editor.py performs
+the browser steps of draw_a_site.md.
+"""
+
+import json
+import shutil
+
+import pytest
+
+pytest.importorskip('rclpy', reason='ROS is not installed')
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from tutorial_page import parse_steps, read_page  # noqa: E402,I100
+from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
+
+pytestmark = pytest.mark.dds
+needs_curl = pytest.mark.skipif(not shutil.which('curl'), reason='curl is not installed')
+
+
+def follow(name, folder):
+    """Run all commands of a tutorial in `folder`."""
+    with TutorialRunner(folder) as runner:
+        runner.run(parse_steps(read_page(name)))
+
+
+def read_report(folder):
+    """Return the report of the demo that ran in `folder`."""
+    return json.loads((folder / 'swarm-report' / 'report.json').read_text())
+
+
+def test_first_fleet(tmp_path):
+    follow('first_fleet', tmp_path)
+    assert not (tmp_path / 'swarm-shards').exists()
+
+
+@needs_curl
+def test_failover(tmp_path):
+    follow('failover', tmp_path)
+    report = read_report(tmp_path)
+    leader, majority = report['fault_figures']
+    assert len(leader['victims']) == 1 and len(majority['victims']) == 2
+    assert f'coordinator_{leader["next_leader"]}' not in leader['victims']
+    assert report['failover_s'] > 0.0 and report['safe_stop_s_max'] is not None
+
+
+def test_draw_a_site(tmp_path):
+    """The demo warehouse stands in for the reader's drawing."""
+    shutil.copy(ROOT / 'config' / 'site.yaml', tmp_path / 'my_site.yaml')
+    follow('draw_a_site', tmp_path)
+    assert read_report(tmp_path)['orders_accepted'] > 0
+
+
+@needs_curl
+def test_http_orders(tmp_path):
+    follow('http_orders', tmp_path)
+    assert not (tmp_path / 'swarm-shards').exists()
