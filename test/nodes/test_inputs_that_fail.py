@@ -35,7 +35,7 @@ from std_msgs.msg import Bool, Header  # noqa: E402
 sys.path.insert(0, str(Path(__file__).parent))
 from input_rig import BEAMS, InputRig  # noqa: E402,I100
 
-PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'safety.md'
+PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'safety.md'
 HEARERS = ('edge', 'robot', 'robots', 'robots of the zone', 'everybody', 'all')
 HEARD = [topic for topic in topics.TOPICS if topic.flow.split(' -> ')[1] in HEARERS]
 CAMERA = RobotConfig(camera=True, camera_required=True)
@@ -43,7 +43,7 @@ CAMERA = RobotConfig(camera=True, camera_required=True)
 
 def table():
     """Return {shown name: (what silence does, what nonsense does)} as the page has it."""
-    text = PAGE.read_text('utf-8').split('## When an input fails')[1].split('\n## ')[0]
+    text = PAGE.read_text('utf-8').split('## Sensor and input failures')[1].split('\n## ')[0]
     rows = [line.strip('|').split('|') for line in text.splitlines() if line.startswith('| `')]
     return {name.strip(' `'): (silence, nonsense) for name, silence, nonsense in rows}
 

@@ -184,7 +184,9 @@ def test_a_robot_that_was_cleared_joins_only_after_it_was_enrolled_anew():
 
 
 def test_the_table_of_searches_in_the_documents_is_true():
-    page = Path(__file__).resolve().parents[2] / 'docs' / 'verification.md'
-    rows = page.read_text().split('| Search |')[1].split('\n\n')[0].splitlines()[2:]
-    assert rows == [f'| {name} | {size.states:,} | {size.depth} |'
-                    for name, size in {**SEARCHES, **LARGE}.items()]
+    page = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'verification.md'
+    rows = page.read_text('utf-8').splitlines()
+    states = [size.states for size in {**SEARCHES, **LARGE}.values()]
+    assert f'| Exhaustive searches | {len(states)} |' in rows
+    assert f'| States in all searches | {sum(states):,} |' in rows
+    assert f'| States in the largest search | {max(states):,} |' in rows

@@ -40,6 +40,7 @@ def test_the_protocol_is_stricter_than_it_need_be_in_that_no_harm_is_done_when(n
 
 
 def test_the_table_of_mutants_in_the_documents_is_true():
-    rows = (ROOT / 'docs' / 'verification.md').read_text().split('| What is broken |')[1]
-    table = [line for line in rows.split('\n\n')[0].splitlines()[2:] if line]
-    assert table == [f'| {name} | {mutant.steps} |' for name, mutant in MUTANTS.items()]
+    rows = (ROOT / 'docs' / 'concepts' / 'verification.md').read_text('utf-8').splitlines()
+    steps = [mutant.steps for mutant in MUTANTS.values()]
+    assert f'| Mutants detected | {len(steps)} |' in rows
+    assert f'| Steps in the longest counterexample | {max(steps)} |' in rows
