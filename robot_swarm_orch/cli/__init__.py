@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The command line: `swarm COMMAND ...`; `swarm --help` lists what there is.
+The command line: `swarm COMMAND ...`; `swarm --help` lists the commands.
 
 ROS is imported inside the verbs, so that `--help` and mistakes are answered at once.
 """
@@ -13,12 +13,13 @@ import sys
 from typing import Any, Callable, Optional, Sequence
 
 from robot_swarm_orch.about import release
-from robot_swarm_orch.cli.commands import adder, COMMANDS
+from robot_swarm_orch.cli.commands import adder, COMMANDS, commands_in, GROUPS, help_of
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
 from robot_swarm_orch.util.ros_environment import how_to_get_ros
 
 USAGE_ERROR = 2
+_VERSION_HELP = 'print the version and exit'
 
 
 def main(arguments: Optional[Sequence[str]] = None) -> int:
@@ -54,12 +55,14 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
 
 def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
     """Return the parser of the whole command line, or of one command and the others' names."""
-    root = argparse.ArgumentParser(
-        prog='swarm', description='Fleets of mobile robots that elect their own head over DDS.',
-        epilog='./swarm in a checkout also knows: setup (build all that is missing), env (print '
-        'the environment for other tools), test [PYTEST ARGUMENTS] (run the tests).')
-    root.add_argument('--version', action=_Version, nargs=0, help='print which release this is')
-    verbs = root.add_subparsers(metavar='COMMAND', required=True)
+    root = _GroupedParser(
+        prog='swarm', description='Run, operate and monitor fleets of mobile robots on ROS 2.',
+        epilog='`swarm COMMAND --help` shows the options of a command. In a checkout, ./swarm '
+        'also has: setup (build what is missing), env (print the environment for other tools), '
+        'test [PYTEST ARGUMENTS] (run the tests).')
+    root.add_argument('--version', action=_Version, nargs=0, help=_VERSION_HELP)
+    verbs = root.add_subparsers(metavar='COMMAND', required=True,
+                                parser_class=argparse.ArgumentParser)
     for name, (place, text) in COMMANDS.items():
         if name in verbs.choices:
             continue  # added along with another one
@@ -68,6 +71,22 @@ def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
         else:
             verbs.add_parser(name, help=text)
     return root
+
+
+class _GroupedParser(argparse.ArgumentParser):
+    """The top-level parser, whose help lists the commands in groups."""
+
+    def format_help(self) -> str:
+        """Return the help of a stand-in parser, because argparse cannot group subcommands."""
+        listing = argparse.ArgumentParser(
+            prog=self.prog, usage='%(prog)s [-h] [--version] COMMAND ...',
+            description=self.description, epilog=self.epilog)
+        listing.add_argument('--version', action='store_true', help=_VERSION_HELP)
+        for group, heading in GROUPS.items():
+            section = listing.add_argument_group(heading)
+            for name in commands_in(group):
+                section.add_argument(name, help=help_of(name))
+        return listing.format_help()
 
 
 class _Version(argparse.Action):

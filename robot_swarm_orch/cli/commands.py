@@ -1,10 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-All commands, each with what `swarm --help` says of it, and the function that adds the rest.
+The table of `swarm` commands: their groups, help texts and the functions that add their options.
 
-The functions lie in the modules beside this one. Only the module of the command that is asked for
-is imported, so that help comes at once: some of them need half of the package for their defaults.
+A command belongs to the group of its folder; one outside these folders is listed under
+`administer`. Only the module of the requested command is imported, which keeps `--help` fast.
 """
 
 from importlib import import_module
@@ -12,94 +12,103 @@ from types import MappingProxyType
 from typing import Any, Callable, Mapping, Tuple
 
 COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
-    'demo': ('simulate.demo.add_demo', 'a simulated warehouse, faults included, with a report'),
+    'demo': ('simulate.demo.add_demo',
+             'run a simulated warehouse with injected faults and write a report'),
     'chaos': ('simulate.demo.add_chaos',
-              'the fleet of the demo, broken on purpose, with a verdict'),
+              'inject faults into the demo fleet and check its guarantees'),
     'sim': ('simulate.simulation.add_sim',
             'pause, resume, step or reset a simulation, or set its speed'),
-    'map': ('sites.maps.add_map', 'look at, check, import and draw roadmaps'),
     'gazebo': ('simulate.gazebo.add_gazebo',
-               'a site as a world for Gazebo, and bridges for robots in it'),
-    'site': ('sites.site.add_site',
-             'which site the fleet has, and how it changes while robots drive'),
-    'shards': ('administer.shards.add_shards', 'several sites on this machine, from one file'),
-    'order': ('operate.orders.add_order', 'hand in one order and follow it'),
-    'robots': ('operate.fleet.add_glances',
-               'every robot: mode, place, order, battery, what limits it'),
-    'leader': ('operate.fleet.add_glances', 'which coordinator leads, in which term'),
-    'import': ('operate.order_import.add_import',
-               'place the orders of a CSV or XLSX file, once you have seen what it says'),
-    'orders': ('operate.orders.add_orders',
-               'how many orders there are, and those that have not ended'),
-    'group': ('operate.orders.add_group',
-              'how the orders of a group do, such as a wave; and follow them'),
-    'estop': ('operate.fleet.add_stop', 'stop the fleet or one robot at once, or release it'),
-    'alarm': ('operate.alarm.add_alarm',
-              'send all robots out of escape routes to refuges, as when there is a fire'),
-    'cancel': ('operate.acts.add_acts',
-               'end an order, or a group of them; a load that was picked is set down again'),
-    'amend': ('operate.acts.add_acts',
-              'give an order, or a group of them, another priority or deadline'),
-    'close': ('operate.bulk_commands.add_at_once',
-              'close an area, an aisle, or all between two places to robots'),
-    'open': ('operate.bulk_commands.add_at_once', 'open again what was closed'),
-    'pause': ('operate.bulk_commands.add_at_once',
-              'let the fleet, some robots, or all in an area or aisle come to rest'),
-    'resume': ('operate.bulk_commands.add_at_once',
-               'take a pause back, or let a robot drive that was just enrolled'),
-    'drain': ('operate.bulk_commands.add_at_once',
-              'let robots finish their orders and give them no others'),
-    'undrain': ('operate.bulk_commands.add_at_once', 'give drained robots orders again'),
-    'manual': ('operate.bulk_commands.add_at_once',
-               'take robots over, to drive them by hand, or give them back'),
-    'clear': ('operate.acts.add_acts',
-              'free the nodes of a robot that is switched off or was taken away'),
-    'settle': ('operate.acts.add_acts',
-               'say whether the pick or drop in doubt of a robot took place'),
-    'strand': ('operate.acts.add_acts',
-               'say that the load of a robot stands somewhere else now; another '
-               'robot fetches it there'),
-    'unload': ('operate.acts.add_acts',
-               'let a robot that carries a load of no order bring it to a place'),
-    'where': ('operate.loads.add_loads', 'where a load is, and where it was'),
-    'occupy': ('operate.loads.add_loads', 'say that storage places hold a load'),
-    'vacate': ('operate.loads.add_loads', 'say that storage places hold none'),
-    'coordinators': ('administer.coordinators.add_coordinators',
-                     'who leads, who votes, who lags; add and '
-                     'remove coordinators, hand the lead over'),
-    'enrol': ('operate.fleet.add_enrol',
-              'let a robot stand at a node, as after a restored backup'),
-    'block': ('operate.fleet.add_block',
-              'close nodes or streets to robots, as where something was spilt'),
-    'unblock': ('operate.fleet.add_block', 'open nodes or streets again that were blocked'),
-    'keys': ('administer.keys.add_keys',
-             'who belongs to a fleet that signs its words: make, change and revoke keys'),
-    'model': ('administer.models.add_model',
-              "sign, check and roll out the models of robots' cameras"),
-    'gateway': ('administer.gateway.add_gateway', 'serve a running fleet over HTTP'),
-    'token': ('administer.gateway.add_token', 'make keys of a gateway, and give tokens out'),
-    'why': ('monitor.insight.add_insight',
-            'why a robot stands, or what has become of an order and why'),
-    'doctor': ('monitor.insight.add_insight', 'what is wrong with this machine, domain and fleet'),
-    'top': ('monitor.insight.add_insight',
-            'the fleet in a table that stays on the screen, trouble first'),
-    'log': ('monitor.log.add_log',
-            'what happened to orders and robots, and what people did, line by line'),
-    'report': ('monitor.report.add_report',
-               'what the fleet did in any hours of a year: orders, waiting, '
-               'lateness, use of robots'),
-    'replay': ('monitor.log.add_replay',
-               'the fleet as it was: robots, orders, who owned which node'),
-    'bench': ('simulate.bench.add_bench', 'measure a part of the fleet on this machine'),
+               'export a site as a Gazebo world, with bridges for its robots'),
     'verify': ('simulate.verify.add_verify',
-               'whole fleets under faults in virtual time, judged, one for each seed'),
-    'completion': ('completion.add_completion',
-                   'print what a shell needs to complete these commands'),
+               'check invariants on simulated fleets under faults, one run per seed'),
+    'bench': ('simulate.bench.add_bench', 'run a benchmark on this machine'),
+    'order': ('operate.orders.add_order', 'submit an order and follow its progress'),
+    'import': ('operate.order_import.add_import',
+               'preview and submit the orders in a CSV or XLSX file'),
+    'cancel': ('operate.acts.add_acts',
+               'cancel an order or order group; a picked load is put down again'),
+    'amend': ('operate.acts.add_acts',
+              'change the priority or deadline of an order or order group'),
+    'orders': ('operate.orders.add_orders', 'show order counts and list the open orders'),
+    'group': ('operate.orders.add_group',
+              'show or follow the progress of an order group, such as a wave'),
+    'robots': ('operate.fleet.add_glances',
+               'list the robots with mode, position, order, battery and speed limit'),
+    'leader': ('operate.fleet.add_glances', 'show the leading coordinator and its term'),
+    'estop': ('operate.fleet.add_stop',
+              'set or release an emergency stop for the fleet or one robot'),
+    'alarm': ('operate.alarm.add_alarm',
+              'raise or end a fire alarm: robots leave escape routes for refuges'),
+    'pause': ('operate.bulk_commands.add_at_once',
+              'pause the fleet, selected robots, or the robots in an area or aisle'),
+    'resume': ('operate.bulk_commands.add_at_once',
+               'end a pause, or let a newly enrolled robot drive'),
+    'drain': ('operate.bulk_commands.add_at_once',
+              'let robots finish their orders and assign them no new ones'),
+    'undrain': ('operate.bulk_commands.add_at_once', 'assign orders to drained robots again'),
+    'manual': ('operate.bulk_commands.add_at_once',
+               'switch robots to manual control, or back to automatic'),
+    'close': ('operate.bulk_commands.add_at_once',
+              'close an area, an aisle or the lanes between two places to robots'),
+    'open': ('operate.bulk_commands.add_at_once', 'reopen what was closed'),
+    'block': ('operate.fleet.add_block',
+              'block nodes or lanes for robots, for example after a spill'),
+    'unblock': ('operate.fleet.add_block', 'reopen blocked nodes or lanes'),
+    'enrol': ('operate.fleet.add_enrol',
+              'register a robot at a node, for example after restoring a backup'),
+    'clear': ('operate.acts.add_acts',
+              'release the nodes reserved by a robot that is off or was removed'),
+    'settle': ('operate.acts.add_acts',
+               "record whether a robot's in-doubt pick or drop took place"),
+    'strand': ('operate.acts.add_acts',
+               "record that a robot's load was moved, so that another robot fetches it"),
+    'unload': ('operate.acts.add_acts', 'have a robot deliver a load that belongs to no order'),
+    'where': ('operate.loads.add_loads', 'show the current and past locations of a load'),
+    'occupy': ('operate.loads.add_loads', 'mark storage places as occupied'),
+    'vacate': ('operate.loads.add_loads', 'mark storage places as empty'),
+    'why': ('monitor.insight.add_insight',
+            'explain why a robot is stopped, or the state of an order'),
+    'doctor': ('monitor.insight.add_insight',
+               'diagnose problems with this machine, the ROS domain and the fleet'),
+    'top': ('monitor.insight.add_insight', 'show a live table of the fleet, problems first'),
+    'log': ('monitor.log.add_log', 'show the event log of orders, robots and operator commands'),
+    'report': ('monitor.report.add_report',
+               'report orders, waiting times, lateness and robot utilization'),
+    'replay': ('monitor.log.add_replay',
+               'replay past fleet state: robots, orders and node reservations'),
+    'map': ('sites.maps.add_map', 'inspect, validate, import, draw and edit site roadmaps'),
+    'site': ('sites.site.add_site', 'show or change the site of a running fleet'),
+    'coordinators': ('administer.coordinators.add_coordinators',
+                     'list, add or remove coordinators, or transfer leadership'),
+    'shards': ('administer.shards.add_shards', 'run several sites on this machine from one file'),
+    'keys': ('administer.keys.add_keys',
+             'create, rotate and revoke keys for message authentication'),
+    'model': ('administer.models.add_model', 'sign, verify and roll out camera models'),
+    'gateway': ('administer.gateway.add_gateway',
+                'serve the HTTP API and web UI for a running fleet'),
+    'token': ('administer.gateway.add_token', 'create gateway keys and issue access tokens'),
+    'completion': ('completion.add_completion', 'print a shell completion script'),
+})
+
+# Folder of this package -> heading in `swarm --help`.
+GROUPS: Mapping[str, str] = MappingProxyType({
+    'simulate': 'Simulate and test',
+    'operate': 'Operate a fleet',
+    'monitor': 'Monitor and diagnose',
+    'sites': 'Sites and maps',
+    'administer': 'Administer',
 })
 
 
+def commands_in(group: str) -> Tuple[str, ...]:
+    """Return the commands of a key of `GROUPS`, in the order of `swarm --help`."""
+    return tuple(name for name, (place, _) in COMMANDS.items()
+                 if (place.split('.')[0] if place.count('.') > 1 else 'administer') == group)
+
+
 def help_of(command: str) -> str:
-    """Return what `swarm --help` says of a command."""
+    """Return the one-line help of a command."""
     return COMMANDS[command][1]
 
 

@@ -12,7 +12,7 @@ import sys
 import pytest
 from robot_swarm_orch.about import version
 from robot_swarm_orch.cli import main, parser
-from robot_swarm_orch.cli.commands import adder, COMMANDS
+from robot_swarm_orch.cli.commands import adder, COMMANDS, GROUPS, help_of
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.main import reserved_folder, Taken
 
@@ -84,6 +84,21 @@ def test_what_help_lists_is_what_there_is():
         adder(place)(verbs)
         assert set(verbs.choices) == {other for other, row in COMMANDS.items() if row[0] == place}
         assert name in verbs.choices
+
+
+def test_help_lists_each_command_once_in_the_group_of_its_folder(monkeypatch, capsys):
+    monkeypatch.setenv('COLUMNS', '200')
+    with pytest.raises(SystemExit) as end:
+        main(['--help'])
+    assert end.value.code == 0
+    sections = dict(re.findall(r'^(\S.*):\n((?:  .*\n)+)', capsys.readouterr().out, re.MULTILINE))
+    assert list(GROUPS) == ['simulate', 'operate', 'monitor', 'sites', 'administer']
+    assert list(sections)[1:] == list(GROUPS.values())
+    listed = [(*line.split(None, 1), group) for group, heading in GROUPS.items()
+              for line in sections[heading].splitlines()]
+    assert sorted(listed) == sorted(
+        (name, help_of(name), 'administer' if name == 'completion' else place.split('.')[0])
+        for name, (place, _) in COMMANDS.items())
 
 
 def test_the_version_is_that_of_the_package(capsys):
