@@ -14,8 +14,8 @@ PARTS = {'site': 'north', 'robot': 'r001', 'zone': 'z3', 'coordinator': 'c1',
 
 
 def test_the_page_shows_the_table():
-    """Run `python3 -m robot_swarm_orch.nodes.topics docs/reference/topics.md` after a change."""
-    page = (ROOT / 'docs' / 'topics.md').read_text(encoding='utf-8')
+    """Run `./swarm docs --generate` after a change."""
+    page = (ROOT / 'docs' / 'reference' / 'topics.md').read_text(encoding='utf-8')
     assert topics.with_table(page) == page
 
 

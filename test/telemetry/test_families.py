@@ -12,7 +12,7 @@ from robot_swarm_orch.telemetry.families import BY_NAME, FAMILIES, family_of
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / 'docs' / 'observability.md'
+PAGE = ROOT / 'docs' / 'reference' / 'metrics.md'
 # What the client library tells of every process.
 OF_THE_LIBRARY = {'process_resident_memory_bytes', 'process_cpu_seconds_total'}
 OURS = {family.full_name for family in FAMILIES}
@@ -31,7 +31,7 @@ def metrics_in(query):
 
 
 def test_the_page_shows_the_table_of_the_code():
-    """Run `python -m robot_swarm_orch.telemetry.families docs/how_to/monitor.md` after changes."""
+    """Run `./swarm docs --generate` after a change."""
     page = PAGE.read_text(encoding='utf-8')
     assert families.BEGIN in page and page == families.with_table(page)
 

@@ -1,0 +1,33 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`./swarm docs --generate`: rewrite every file that is generated from the code."""
+
+from pathlib import Path
+from typing import Iterator, Tuple
+
+from docs.generate import page_path, page_text, PAGES, ROOT
+from robot_swarm_orch.coordinator.state.saga_diagram import with_diagram
+from robot_swarm_orch.domain.node_kinds import KINDS
+from robot_swarm_orch.nodes.params import parameter_page
+
+
+def generated_files() -> Iterator[Tuple[Path, str]]:
+    """Yield the reference pages, the parameter files, and the page with the order diagram."""
+    for name in PAGES:
+        yield page_path(name), page_text(name)
+    for name, kind in KINDS.items():
+        yield ROOT / 'config' / kind.page, parameter_page(name)
+    orders = page_path('orders')
+    yield orders, with_diagram(orders.read_text(encoding='utf-8'))
+
+
+def main() -> None:
+    """Write and name the files that are out of date."""
+    for path, text in generated_files():
+        if not path.exists() or path.read_text(encoding='utf-8') != text:
+            path.write_text(text, encoding='utf-8')
+            print(f'wrote {path.relative_to(ROOT)}')
+
+
+if __name__ == '__main__':
+    main()

@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The page of the public Python API: the names in `__all__` of the modules listed here."""
+
+import ast
+from copy import copy
+from importlib import import_module
+import inspect
+from types import ModuleType
+from typing import Iterator, List
+
+from docs.generate.markdown import code, fenced, prose, wrapped
+
+PACKAGE = 'robot_swarm_orch'
+PUBLIC_MODULES = {
+    'edge.plugins': 'The interfaces that motion and payload plugins implement.',
+    'types': 'Immutable values exchanged by robots, coordinators and plugins, in SI units.',
+    'config': 'Validated robot and coordinator settings.',
+    'errors': 'The exceptions that the package raises.',
+    'site': 'Loads and validates site files.',
+    'domain.kinematics': 'Angles and stopping distances.',
+    'domain.error_codes': 'Parses the error code in the `reason` of a rejected order or command.',
+    'nodes.topics': 'The name, type and QoS of every topic and service.',
+}
+INTRODUCTION = """
+The public API consists of the names on this page, which are the `__all__` of their modules, and
+the generated [messages and services](messages.md). The package ships type information
+(`py.typed`). All other modules are internal; import paths of earlier releases still work, with a
+`DeprecationWarning` if the module has moved. [Write a plugin](../how_to/write_a_plugin.md) has
+examples.
+"""
+
+
+def summary(value: object) -> str:
+    """Return the first paragraph of a docstring."""
+    return ' '.join((inspect.getdoc(value) or '').partition('\n\n')[0].split())
+
+
+def signature(function: ast.FunctionDef) -> List[str]:
+    """Return the lines of a definition without its body, as written in the source."""
+    bare = copy(function)
+    bare.body = [ast.Pass()]
+    return ast.unparse(bare).splitlines()[:-1]
+
+
+def outline(definition: ast.ClassDef, source: str) -> Iterator[str]:
+    """Yield the lines of a class: its public attributes and methods."""
+    bases = ', '.join(map(ast.unparse, definition.bases))
+    yield f'class {definition.name}{f"({bases})" if bases else ""}:'
+    for node in definition.body:
+        if isinstance(node, ast.FunctionDef) and (node.name[0] != '_' or node.name == '__init__'):
+            yield from (f'    {line}' for line in signature(node))
+            first_line = (ast.get_docstring(node) or '').partition('\n')[0]
+            yield f'        """{first_line}"""'
+        elif isinstance(node, (ast.Assign, ast.AnnAssign)):
+            line = ast.unparse(node).partition(' = param(')[0]  # these are in parameters.md
+            comment = source.splitlines()[node.lineno - 1].partition('  # ')[2]
+            if line[0] != '_':
+                yield f'    {line}  # {comment}' if comment else f'    {line}'
+
+
+def section(module: ModuleType) -> Iterator[str]:
+    """Yield the classes and functions of a module, after a list of its other names."""
+    defined, constants, imported = [], [], []
+    for name in sorted(module.__all__, key=str.lower):
+        value = getattr(module, name)
+        home = getattr(value, '__module__', '').removeprefix(f'{PACKAGE}.')
+        if not (inspect.isclass(value) or inspect.isfunction(value)) or home == 'builtins':
+            constants.append(name)
+        elif value.__module__ != module.__name__ and (
+                home in PUBLIC_MODULES or home.startswith('util.')):
+            imported.append(name)
+        else:
+            defined.append(name)
+    for title, names in (('Constants and type aliases', constants), ('Re-exported', imported)):
+        yield wrapped(f'{title}: {", ".join(map(code, names))}.') if names else ''
+    for name in defined:
+        value = getattr(module, name)
+        source = inspect.getsource(value)
+        definition, = ast.parse(source).body
+        yield f'### {name}'
+        yield prose(summary(value))
+        yield fenced('\n'.join(outline(definition, source) if isinstance(definition, ast.ClassDef)
+                               else signature(definition)).removesuffix(':'), 'python')
+
+
+def blocks() -> Iterator[str]:
+    """Yield the page."""
+    yield '# Python API'
+    yield wrapped(INTRODUCTION)
+    for name, purpose in PUBLIC_MODULES.items():
+        yield f'## {PACKAGE}.{name}'
+        yield purpose
+        yield from section(import_module(f'{PACKAGE}.{name}'))
