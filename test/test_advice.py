@@ -18,8 +18,8 @@ from robot_swarm_orch.cli import parser
 
 ROOT = Path(__file__).resolve().parent.parent
 CODE = sorted((ROOT / 'robot_swarm_orch').rglob('*.py'))
-DOCS = [ROOT / 'README.md', *sorted(ROOT.glob('docs/*.md'))]
-OF_CHECKOUT = {'setup', 'env', 'test'}  # what ./swarm itself does
+DOCS = [ROOT / 'README.md', *sorted(ROOT.glob('docs/**/*.md'))]
+OF_CHECKOUT = {'setup', 'env', 'test', 'docs'}  # what ./swarm itself does
 
 _IN_TICKS = re.compile(r'`((?:\./)?swarm(?: [^`]*)?)`')
 _BLOCK = re.compile(r'(?ms)^```\w*\n(.*?)^```')

@@ -1,9 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What the pages name is there: links and anchors, files, modules, options, nodes, launch arguments.
+Everything that pages name exists: links, anchors, files, modules, options, launch arguments.
 
-`test_advice.py` holds the commands of `swarm` that they show.
+`test_advice.py` checks the `swarm` commands that they show.
 """
 
 from functools import cache
@@ -15,12 +15,20 @@ from robot_swarm_orch.insight.doctor import CHECKS
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGE = ROOT / 'robot_swarm_orch'
-PAGES = [ROOT / 'README.md', ROOT / 'deploy' / 'README.md', *sorted(ROOT.glob('docs/*.md'))]
+DOCS = ROOT / 'docs'
+PAGES = [ROOT / 'README.md', *sorted([*ROOT.glob('deploy/**/*.md'), *DOCS.rglob('*.md')])]
 SOURCES = [path for folder in ('robot_swarm_orch', 'launch', 'config', 'deploy', 'examples',
-                               'test', 'msg', 'srv')
+                               'test', 'msg', 'srv', 'bootstrap', 'training')
            for path in sorted((ROOT / folder).rglob('*'))
            if path.suffix in ('.py', '.yaml', '.yml', '.msg', '.srv', '.rviz')
            and path != Path(__file__)]
+# Every file that may name a page, but for the tests of pages with their made-up names.
+CITING = [path for pattern in ('*', '.ci/*', '.github/**/*', 'bootstrap/*', 'config/*',
+                               'deploy/**/*', 'docs/**/*', 'examples/*', 'launch/*', 'msg/*',
+                               'robot_swarm_orch/**/*', 'srv/*', 'test/**/*.py', 'training/*')
+          for path in sorted(ROOT.glob(pattern))
+          if path.is_file() and path.suffix not in ('.onnx', '.png', '.pyc', '.nbc', '.nbi')
+          and path != Path(__file__) and path.parent != ROOT / 'test' / 'docs']
 OTHERS_OPTIONS = {'--build-arg', '--user', '--break-system-packages', '--show-args',
                   '--times', '--keep-alive'}
 
@@ -33,12 +41,7 @@ _PATH = re.compile(r'(?<![\w/.<{~*-])((?:[\w.-]+/)*[\w-]+(?:\.launch)?'
 _MODULE = re.compile(r'python3? -m (robot_swarm_orch[\w.]*)([^`\n]*)')
 _RUN = re.compile(r'ros2 run robot_swarm_orch (\w+)')
 _LAUNCH = re.compile(r'ros2 launch robot_swarm_orch (\S+\.launch\.py)((?:\\\n|[^`\n])*)')
-_NAMED = re.compile(r'docs/(\w+\.md)(?:[,;]? "([^"]+)")?')
-
-
-def is_stub(path):
-    """Return whether a page only says where its content went."""
-    return path.read_text('utf-8').startswith('This page is part of [')
+_NAMED = re.compile(r'(?<![\w/])(?:\.\./)*docs/([\w/-]+\.\w+)(?:#([\w-]+)|[,;]? "([^"]+)")?')
 
 
 def slug(heading):
@@ -144,6 +147,15 @@ def missing_nodes(text):
                 yield f'{name} {argument}'
 
 
+def missing_pages(text):
+    """Return the missing ones of `docs/PATH`, `docs/PATH#anchor` and `docs/PATH, "Heading"`."""
+    flat = re.sub(r" ?'\s*\n\s*f?'|\s*\n\s*#?\s*", ' ', text)
+    for name, anchor, heading in _NAMED.findall(flat):
+        wanted = anchor or slug(heading)
+        if not (DOCS / name).exists() or wanted and wanted not in anchors(DOCS / name):
+            yield f'{name} {wanted}'.strip()
+
+
 def long_lines(text):
     """Return the lines beyond 120 columns that are no table, link or code."""
     for line in _FENCE.sub('', text).splitlines():
@@ -159,44 +171,42 @@ def test_what_a_page_names_is_there(path):
     assert not wrong, '\n'.join(wrong)
 
 
-def test_the_first_page_links_every_page_with_a_reason_to_read_it():
-    rows = (ROOT / 'docs' / 'README.md').read_text('utf-8')
-    linked = re.findall(r'(?m)^\| \[\w+\.md\]\((\w+\.md)\) \| \w.*\|$', rows)
-    pages = [path.name for path in ROOT.glob('docs/*.md')
-             if path.name != 'README.md' and not is_stub(path)]
-    assert sorted(linked) == sorted(pages)
+def test_the_index_links_every_page_in_the_order_of_its_toctrees():
+    """GitHub shows the links, Sphinx the toctrees."""
+    index = (DOCS / 'index.md').read_text('utf-8')
+    linked = re.findall(r'\]\(([\w/]+)\.md\)', index)
+    listed = re.findall(r'(?m)^[\w/]+$', ''.join(_FENCE.findall(index)))
+    pages = [str(path.relative_to(DOCS).with_suffix('')) for path in DOCS.rglob('*.md')]
+    assert sorted(['index', *linked]) == sorted(pages)
+    assert listed == [*linked, 'changelog']
+
+
+def test_ci_runs_the_test_command_of_the_readme():
+    readme = (ROOT / 'README.md').read_text('utf-8')
+    assert re.search(r'(?m)^\./swarm test\b', readme) and '](docs/limitations.md)' in readme
+    assert '\nexec ./swarm test ' in (ROOT / '.ci' / 'run').read_text('utf-8')
 
 
 def test_every_cause_and_check_is_explained():
     """What `swarm why` and `swarm doctor` tell programs can be looked up."""
-    page = (ROOT / 'docs' / 'troubleshooting.md').read_text('utf-8')
+    page = (DOCS / 'how_to' / 'troubleshoot.md').read_text('utf-8')
     kinds = {kind for path in (PACKAGE / 'insight').glob('*.py')
              for kind in re.findall(r"Cause\(\s*'(\w+)'", path.read_text('utf-8'))}
     checks = {check.name for check in CHECKS}
     assert len(kinds) > 40 and not [word for word in kinds | checks if f'`{word}`' not in page]
 
 
-def test_code_and_pages_name_pages_that_have_the_content():
-    """A page that only leads on is for links from outside."""
-    wrong = []
-    for path in [*SOURCES, *PAGES]:
-        text = path.read_text('utf-8')
-        flat = re.sub(r"'\s*\n\s*'|\s*\n\s*#?\s*", ' ', text)
-        named = [(ROOT / 'docs' / page, heading) for page, heading in _NAMED.findall(flat)]
-        if path in PAGES and not is_stub(path):
-            named += [(path.parent / link.partition('#')[0], '')
-                      for link in _LINK.findall(text) if re.match(r'[\w./]+\.md', link)]
-        wrong += [f'{path.relative_to(ROOT)}: {page.name} {heading}' for page, heading in named
-                  if not page.exists() or is_stub(page)
-                  or heading and slug(heading) not in anchors(page)]
+def test_every_page_and_heading_that_a_file_names_exists():
+    wrong = [f'{path.relative_to(ROOT)}: {name}' for path in CITING
+             for name in missing_pages(path.read_text('utf-8', 'replace'))]
     assert not wrong, '\n'.join(wrong)
 
 
 def test_what_is_not_there_is_noticed():
-    """Each judge can fail."""
-    page = ROOT / 'docs' / 'README.md'
-    assert [*broken_links(page, '[a](none.md) [b](#none) [c](site.md#none) [d](site.md)')] == [
-        'none.md', '#none', 'site.md#none']
+    """Each check can fail."""
+    page = DOCS / 'reference' / 'topics.md'
+    assert [*broken_links(page, '[a](none.md) [b](#none) [c](errors.md#no) [d](errors.md)')] == [
+        'none.md', '#none', 'errors.md#no']
     assert [*missing_files('`edge/none.py` `edge/agent.py: RobotAgent.tock` `config/none.yaml` '
                            '`none.py` `my.yaml` `agent.py`')] == [
         'edge/none.py', 'edge/agent.py: tock', 'config/none.yaml', 'none.py']
@@ -206,4 +216,7 @@ def test_what_is_not_there_is_noticed():
     assert [*missing_nodes('ros2 run robot_swarm_orch none\nros2 launch robot_swarm_orch '
                            'robot.launch.py robot_id:=r1 none:=2')] == [
         'none', 'robot.launch.py none']
+    assert [*missing_pages('docs/none.md, docs/index.md#none, docs/index.md, "No such" and '
+                           'docs/reference/topics.md, "Override QoS"')] == [
+        'none.md', 'index.md none', 'index.md no-such']
     assert len([*long_lines('a' * 121 + '\n|' + 'a' * 121)]) == 1

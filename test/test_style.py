@@ -11,8 +11,8 @@ import pytest
 
 ROOT = Path(__file__).resolve().parent.parent
 PATHS = [str(ROOT / name) for name in (
-    'bootstrap', 'examples', 'launch', 'robot_swarm_orch', 'setup.py', 'setup_interfaces.py',
-    'swarm', 'test', 'training')]
+    'bootstrap', 'docs', 'examples', 'launch', 'robot_swarm_orch', 'setup.py',
+    'setup_interfaces.py', 'setup_requirements.py', 'swarm', 'test', 'training')]
 
 
 def test_code_follows_the_ros_style():

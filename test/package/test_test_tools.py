@@ -26,7 +26,7 @@ def swarm(tmp_path, monkeypatch):
     monkeypatch.setattr(module, 'ROOT', tmp_path)
     for folder in ('.ci', 'bin', 'test/vda5050/bought', 'test/deploy', 'test/edge'):
         (tmp_path / folder).mkdir(parents=True)
-    for name in ('desk', 'clients', 'vda5050', 'deploy', 'gazebo'):
+    for name in ('desk', 'clients', 'vda5050', 'docs', 'mermaid', 'deploy', 'gazebo'):
         (tmp_path / '.ci' / name).write_text(INSTALLS)
     for name, program in (('bash', 'bash'), ('mkdir', 'mkdir'), ('npm', 'true')):
         (tmp_path / 'bin' / name).symlink_to(shutil.which(program))
@@ -55,7 +55,7 @@ def test_a_tool_is_installed_once_and_again_when_changed_or_deleted(swarm, tmp_p
 
 def test_the_whole_suite_gets_every_tool_and_the_rest_is_named_in_one_line(swarm):
     notice, runs = prepare(swarm, '-n', '0', '--ignore', 'test/edge')
-    assert runs == ['desk', 'clients', 'vda5050']
+    assert runs == ['desk', 'clients', 'vda5050', 'docs', 'mermaid']
     assert 'sudo apt install --no-install-recommends ' in notice and ' mosquitto ' in notice
     assert notice.endswith('; ./swarm setup deploy gazebo (needs micromamba)')
     assert '\n' not in notice
@@ -67,12 +67,12 @@ def test_tests_that_need_no_tool_start_without_installation_or_notice(swarm):
 
 def test_a_selection_by_keyword_installs_nothing_but_names_the_command(swarm):
     notice, runs = prepare(swarm, '-k', 'authority')
-    assert runs == [] and './swarm setup desk clients vda5050;' in notice
+    assert runs == [] and './swarm setup desk clients vda5050 docs mermaid;' in notice
 
 
 def test_tools_can_be_left_out(swarm, monkeypatch):
     monkeypatch.setenv('SWARM_SKIP_TOOLS', 'desk,clients')
-    assert prepare(swarm)[1] == ['vda5050']
+    assert prepare(swarm)[1] == ['vda5050', 'docs', 'mermaid']
     monkeypatch.setenv('SWARM_SKIP_TOOLS', 'gazeebo')
     with pytest.raises(swarm.SetupError, match="no test tool 'gazeebo'.*gazebo"):
         prepare(swarm)
@@ -81,10 +81,21 @@ def test_tools_can_be_left_out(swarm, monkeypatch):
 def test_a_failed_installation_stops_nothing_and_is_tried_again(swarm, tmp_path, capfd):
     (tmp_path / '.ci' / 'desk').write_text(f'{INSTALLS}echo network unreachable; exit 1\n')
     notice, runs = prepare(swarm)
-    assert runs == ['desk', 'clients', 'vda5050'] and './swarm setup desk;' in notice
+    assert runs == ['desk', 'clients', 'vda5050', 'docs', 'mermaid']
+    assert './swarm setup desk;' in notice
     assert 'network unreachable' in capfd.readouterr().err
     assert not (tmp_path / '.swarm' / 'desk').exists()
     assert prepare(swarm)[1] == [*runs, 'desk']
+
+
+def test_the_manual_is_built_without_ros_and_its_status_is_returned(swarm, tmp_path, monkeypatch):
+    monkeypatch.setattr(swarm, 'choose_python', lambda: None)
+    monkeypatch.setattr(swarm, 'build_manual', lambda root, source, site: 7)
+    assert swarm.main(['docs']) == 7
+    assert (tmp_path / 'runs').read_text().split() == ['mermaid', 'docs']
+    assert {path.name for path in (tmp_path / '.swarm').iterdir()} == {'docs', 'mermaid', 'tools'}
+    with pytest.raises(SystemExit, match='2'):
+        swarm.main(['docs', '--generat'])
 
 
 @pytest.mark.parametrize('argument, expected', [
