@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 
 """
-What pip has to bring, read from requirements/: to run the package, and to build it.
+The requirements that pip installs to run and to build the package, read from requirements/.
 
-There the versions are pinned, for the environment of ./swarm. Here they become ranges, so that the
-package goes together with others. It is also the build backend that pyproject.toml names
-(PEP 517): setuptools', but for what a build needs.
+Those files pin versions for the environment of ./swarm. Here they become ranges, so that the
+package can be installed with others. This module is also the build backend named in
+pyproject.toml (PEP 517): that of setuptools, with its own build requirements.
 """
 
 import os
@@ -18,6 +18,10 @@ from setuptools.build_meta import (  # noqa: F401
 
 ROOT = Path(__file__).resolve().parent
 ROS_DISTROS = ('jazzy', 'kilted')
+# What an edge node without a camera needs. Extras can only add packages, so the environment
+# variable SWARM_PROFILE selects this smaller set.
+ROBOT_PACKAGES = ('msgpack', 'numpy', 'prometheus_client', 'psutil', 'pyyaml', 'scipy')
+AUTHENTICATION = 'cryptography>=41'  # the full set gets it through PyJWT
 
 
 def ros_distro() -> str:
@@ -31,9 +35,15 @@ def ros_distro() -> str:
 
 
 def to_run() -> List[str]:
-    """Return the Python packages that every use needs, from the oldest tested version on."""
-    return [line.replace('==', '>=') for line in (
+    """Return the Python packages of the selected profile, from the oldest tested version on."""
+    profile = os.environ.get('SWARM_PROFILE') or 'full'
+    if profile not in ('full', 'robot'):
+        raise SystemExit(f'error: SWARM_PROFILE={profile}: must be full or robot')
+    full = [line.replace('==', '>=') for line in (
         *pinned('lower.txt', 'Used by the package'), *pinned('python.txt', 'Used by the gateway'))]
+    if profile == 'full':
+        return full
+    return [AUTHENTICATION, *(line for line in full if line.partition('>=')[0] in ROBOT_PACKAGES)]
 
 
 def ros_to_run() -> List[str]:
