@@ -3,7 +3,7 @@
   Fast DDS for a fleet whose coordinators have network namespaces of their own, as the scenario
   `partition` of `swarm chaos` starts it.
 
-  UDP only: shared memory would go past the network that the scenario cuts. Discovery is by
+  UDP only: shared memory would bypass the network that the scenario cuts. Discovery is by
   multicast on the bridge between the namespaces, which no other machine is connected to.
 -->
 <dds xmlns="http://www.eprosima.com/XMLSchemas/fastRTPS_Profiles">

@@ -8,13 +8,12 @@
   ROS_AUTOMATIC_DISCOVERY_RANGE=SYSTEM_DEFAULT. Sockets are bound to 127.0.0.1 and nothing is sent
   by multicast, so no other machine is reached.
 
-  119 participants is as many as the ports between two ROS domains have room for.
+  The port range of one ROS domain has room for 119 participants.
 
-  Every participant announces itself twice a second; Fast DDS's default is every 3 s. A participant
-  that starts announces itself before it listens, so the answers of those that run already come too
-  soon, are lost, and it has to wait for their next periodic announcement: 0.9 s in the middle and
-  3.2 s at worst before, 0.4 s and 0.7 s now. A restarted coordinator takes part, and a command of
-  `swarm` is answered, that much sooner; it costs a core 3 % with 10 participants, 14 % with 26.
+  Every participant announces itself twice per second instead of every 3 s, the default. A starting
+  participant announces itself before it listens, so it misses the first replies and must wait for
+  its peers' next periodic announcement. The shorter period lets a restarted coordinator rejoin, and
+  a `swarm` command connect, in under a second; its CPU cost grows with the number of participants.
 -->
 <dds xmlns="http://www.eprosima.com/XMLSchemas/fastRTPS_Profiles">
   <profiles>

@@ -1,11 +1,11 @@
 <?xml version="1.0" encoding="UTF-8" ?>
 <!--
-  Fast DDS for a robot that has networks of its own, as for its lasers, beside that of the fleet.
+  Fast DDS profile for a robot with internal networks (for its lidars, say) besides the fleet network.
 
-  Fast DDS tells everybody every address of a machine, and whoever answers sends to each of them. The
-  addresses of a robot's own networks lead nowhere from outside, or to another robot's laser. Name
-  here the interface that the fleet is on; `lo` is for the other programs on the robot. UDP only, as
-  shared memory fails between users of a machine.
+  Fast DDS announces every address of a machine, and peers send to all of them. From outside, a
+  robot's internal addresses are unreachable or belong to another robot's lidar. List the interface
+  of the fleet network here; `lo` is for the other programs on the robot. UDP only, because shared
+  memory fails between different users of a machine.
 -->
 <dds xmlns="http://www.eprosima.com/XMLSchemas/fastRTPS_Profiles">
   <profiles>

@@ -5,7 +5,8 @@
 from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import common_of, described, files_of
 
-ARGUMENTS = {'doors_file': ('', 'table of doors: how each is asked and answers')}
+ARGUMENTS = {'doors_file': ('', 'device file: how to send requests to each door and read its '
+                            'state')}
 
 
 def plan(given):

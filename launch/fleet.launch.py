@@ -13,11 +13,12 @@ from robot_swarm_orch.nodes.launch_actions import (
     names_of, remappings_of, robots_of, TF)
 
 ARGUMENTS = {
-    'robots': ('r001', 'ids of the robots, separated by commas, or how many: r001, r002, ...; '
+    'robots': ('r001', 'comma-separated robot ids, or a number of robots (named r001, r002, ...); '
                'each gets an edge node'),
-    'voters': ('c1,c2,c3', 'ids of the coordinators, separated by commas; one, three or five'),
-    'cluster_id': ('main', 'names the log; choose another one when a backup is restored'),
-    'pose_source': ('tf', 'where poses in the map come from: tf or pose'),
+    'voters': ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five'),
+    'cluster_id': ('main',
+                   'id of the Raft cluster and its log; choose a new one when restoring a backup'),
+    'pose_source': ('tf', "source of the robots' poses in the map frame: tf or pose"),
     **TF,
     'robot_params_file': ('', 'parameter file of the edge nodes, see config/robot.yaml; empty: '
                           'none'),

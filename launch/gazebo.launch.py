@@ -6,9 +6,9 @@ from robot_swarm_orch.nodes.launch_actions import described, number_of, truth_of
 from robot_swarm_orch.nodes.launch_warehouse import ARGUMENTS, gazebo_window, warehouse_of
 
 OWN = {
-    'gui': ('true', "open Gazebo's window on the hall"),
-    'physics_step': ('0.02', 'step of the physics [s]'),
-    'drive': ('forces', 'what moves the robots: forces, or wheels, up to some 50 robots'),
+    'gui': ('true', 'open the Gazebo window'),
+    'physics_step': ('0.02', 'time step of Gazebo physics [s]'),
+    'drive': ('forces', 'drive model in Gazebo: forces, or wheels (up to about 50 robots)'),
 }
 
 

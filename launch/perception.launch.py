@@ -1,15 +1,16 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A second look for robots' cameras. `ros2 launch robot_swarm_orch perception.launch.py`."""
+"""Offloaded inference for robot cameras: `ros2 launch robot_swarm_orch perception.launch.py`."""
 
 from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import common_of, described, files_of
 
 ARGUMENTS = {
-    'model': ('', 'ONNX model, larger than robots carry; empty: as params_file says, else the one '
-              'of this package'),
-    'ray': ('', 'Ray cluster that looks, as host:port; auto: the one of this machine; local: one '
-            'that is started here; empty: as params_file says, else the node looks itself'),
+    'model': ('', "ONNX model for offloaded inference, larger than the robots' own; empty: from "
+              'params_file, else the bundled model'),
+    'ray': ('', 'Ray cluster that runs the inference, as host:port; auto: the cluster on this '
+            'machine; local: start one here; empty: from params_file, else run in the node '
+            'itself'),
 }
 
 

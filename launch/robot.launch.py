@@ -8,21 +8,22 @@ from robot_swarm_orch.nodes.launch_actions import (
 
 TOPICS = ('pose', 'odom', 'scan', 'cmd_vel', '/tf', '/tf_static')
 ARGUMENTS = {
-    'robot_id': ('', 'id of this robot, which is the namespace of its topics; empty: the '
-                 'namespace pushed by the launch file that includes this one'),
-    'pose_source': ('tf', 'where the pose in the map comes from: tf, or pose '
-                    '(PoseWithCovarianceStamped, as of AMCL)'),
-    'pose_topic': ('pose', 'the pose for pose_source:=pose, and how good it is for '
-                   'pose_source:=tf; amcl_pose for AMCL'),
+    'robot_id': ('', 'id of this robot and namespace of its topics; empty: the namespace pushed '
+                 'by the including launch file'),
+    'pose_source': ('tf', 'source of the pose in the map frame: tf, or pose '
+                    '(PoseWithCovarianceStamped, as from AMCL)'),
+    'pose_topic': ('pose', 'localization topic: the pose for pose_source:=pose, its covariance '
+                   'for pose_source:=tf; amcl_pose for AMCL'),
     **TF,
-    'odom_topic': ('odom', 'odometry of the base'),
-    'scan_topic': ('scan', 'scan of the laser'),
-    'cmd_vel_topic': ('cmd_vel', 'where velocities go; the base must stop when it falls silent'),
-    'cmd_vel_stamped': ('true', 'cmd_vel is a TwistStamped; false: a Twist'),
-    'driver': ('cmd_vel', 'what drives the robot: cmd_vel, the edge node itself; nav2, whose '
-               'controller server follows what it is given; or package.module:Class'),
-    'obeys': ('', 'MQTT broker of another master control: the robot obeys that by VDA 5050, '
-              'and no coordinators; docs/how_to/vda5050.md'),
+    'odom_topic': ('odom', 'odometry topic of the mobile base'),
+    'scan_topic': ('scan', 'laser scan (lidar) topic'),
+    'cmd_vel_topic': ('cmd_vel', 'velocity command topic; the mobile base must stop when commands '
+                      'time out'),
+    'cmd_vel_stamped': ('true', 'message type of cmd_vel; true: TwistStamped, false: Twist'),
+    'driver': ('cmd_vel', "motion driver plugin: cmd_vel (the edge node's own controller), nav2 "
+               "(Nav2's controller server), or package.module:Class"),
+    'obeys': ('', 'MQTT broker of a third-party VDA 5050 master control, which then commands the '
+              'robot instead of the coordinators (docs/how_to/vda5050.md)'),
     'data_dir': DATA_DIR,
 }
 

@@ -8,9 +8,9 @@ from robot_swarm_orch.bringup.shards import read_shards
 from robot_swarm_orch.nodes.launch_actions import data_dir_of, described, file_of, truth_of
 
 ARGUMENTS = {
-    'shards_file': ('', 'which sites there are, see config/shards.yaml'),
-    'data_dir': ('', 'where logs and journals are kept, a folder for each site, across restarts; '
-                 'empty: robot_swarm_orch/shards in ROS_HOME, which is ~/.ros unless set'),
+    'shards_file': ('', 'file that lists the sites (shards), see config/shards.yaml'),
+    'data_dir': ('', 'directory for persistent logs and journals, with one subdirectory per site; '
+                 'empty: robot_swarm_orch/shards in ROS_HOME (default ~/.ros)'),
 }
 # Each shard has its own.
 OF_EACH = ('site', 'site_id', 'params_file', 'metrics_port', 'rviz', 'headless')

@@ -1,15 +1,15 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Bought robots: `ros2 launch robot_swarm_orch vda5050.launch.py vehicles_file:=FILE`."""
+"""Third-party AGVs: `ros2 launch robot_swarm_orch vda5050.launch.py vehicles_file:=FILE`."""
 
 from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import (
     common_of, count_of, DATA_DIR, data_dir_of, described, files_of)
 
 ARGUMENTS = {
-    'vehicles_file': ('', 'file that says which vehicles there are; docs/how_to/vda5050.md shows one'),
-    'broker': ('127.0.0.1', 'name or address of the MQTT broker'),
-    'broker_port': ('0', 'its port; 0: the usual one'),
+    'vehicles_file': ('', 'file that lists the VDA 5050 vehicles, see docs/how_to/vda5050.md'),
+    'broker': ('127.0.0.1', 'host name or IP address of the MQTT broker'),
+    'broker_port': ('0', 'port of the MQTT broker; 0: the standard port'),
     'data_dir': DATA_DIR,
 }
 

@@ -48,7 +48,7 @@ def check_ranges(config) -> None:
         if isinstance(value, float) and not isfinite(value):
             wrong.append(f'{item.name} is {value}: it must be a finite number')
         elif low is not None and value < low or high is not None and value > high:
-            wrong.append(f'{item.name} is {value}: it must lie in {low} to {high}')
+            wrong.append(f'{item.name} is {value}: it must be between {low} and {high}')
     if wrong:
         raise ConfigError('; '.join(wrong))
 
@@ -68,82 +68,105 @@ def check_choice(name: str, value: str, choices: Collection[str]) -> None:
 
 @dataclass(frozen=True)
 class RobotConfig:
-    """What a robot is and how it behaves; every robot of a fleet vouches for `brake_mps2`."""
+    """Robot dimensions, limits and behavior; every robot must guarantee `brake_mps2`."""
 
-    speed_mps: float = param(1.5, 'cruising speed [m/s]', 0.05, 5.0)
-    acceleration_mps2: float = param(1.0, 'acceleration when speeding up [m/s^2]', 0.05, 10.0)
-    brake_mps2: float = param(1.0, 'deceleration that the base guarantees [m/s^2]', 0.05, 10.0)
+    speed_mps: float = param(1.5, 'maximum (cruising) speed of the robot [m/s]', 0.05, 5.0)
+    acceleration_mps2: float = param(1.0, 'maximum linear acceleration [m/s^2]', 0.05, 10.0)
+    brake_mps2: float = param(
+        1.0, 'braking deceleration that the mobile base guarantees [m/s^2]', 0.05, 10.0)
     jerk_mps3: float = param(
-        5.0, 'how fast the acceleration that is asked of the base may change; braking for safety '
-        'is not bound by it [m/s^3]', 0.2, 1000.0)
-    yaw_rate_radps: float = param(1.5, 'turning rate on the spot [rad/s]', 0.05, 6.0)
-    yaw_acceleration_radps2: float = param(3.0, 'angular acceleration [rad/s^2]', 0.05, 30.0)
+        5.0, 'jerk limit of velocity commands; does not apply to safety braking [m/s^3]',
+        0.2, 1000.0)
+    yaw_rate_radps: float = param(
+        1.5, 'maximum angular velocity when turning in place [rad/s]', 0.05, 6.0)
+    yaw_acceleration_radps2: float = param(
+        3.0, 'maximum angular acceleration [rad/s^2]', 0.05, 30.0)
     footprint_radius_m: float = param(
-        0.75, 'circle around the loaded footprint, from the centre of rotation [m]', 0.05, 5.0)
+        0.75, 'footprint radius of the loaded robot, measured from the center of rotation [m]',
+        0.05, 5.0)
     position_error_m: float = param(
-        0.1, 'bound on pose plus tracking error that the robot vouches for [m]', 0.0, 1.0)
+        0.1, 'maximum localization error plus tracking error that the robot guarantees [m]',
+        0.0, 1.0)
     watchdog_s: float = param(
-        0.25, 'the base stops by itself when cmd_vel is silent for this long [s]', 0.05, 2.0)
+        0.25, 'watchdog timeout of the mobile base: it stops by itself after this time without '
+        'cmd_vel [s]', 0.05, 2.0)
     actuation_delay_s: float = param(
-        0.05, 'longest time from a cmd_vel message to its effect [s]', 0.0, 1.0)
-    tick_s: float = param(0.1, 'control period [s]', 0.005, 0.5)
+        0.05, 'maximum latency from a cmd_vel message to its effect on the motors [s]', 0.0, 1.0)
+    tick_s: float = param(0.1, 'control loop period of the robot [s]', 0.005, 0.5)
     report_period_s: float = param(
-        0.2, 'a report goes out at once when something changed, else after this long [s]',
+        0.2,
+        'interval of robot reports while nothing changes; changes are reported immediately [s]',
         0.02, 2.0)
     report_waiting_period_s: float = param(
-        0.1, 'the same while the robot stands and waits for a node [s]', 0.02, 1.0)
-    horizon: int = param(8, 'how many nodes beyond the base the robot asks for', 1, 64)
-    arrive_m: float = param(0.04, 'distance to a node that counts as arrived [m]', 0.001, 0.5)
+        0.1, 'interval of robot reports while the robot is waiting for a node [s]', 0.02, 1.0)
+    horizon: int = param(
+        8, 'horizon length: number of nodes that the robot requests beyond those it has reserved',
+        1, 64)
+    arrive_m: float = param(
+        0.04, 'goal tolerance: distance at which a node counts as reached [m]', 0.001, 0.5)
     odometry_stale_s: float = param(
-        0.35, 'odometry older than this means stop [s]', 0.02, 5.0)
-    scan_stale_s: float = param(0.5, 'a laser scan older than this means stop [s]', 0.02, 5.0)
-    scan_required: bool = param(True, 'whether a robot without laser scans must stand')
+        0.35, 'odometry timeout: the robot stops if its odometry is older than this [s]',
+        0.02, 5.0)
+    scan_stale_s: float = param(
+        0.5, 'lidar timeout: the robot stops if its last laser scan is older than this [s]',
+        0.02, 5.0)
+    scan_required: bool = param(True, 'stop the robot while it receives no laser (lidar) scans')
     scan_margin_m: float = param(
-        0.15, 'gap kept to what the laser scan sees, beyond the footprint [m]', 0.0, 2.0)
-    camera: bool = param(False, 'whether a camera watches the lane ahead')
+        0.15, 'safety margin between the footprint and obstacles in the laser scan [m]', 0.0, 2.0)
+    camera: bool = param(False, 'use a camera to detect obstacles in the lane ahead')
     camera_required: bool = param(
-        False, 'whether a robot without fresh camera images must stand')
-    camera_stale_s: float = param(0.5, 'a camera image older than this means stop, if cameras '
-                                  'are required [s]', 0.02, 60.0)
+        False, 'stop the robot while it receives no fresh camera images')
+    camera_stale_s: float = param(
+        0.5, 'camera timeout: with camera_required, the robot stops if its last image is older '
+        'than this [s]', 0.02, 60.0)
     camera_margin_m: float = param(
-        0.5, 'gap kept to the end of the lane that was last seen clear [m]', 0.0, 5.0)
+        0.5, 'safety margin to the end of the lane section that the camera last saw clear [m]',
+        0.0, 5.0)
     camera_blind_mps: float = param(
-        0.5, 'speed while the images of the camera show nothing, such as with a covered lens '
-        '[m/s]', 0.0, 5.0)
+        0.5, 'speed limit while the camera is blind, for example with a covered lens [m/s]',
+        0.0, 5.0)
     people_mps: float = param(
-        0.5, 'speed near where a robot of the fleet has just seen a person [m/s]', 0.05, 5.0)
+        0.5, 'speed limit near a position where any robot recently detected a person [m/s]',
+        0.05, 5.0)
     camera_block_at: float = param(
-        0.5, 'an image speaks for a blocked lane from this probability on', 0.01, 0.99)
+        0.5, 'probability at or above which a camera image counts as showing a blocked lane',
+        0.01, 0.99)
     camera_clear_at: float = param(
-        0.3, 'an image speaks for a clear lane below this probability', 0.01, 0.99)
+        0.3, 'probability below which a camera image counts as showing a clear lane', 0.01, 0.99)
     camera_block_frames: int = param(
-        2, 'images in a row that make a clear lane a blocked one', 1, 100)
+        2, 'number of consecutive camera images needed to mark a lane as blocked', 1, 100)
     camera_clear_frames: int = param(
-        3, 'images in a row that make a blocked lane a clear one', 1, 100)
+        3, 'number of consecutive camera images needed to mark a blocked lane as clear', 1, 100)
     camera_frozen_frames: int = param(
-        5, 'so many equal images in a row while moving are a frozen camera', 1, 1000)
+        5, 'number of consecutive identical images, while moving, after which the camera counts '
+        'as frozen', 1, 1000)
     peer_margin_m: float = param(
-        0.1, 'gap kept to neighbours, beyond both footprints [m]', 0.0, 2.0)
-    peer_radius_m: float = param(8.0, 'neighbours within this distance matter [m]', 1.0, 100.0)
-    peer_forget_s: float = param(2.0, 'a neighbour silent for this long is forgotten [s]',
-                                 0.1, 60.0)
+        0.1, 'safety margin between the footprints of neighboring robots [m]', 0.0, 2.0)
+    peer_radius_m: float = param(
+        8.0, 'radius within which other robots are treated as neighbors [m]', 1.0, 100.0)
+    peer_forget_s: float = param(
+        2.0,
+        'neighbor timeout: a robot is forgotten after this time without a message from it [s]',
+        0.1, 60.0)
     replan_after_s: float = param(
-        6.0, 'a robot that waits this long for a node looks for another way [s]', 0.5, 600.0)
+        6.0, 'time that a robot waits for a node before it replans its route [s]', 0.5, 600.0)
     command_ttl_max_s: float = param(
-        30.0, 'longest life of a command that the robot accepts [s]', 0.1, 3600.0)
+        30.0, 'maximum time to live (TTL) of a command that the robot accepts [s]', 0.1, 3600.0)
     payload_max_kg: float = param(
-        0.0, 'heaviest load that the robot carries; 0: any that it is given [kg]', 0.0, 1e5)
-    tools: tuple = param((), 'what the robot has for work that asks for it, as orders name it')
+        0.0, 'payload capacity of the robot; 0: unlimited [kg]', 0.0, 1e5)
+    tools: tuple = param(
+        (), 'tools (capabilities) of the robot, by the names that orders use to require them')
     battery_drive_h: float = param(
-        8.0, 'how long a full battery lasts while the robot drives [h]', 0.01, 1000.0)
+        8.0, 'driving time on a full battery [h]', 0.01, 1000.0)
     finish_base: bool = param(
-        False, 'on lost consensus drive on to the end of the base instead of braking at once')
+        False,
+        'when the lease expires, drive to the last reserved node instead of braking immediately')
     backwards_mps: float = param(
-        0.0, 'speed backwards, out of dead ends that a robot else turns round in; 0: it never '
-        'drives backwards [m/s]', 0.0, 5.0)
+        0.0, 'speed for reversing out of dead ends instead of turning around; 0: never reverse '
+        '[m/s]', 0.0, 5.0)
     follow_closely: bool = param(
-        True, 'whether the robot moves up while the one ahead leaves a node, and lets others do '
-        'so behind it; false: a node is entered only when it is all free')
+        True, 'moving block: a robot may advance while the robot ahead is still leaving a node; '
+        'false: enter a node only when it is completely free')
 
     def __post_init__(self):
         """Check ranges and relations."""
@@ -157,13 +180,14 @@ class RobotConfig:
         check(self.camera or not self.camera_required,
               'camera_required is set but camera is not: the robot could never move')
         check(not (self.camera_required and self.backwards_mps),
-              'camera_required and backwards_mps are set, but the camera looks ahead: choose one')
+              'camera_required and backwards_mps are both set, but the camera faces forward: '
+              'choose one')
         check(self.camera_clear_at <= self.camera_block_at,
               f'camera_clear_at {self.camera_clear_at} must not exceed camera_block_at '
-              f'{self.camera_block_at}: an image cannot speak for both')
+              f'{self.camera_block_at}: an image cannot count as both clear and blocked')
         check(self.arrive_m <= self.position_error_m,
               f'arrive_m {self.arrive_m} must not exceed position_error_m '
-              f'{self.position_error_m}: arriving counts on the tracking error allowed')
+              f'{self.position_error_m}: the goal tolerance is part of the allowed tracking error')
 
     @property
     def react_s(self) -> float:
@@ -178,74 +202,87 @@ class RobotConfig:
 
 @dataclass(frozen=True)
 class CoordinatorConfig:
-    """How a coordinator elects, leases, decides and forgets."""
+    """Consensus, leases, task allocation, charging and order retention."""
 
-    node_id: str = param('c1', 'id of this coordinator, one of `voters` unless it joins')
+    node_id: str = param('c1', 'id of this coordinator; must be in `voters` unless `join` is set')
     voters: tuple = param(
-        ('c1', 'c2', 'c3'), 'ids of the founding coordinators; later the log says who votes')
+        ('c1', 'c2', 'c3'), 'ids of the coordinators that bootstrap the Raft cluster; later '
+        'membership comes from the log')
     join: bool = param(
-        False, 'an empty disk waits to be added to a running group, and founds nothing')
-    cluster_id: str = param('demo', 'names the log; a restored backup gets a new one')
-    tick_s: float = param(0.01, 'period of the consensus clock [s]', 0.001, 0.1)
-    heartbeat_s: float = param(0.05, "period of the leader's heartbeats [s]", 0.005, 1.0)
-    election_min_s: float = param(0.15, 'shortest election timeout [s]', 0.02, 10.0)
-    election_max_s: float = param(0.30, 'longest election timeout [s]', 0.03, 20.0)
+        False, 'with an empty data_dir, wait to be added to a running cluster instead of '
+        'bootstrapping one')
+    cluster_id: str = param(
+        'demo', 'id of the Raft cluster and its log; choose a new one when restoring a backup')
+    tick_s: float = param(0.01, 'tick period of the Raft timers [s]', 0.001, 0.1)
+    heartbeat_s: float = param(0.05, 'heartbeat interval of the Raft leader [s]', 0.005, 1.0)
+    election_min_s: float = param(0.15, 'minimum Raft election timeout [s]', 0.02, 10.0)
+    election_max_s: float = param(0.30, 'maximum Raft election timeout [s]', 0.03, 20.0)
     start_patience_s: float = param(
-        1.0, 'a coordinator that was started again lets others lead for this long, since DDS has '
-        'yet to make it known to the robots [s]', 0.0, 60.0)
-    lease_s: float = param(1.0, 'how long a robot moves on one word of the leader [s]', 0.1, 30.0)
-    lease_period_s: float = param(0.05, 'period of lease messages [s]', 0.01, 1.0)
-    traffic_period_s: float = param(0.1, 'period of traffic decisions [s]', 0.01, 1.0)
+        1.0, 'time for which a restarted coordinator lets others lead, so that robots can '
+        'discover it over DDS first [s]', 0.0, 60.0)
+    lease_s: float = param(
+        1.0, 'lease duration: a robot stops if the leader does not renew its lease within this '
+        'time [s]', 0.1, 30.0)
+    lease_period_s: float = param(
+        0.05, 'interval at which the leader renews leases [s]', 0.01, 1.0)
+    traffic_period_s: float = param(
+        0.1, 'period of traffic control (node reservation) decisions [s]', 0.01, 1.0)
     allocation_period_s: float = param(
-        0.1, 'shortest time between two allocations [s]', 0.01, 60.0)
+        0.1, 'minimum interval between task allocation rounds [s]', 0.01, 60.0)
     allocator: str = param(
-        'hungarian', 'strategy that assigns orders: hungarian (least total cost), auction (nearly '
-        'so) or greedy')
+        'hungarian', 'task allocation strategy: hungarian (minimum total cost), auction (near '
+        'minimum) or greedy')
     bid_period_s: float = param(
-        0.5, 'period in which free robots are asked how far they are from work that waits; 0: '
-        'never [s]', 0.0, 60.0)
+        0.5, 'interval at which idle robots are asked to bid their travel time to waiting orders; '
+        '0: no bidding [s]', 0.0, 60.0)
     allocation_box_s: float = param(
-        0.03, 'an allocation looks for the least cost for this long, then shares out what is left '
-        'greedily; less than consensus can spare its leader [s]', 0.0, 1.0)
+        0.03, 'time budget of one task allocation round, after which the remaining orders are '
+        'assigned greedily; at most half of election_min_s [s]', 0.0, 1.0)
     battery_reserve: float = param(
-        0.1, 'charge that a robot is to have left when it reaches a charger, 0 to 1', 0.0, 0.9)
+        0.1, 'state of charge that a robot must have left when it reaches a charger', 0.0, 0.9)
     charge_below: float = param(
-        0.3, 'a robot without an order and with less charge goes to a free charger, 0 to 1',
+        0.3, 'state of charge below which an idle robot goes to a free charger',
         0.0, 1.0)
     charge_enough: float = param(
-        0.6, 'a robot at a charger gets orders again from this charge on, and gives its place to '
-        'one that is low, 0 to 1', 0.0, 1.0)
+        0.6, 'state of charge at which a charging robot takes orders again and yields its charger '
+        'to a robot with a low battery', 0.0, 1.0)
     device_silent_s: float = param(
-        1.0, 'a door on the way that was not heard for this long counts as shut [s]', 0.5, 60.0)
+        1.0, 'device timeout: a door counts as closed after this time without a state message [s]',
+        0.5, 60.0)
     robot_silent_s: float = param(
-        5.0, 'a robot silent for this long is marked lost [s]', 0.5, 600.0)
-    command_ttl_s: float = param(5.0, 'life of a command copy [s]', 0.5, 3600.0)
+        5.0, 'robot timeout: a robot is marked lost after this time without a report [s]',
+        0.5, 600.0)
+    command_ttl_s: float = param(
+        5.0, 'time to live (TTL) of each transmission of a command to a robot [s]', 0.5, 3600.0)
     resend_first_s: float = param(
-        0.3, 'wait before an unanswered command is repeated [s]', 0.02, 60.0)
-    resend_max_s: float = param(3.0, 'longest wait between repetitions [s]', 0.1, 600.0)
-    park_after_s: float = param(3.0, 'an idle robot is sent to park after this long [s]',
+        0.3, 'delay before the first retry of an unacknowledged command [s]', 0.02, 60.0)
+    resend_max_s: float = param(
+        3.0, 'maximum delay between retries of an unacknowledged command [s]', 0.1, 600.0)
+    park_after_s: float = param(3.0, 'idle time after which a robot is sent to park [s]',
                                 0.0, 3600.0)
     park_near_demand: bool = param(
-        True, 'idle robots park near where the latest loads came from, not at the nearest place')
+        True, 'park idle robots near recent pick places instead of at the nearest parking place')
     drop_wait_s: float = param(
-        600.0, 'an order whose drop place is taken or blocked, as are its alternates, waits this '
-        'long; then it fails, and a load on its way is put back [s]', 0.0, 1e6)
+        600.0, 'time that an order waits while its drop place and all alternates are occupied or '
+        'blocked; it then fails, and a picked load is returned [s]', 0.0, 1e6)
     preempt_priority_gap: int = param(
-        100, 'a waiting order takes a robot, before its pick, from one whose priority is lower by '
-        'this; 0: never', 0, 255)
+        100, 'preemption threshold: a waiting order takes the robot of an order whose priority is '
+        'at least this much lower, before the pick; 0: no preemption', 0, 255)
     inspect_places_max: int = param(
-        25, 'places of an INSPECT order that one robot visits; one with more is split into parts',
+        25, 'maximum number of places of an INSPECT order that one robot visits; larger orders '
+        'are split',
         1, 1000)
     queue_bound: int = param(
-        20_000, 'accepted orders that may wait; more are refused', 1, 10_000_000)
-    status_period_s: float = param(1.0, 'period of FleetStatus [s]', 0.05, 60.0)
+        20_000, 'capacity of the order queue; further orders are rejected', 1, 10_000_000)
+    status_period_s: float = param(1.0, 'publishing interval of FleetStatus [s]', 0.05, 60.0)
     snapshot_entries: int = param(
-        20_000, 'log entries after which a snapshot is taken', 10, 10_000_000)
+        20_000, 'number of Raft log entries between snapshots', 10, 10_000_000)
     order_memory_s: float = param(
-        2_419_200.0, 'how long an ended order answers for its id, in time that the fleet was led '
-        '[s]', 1.0, 1e8)
+        2_419_200.0, 'retention time of finished orders for lookup and deduplication by id; '
+        'counts only time with a leader [s]', 1.0, 1e8)
     orders_remembered: int = param(
-        1_000_000, 'ended orders that answer for their ids at most, the newest', 100, 10_000_000)
+        1_000_000, 'maximum number of finished orders retained for lookup and deduplication by '
+        'id; the newest are kept', 100, 10_000_000)
 
     def __post_init__(self):
         """Check ranges and relations."""
@@ -253,22 +290,22 @@ class CoordinatorConfig:
         object.__setattr__(self, 'voters', tuple(self.voters))
         check_choice('allocator', self.allocator, ALLOCATORS)
         check(self.join or self.node_id in self.voters,
-              f'node_id {self.node_id!r} is not among voters {list(self.voters)}: name it there, '
-              'or set join if a running group is to add it')
+              f'node_id {self.node_id!r} is not among voters {list(self.voters)}: add it there, '
+              'or set join to join a running cluster')
         check(len(set(self.voters)) == len(self.voters),
               f'voters {list(self.voters)} names a coordinator twice')
         check(self.tick_s * 2 <= self.heartbeat_s,
               f'heartbeat_s {self.heartbeat_s} must be at least two ticks of {self.tick_s}')
         check(self.heartbeat_s * 2 <= self.election_min_s,
               f'election_min_s {self.election_min_s} must be at least two heartbeats of '
-              f'{self.heartbeat_s}: followers would give up a healthy leader')
+              f'{self.heartbeat_s}: followers would time out on a healthy leader')
         check(self.battery_reserve <= self.charge_below < self.charge_enough,
               f'battery_reserve {self.battery_reserve}, charge_below {self.charge_below} and '
-              f'charge_enough {self.charge_enough} must grow in this order: robots would be left '
-              'with neither orders nor a charger, or come and go')
+              f'charge_enough {self.charge_enough} must increase in this order: otherwise robots '
+              'get neither orders nor a charger, or keep leaving and returning to chargers')
         check(self.allocation_box_s * 2 <= self.election_min_s,
               f'allocation_box_s {self.allocation_box_s} must be at most half of election_min_s '
-              f'{self.election_min_s}: followers would give up a leader that is at work')
+              f'{self.election_min_s}: followers would time out on a busy leader')
         check(self.election_min_s < self.election_max_s,
               f'election_min_s {self.election_min_s} must be below election_max_s '
               f'{self.election_max_s}')
@@ -289,8 +326,8 @@ def why_too_large(robot: RobotConfig, site, name: str = '') -> str:
     if needs_m <= room_m + 1e-6:
         return ''
     return (f'larger than the site {site.name} allows: footprint_radius_m '
-            f'{robot.footprint_radius_m:g} and position_error_m {robot.position_error_m:g} make '
-            f'{needs_m:g} m, and the site file has {room_m:g} m ({radius_m:g} and '
+            f'{robot.footprint_radius_m:g} and position_error_m {robot.position_error_m:g} add up '
+            f'to {needs_m:g} m, but the site file allows {room_m:g} m ({radius_m:g} and '
             f'{site.pose_error_m:g})')
 
 
@@ -307,16 +344,18 @@ def check_fleet(robot: RobotConfig, coordinator: CoordinatorConfig) -> None:
     needed = (2 * coordinator.election_max_s + robot.report_period_s
               + coordinator.lease_period_s)
     check(coordinator.lease_s >= needed,
-          f'lease_s {coordinator.lease_s} must be at least {needed:.3f}: two longest election '
-          'timeouts, a report period and a lease period, or every failover stops the fleet')
+          f'lease_s {coordinator.lease_s} must be at least {needed:.3f} (two maximum election '
+          'timeouts, a report period and a lease period): otherwise every failover stops the '
+          'fleet')
     check(coordinator.command_ttl_s <= robot.command_ttl_max_s,
           f'command_ttl_s {coordinator.command_ttl_s} exceeds command_ttl_max_s '
-          f'{robot.command_ttl_max_s}: robots would refuse every command')
+          f'{robot.command_ttl_max_s}: robots would reject every command')
     stands_s = (coordinator.lease_s + robot.tick_s + robot.actuation_delay_s
                 + max(LAPSE_S, robot.speed_mps / robot.brake_mps2))
     check(coordinator.robot_silent_s >= max(stands_s, robot.report_period_s * 2),
-          f'robot_silent_s {coordinator.robot_silent_s} must be at least {stands_s:.3f}, a lease '
-          'and braking, and two report periods: in free zones, a robot that is lost stands')
+          f'robot_silent_s {coordinator.robot_silent_s} must be at least {stands_s:.3f} (a lease '
+          'plus braking time) and at least two report periods: in free zones, a lost robot is '
+          'assumed to have stopped')
 
 
 def safe_stop_bound_s(robot: RobotConfig, coordinator: CoordinatorConfig) -> float:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Which processes make a fleet (`plan.py`), and how they start, stay up and end."""
+"""Plans the processes of a fleet (`plan.py`), and starts, supervises and stops them."""
 
 from robot_swarm_orch.about import default_site_file, PACKAGE, share_dir
 from robot_swarm_orch.bringup.plan import (

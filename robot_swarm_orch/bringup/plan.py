@@ -141,14 +141,14 @@ class FleetPlan:
         check(self.simulate or not self.simulation_time,
               'only a simulated fleet can follow simulation time')
         check(self.simulation_time or self.speed == 1.0,
-              'a fleet in real time has no other speed than 1: leave one of the two out')
+              'a real-time fleet always runs at speed 1: omit either real time or the speed')
         check(len(set(self.robots)) == len(self.robots), 'a robot id appears twice')
         wrong = [robot for robot in self.robots if not is_ros_name(robot)]
-        check(not wrong, f'{", ".join(map(repr, wrong))} can be no id of a robot: a letter, then '
-              'letters, digits and single underscores')
+        check(not wrong, f'{", ".join(map(repr, wrong))}: not a valid robot id; use a letter, '
+              'then letters, digits and single underscores')
         wrong = [name for name in (*self.coordinators, self.cluster_id) if not is_id(name)]
-        check(not wrong, f'{", ".join(map(repr, wrong))} can be no id of a coordinator or of '
-              'their group: 1 to 64 of A-Z a-z 0-9 _ . -')
+        check(not wrong, f'{", ".join(map(repr, wrong))}: not a valid coordinator or cluster id; '
+              'use 1 to 64 of A-Z a-z 0-9 _ . -')
 
     @property
     def coordinators_here(self) -> Tuple[str, ...]:
@@ -228,8 +228,8 @@ def processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:
     if plan.perception:
         specs += (_process(plan, 'perception', {'nice': KINDS['perception'].nice}),)
     check(len(specs) < PARTICIPANTS_MAX,
-          f'{len(specs)} processes are more than one host has ports for '
-          f'({PARTICIPANTS_MAX}): host more robots in each')
+          f'{len(specs)} processes exceed the DDS ports of one host ({PARTICIPANTS_MAX}): host '
+          'more robots per process')
     if plan.domain is not None:
         specs = tuple(replace(spec, domain=plan.domain) for spec in specs)
     return with_metrics(specs, plan.metrics_port)
@@ -274,10 +274,10 @@ def log_dir(plan: FleetPlan, node_id: str) -> Path:
     below = folder / f'coordinator_{node_id}'
     if not holds_log(folder):
         return below
-    check(plan.coordinators_here == (node_id,), f'{folder} holds the log of one coordinator, and '
-          f'{len(plan.coordinators_here)} are to start: name the folder above it')
-    check(not holds_log(below), f'{folder} holds a log, and so does {below}: move the one away '
-          'that is not to count')
+    check(plan.coordinators_here == (node_id,), f'{folder} holds the log of one coordinator, but '
+          f'{len(plan.coordinators_here)} are being started: use its parent directory')
+    check(not holds_log(below),
+          f'both {folder} and {below} hold a log: move away the one that should not be used')
     return folder
 
 
@@ -298,7 +298,7 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
     if robots[0] in plan.robot_sizes:
         own['footprint_radius_m'] = plan.robot_sizes[robots[0]]
     if not plan.simulate:
-        check(len(robots) == 1, 'a process on a robot hosts that robot alone')
+        check(len(robots) == 1, 'a process on a real robot can host only that robot')
         kind = 'vda5050_robot' if plan.obeys else 'edge'
         return _process(plan, kind, own, {'broker': plan.obeys} if plan.obeys else {},
                         name=f'{kind}_{robots[0]}', namespace=f'/{robots[0]}', node=kind,
@@ -426,7 +426,7 @@ def one_host_environment(environment: Mapping[str, str],
     profile = share_dir() / 'config' / (
         'fastdds_namespaces.xml' if apart else 'fastdds_one_host.xml')
     if not profile.is_file():
-        raise FileNotFoundError(f'{profile} is missing: build the package again')
+        raise FileNotFoundError(f'{profile} is missing: rebuild the package')
     result['ROS_AUTOMATIC_DISCOVERY_RANGE'] = 'SYSTEM_DEFAULT'
     for name in ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE'):
         result[name] = str(profile)

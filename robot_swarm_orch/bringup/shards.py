@@ -43,7 +43,7 @@ def read_shards(path, data_dir: str) -> Tuple[FleetPlan, ...]:
     content = read_yaml(path, 'shards file', _FORM)
     shards = content.get('shards') if isinstance(content, dict) else None
     check(isinstance(shards, dict) and bool(shards),
-          f'{path}: it must hold `shards:` with a mapping for each site id')
+          f'{path}: it must contain `shards:` with a mapping for each site id')
     plans = tuple(_plan(path, site_id, given, data_dir) for site_id, given in shards.items())
     _check_apart(path, plans)
     return plans
@@ -57,9 +57,10 @@ def _plan(path, site_id, given, data_dir):
     site_file = str((path.parent / values['site']).resolve())
     check(Path(site_file).is_file(), f'{where}: site {site_file}: there is no such file')
     check(0 <= values['domain'] <= DOMAIN_MAX,
-          f'{where}: domain {values["domain"]} must lie in 0 to {DOMAIN_MAX}')
+          f'{where}: domain {values["domain"]} must be between 0 and {DOMAIN_MAX}')
     check(not (values['robots'] and values['robot_ids']),
-          f'{where}: give robots (how many simulated ones) or robot_ids (of real ones), not both')
+          f'{where}: give robots (number of simulated robots) or robot_ids (real robots), not '
+          'both')
     files = ()
     if values['params_file']:
         files = (str((path.parent / values['params_file']).resolve()),)
@@ -88,16 +89,16 @@ def _check_names(where, folder, site_id, coordinators):
     for name, old in kept.items():
         before = name_before(name)
         check(not before or not old.is_dir(),
-              f'{where}: {name} was read as {before} by earlier releases, and its data lie in '
-              f"{old}: write '{before}' to go on with them, or move them away")
+              f'{where}: {name} was read as {before} by earlier releases, and its data is in '
+              f"{old}: write '{before}' to keep using the data, or move it away")
 
 
 def _values(where, given):
     """Return a shard's values, checked and with defaults."""
     check(isinstance(given, dict), f'{where}: it must be a mapping with at least site and domain')
     for key in given:
-        check(key in _KEYS, f'{where}: unknown key {key!r}{did_you_mean(str(key), _KEYS)} Known '
-              f'are {", ".join(_KEYS)}')
+        check(key in _KEYS, f'{where}: unknown key {key!r}{did_you_mean(str(key), _KEYS)} Valid '
+              f'keys: {", ".join(_KEYS)}')
     values = {}
     for key, (kind, default) in _KEYS.items():
         check(key in given or default is not None, f'{where}: {key} is missing')
@@ -116,13 +117,13 @@ def _check_apart(path, plans):
     for plan in plans:
         other = domains.setdefault(plan.domain, plan.site_id)
         check(other == plan.site_id, f'{path}: shards {other} and {plan.site_id} are both on '
-              f'domain {plan.domain}: their words would reach each other')
+              f"domain {plan.domain}: they would receive each other's messages")
         for spec in processes(plan):
             port = spec.parameters.get('metrics_port')
             if port:
                 other = ports.setdefault(port, plan.site_id)
-                check(other == plan.site_id, f'{path}: shards {other} and {plan.site_id} both '
-                      f'want metrics port {port}: leave room for each process')
+                check(other == plan.site_id, f'{path}: shards {other} and {plan.site_id} both use '
+                      f'metrics port {port}: leave one port for each process')
 
 
 def shard_processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:

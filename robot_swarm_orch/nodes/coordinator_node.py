@@ -457,23 +457,23 @@ class CoordinatorNode(Host):
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
                     self._stops.trouble)
-        doors = [f'{trouble}; robots go round it or wait' for trouble in self._replica.doors()[1]]
+        doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)
         doors += self._replica.panels()
         alarm = self._replica.alarm()
         return [(2, word) for word in (found, alarm) if word] + [
             (1, word) for word in (*warnings, *doors) if word] + [
-            (2, f'two boots speak as robot {name!r}, and the one that came last is refused: '
-             'rename or stop one of them') for name in self._replica.doubles(now_s)]
+            (2, f'two processes report as robot {name!r}, and the newer one is rejected: rename '
+             'or stop one of them') for name in self._replica.doubles(now_s)]
 
     def _waits_for_a_group(self, now_s) -> str:
         """Return what a coordinator waits for that belongs to no group, '' if it does."""
         own, cluster = self._config.node_id, self._config.cluster_id
         if self._replica.raft.members.voters or now_s - self._led_s < OUTSIDE_S:
             return ''
-        return (f'{own} has an empty disk and waits for the group of cluster {cluster!r} to take '
-                f'it in: `swarm coordinators add {own}`')
+        return (f'{own} has an empty log and is waiting to be added to cluster {cluster!r}: '
+                f'`swarm coordinators add {own}`')
 
     def lacks(self) -> str:
         """Return why this one does not count in its group, '' while it does."""
@@ -481,14 +481,14 @@ class CoordinatorNode(Host):
             return 'inactive'
         raft, own = self._replica.raft, self._config.node_id
         if self.details['disk_refusal']:
-            return f"silent: {self.details['disk_refusal']}"
+            return f'storage failed: {self.details["disk_refusal"]}'
         if why_foreign(raft):
-            return 'its log belongs to another group'
+            return 'its log belongs to another cluster'
         if own not in raft.members.voters:
-            return f'{own} is no voter'
+            return f'{own} is not a voter'
         if self.details['leader'] is None:
-            return 'no leader is known'
-        return 'catching up: its disk was empty' if raft.status().is_amnesic else ''
+            return 'no leader'
+        return 'catching up: it started with an empty log' if raft.status().is_amnesic else ''
 
     def words(self) -> dict:
         """Return what it knows of the group, for `swarm coordinators`; a leader, of robots too."""
@@ -517,7 +517,7 @@ class CoordinatorNode(Host):
         leader, sync_worst_s, self._sync_worst_s = self.details['leader'], self._sync_worst_s, 0.0
         refusal = self.details['disk_refusal']
         if refusal:
-            return 2, f"{self.details['role']}, silent: {refusal}"
+            return 2, f'{self.details["role"]}, storage failed: {refusal}'
         leaderless_s = self.clock.now_s() - self._led_s if leader is None else None
         return worst([
             (0, f"{self.details['role']}, term {self.details['term']}, leader {leader}"),

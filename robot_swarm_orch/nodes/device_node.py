@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The device node: real doors and gates on the way of robots, by MQTT or Modbus TCP.
+The device node: connects real doors and gates to the fleet over MQTT or Modbus TCP.
 
 It hands on what the leader asks for, and tells how each door is. What it tells names the request
 that was heard before it looked: so a word can never be taken for newer than it is. While nobody
@@ -84,7 +84,7 @@ class DeviceNode(Host):
             if fault != self._faults.get(name):
                 self.get_logger().warning(f'{name}: {fault}')
         for name in self._faults.keys() - faults.keys():
-            self.get_logger().info(f'{name}: its state is valid')
+            self.get_logger().info(f'{name}: fault cleared')
         self._faults = faults
 
     def health(self) -> tuple:
@@ -96,7 +96,7 @@ class DeviceNode(Host):
             return 1, '; '.join(words)
         count = len(self._table.doors) + len(self._table.panels)
         return 0, f'{count} devices' + (
-            '' if self._requests else ', and no leader asks for any')
+            '' if self._requests else ', no requests from a leader')
 
 
 def main(args: Optional[list] = None) -> None:

@@ -42,7 +42,7 @@ class EdgeNode(RosBases, RobotHost):
         namespace = self.get_namespace().strip('/')
         check(bool(self._options.robots) or is_robot_id(namespace),
               f'the namespace is {self.get_namespace()!r}: run the node in the namespace of its '
-              'robot (-r __ns:=/r001), or name the robots to host in the parameter `robots`')
+              'robot (-r __ns:=/r001), or list the robots to host in the parameter `robots`')
         self._robots = self._options.robots or (namespace,)
         check(bool(self._options.robots) or not self.shared.simulation_time, REAL_ROBOTS)
         self._check_size()

@@ -74,8 +74,8 @@ class GatewayNode(Host):
         self._server = WebServer(make, self._config)
         self._restart_s = None
         self._server.start()
-        self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, its '
-                               f'description at {self._server.url}/docs')
+        self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, API '
+                               f'documentation at {self._server.url}/docs')
         self.pulse = Pulse(REPORTS_PERIOD_S, self._step, lambda: self._radio.ears, self._exchange)
 
     def _exchange(self) -> None:
@@ -138,17 +138,17 @@ class GatewayNode(Host):
         if not self.active or self._server is None or self._desk is None:
             return 1, 'inactive'
         if not self._server.is_alive:
-            return 2, self._restarts.trouble or 'the web server has ended'
+            return 2, self._restarts.trouble or 'the web server has stopped'
         if not self._desk.breaker.is_closed:
-            return 2, 'the coordinators do not answer: requests are refused at once'
+            return 2, 'the coordinators do not respond: requests are rejected immediately'
         leader = self._desk.leader()['leader']
         trouble = self._restarts.trouble or self._gateway is not None and self._gateway.trouble
         if trouble:
             return 1, trouble
         if is_paused(self.clock.simulation):
             return 0, f'serving at {self._server.url}, the simulation is paused'
-        return (0, f'serving at {self._server.url}, {leader} leads') if leader else (
-            1, f'serving at {self._server.url}, but no leader is heard')
+        return (0, f'serving at {self._server.url}, leader {leader}') if leader else (
+            1, f'serving at {self._server.url}, but there is no leader')
 
 
 def main(args=None) -> None:

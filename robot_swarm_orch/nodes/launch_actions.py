@@ -39,39 +39,40 @@ LOG_LEVELS = ('debug', 'info', 'warn', 'error', 'fatal')
 ONE_HOST = 'one_host'
 # Arguments of all launch files: name -> (default, description).
 COMMON: Dict[str, Tuple[str, str]] = {
-    'site': (default_site_file(), 'site file: roadmap, stations, racks'),
-    'site_id': ('', 'names the fleet in topics, /fleet/<site_id>/...; empty: the name in the site '
-                'file'),
-    'params_file': ('', 'parameter file of all nodes started here, a section a node; an argument '
-                    'given with another value than its default wins; empty: none'),
-    'use_sim_time': ('false', 'take ROS time from /clock; leases and consensus never do'),
-    'log_level': ('info', f'of all nodes: {", ".join(LOG_LEVELS)}'),
-    'log_format': ('', 'text or json, of all nodes; empty: as params_file says, else text'),
-    'metrics_port': ('0', 'Prometheus endpoint of the first node; the others count up from there; '
-                     '0: none'),
-    'respawn': ('true', 'start a node that died again: after 1 s, then 2, 4, ... 30 s while it '
-                'keeps dying; a node with a wrong configuration stays down'),
-    'rviz': ('false', 'publish the picture of the fleet and open RViz on it'),
-    'headless': ('false', 'with rviz:=true: publish the picture but open no window, for Foxglove '
-                 'or a recording'),
-    'fastdds_profile': ('', 'Fast DDS profile file (XML) for all nodes; one_host: the one for a '
-                        'fleet on one machine; empty: as the environment says'),
+    'site': (default_site_file(), 'site file with the roadmap, stations and racks'),
+    'site_id': ('',
+                'site id in topic names, /fleet/<site_id>/...; empty: the name in the site file'),
+    'params_file': ('', 'parameter file for all launched nodes, one section per node; launch '
+                    'arguments with non-default values override it; empty: none'),
+    'use_sim_time': ('false', 'take ROS time from /clock; does not affect leases or consensus'),
+    'log_level': ('info', f'log level of all nodes: {", ".join(LOG_LEVELS)}'),
+    'log_format': ('',
+                   'log format of all nodes: text or json; empty: from params_file, else text'),
+    'metrics_port': ('0', 'Prometheus metrics port of the first node; further nodes use the '
+                     'following ports; 0: disabled'),
+    'respawn': ('true', 'restart a node that dies, with a backoff of 1, 2, 4, ... 30 s; a node '
+                'with an invalid configuration is not restarted'),
+    'rviz': ('false', 'publish the fleet visualization and open RViz'),
+    'headless': ('false', 'with rviz:=true: publish the visualization without opening a window, '
+                 'for Foxglove or recording'),
+    'fastdds_profile': ('', 'Fast DDS profile (XML file) for all nodes; one_host: the bundled '
+                        'profile for a fleet on one machine; empty: from the environment'),
 }
-DATA_DIR = ('', 'where logs and journals are kept, across restarts; empty: '
-            'robot_swarm_orch/<site> in ROS_HOME, which is ~/.ros unless set')
+DATA_DIR = ('', 'directory for persistent logs and journals; empty: robot_swarm_orch/<site> in '
+            'ROS_HOME (default ~/.ros)')
 TF: Dict[str, Tuple[str, str]] = {
-    'tf_topic': ('/tf', "transforms; tf: in the robot's own namespace, as Nav2's bringup has them "
-                 'for several robots'),
-    'tf_static_topic': ('/tf_static', 'static transforms; tf_static: in the same way'),
+    'tf_topic': ('/tf',
+                 "TF topic; tf: use the robot's namespace, as in Nav2's multi-robot bringup"),
+    'tf_static_topic': ('/tf_static', "static TF topic; tf_static: use the robot's namespace"),
 }
 GATEWAY: Dict[str, Tuple[str, str]] = {
-    'gateway_address': ('127.0.0.1', 'address that the gateway listens on; another than this '
-                        "machine's own needs gateway_keys_file"),
-    'gateway_port': ('8080', 'port that the gateway listens on'),
-    'gateway_keys_file': ('', 'keys of those whose tokens count, see `swarm token`; empty: no '
-                          'tokens, only this machine is served'),
+    'gateway_address': ('127.0.0.1', 'listen address of the HTTP gateway; any address other than '
+                        'loopback requires gateway_keys_file'),
+    'gateway_port': ('8080', 'port of the HTTP gateway'),
+    'gateway_keys_file': ('', 'key file for verifying API tokens (see `swarm token`); empty: no '
+                          'authentication, local clients only'),
 }
-GATEWAY_OPTION = {'gateway': ('false', 'serve the fleet over HTTP too'), **GATEWAY}
+GATEWAY_OPTION = {'gateway': ('false', 'also start the HTTP gateway'), **GATEWAY}
 # Which argument a node's parameter comes from. At its default it gives way to a parameter file.
 ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_sim_time',
                'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
@@ -185,7 +186,7 @@ class Keeper:
         if time.monotonic() - self._started_s > RESPAWN_FORGET_S:
             self._delay_s = RESPAWN_FIRST_S
         delay_s, self._delay_s = self._delay_s, min(2.0 * self._delay_s, RESPAWN_MAX_S)
-        return [LogInfo(msg=f'{self._spec.name} died; it is started again in {delay_s:g} s'),
+        return [LogInfo(msg=f'{self._spec.name} died; restarting it in {delay_s:g} s'),
                 TimerAction(period=delay_s, actions=[OpaqueFunction(function=self._restart)])]
 
     def ended(self, event, context) -> List[Action]:
@@ -196,7 +197,7 @@ class Keeper:
 
     def _give_up(self, context) -> List[Action]:
         """Leave it down, and let the launch fail: at once if nobody is left to lead."""
-        text = f'{self._spec.name} is not started again: its configuration is wrong, see above'
+        text = f'{self._spec.name} is not restarted: its configuration is invalid, see above'
         if self._spec.name in self._coordinators:
             self._coordinators.remove(self._spec.name)
             if not self._coordinators:
@@ -229,10 +230,10 @@ def window(plan: FleetPlan, given: Dict[str, str]) -> Action:
         get_package_prefix('rviz2')
     except PackageNotFoundError as error:
         raise ConfigError('rviz:=true needs RViz (apt install ros-$ROS_DISTRO-rviz2); '
-                          'headless:=true publishes the picture without it') from error
+                          'headless:=true publishes the visualization without it') from error
     check(bool(os.environ.get('DISPLAY') or os.environ.get('WAYLAND_DISPLAY')),
-          'rviz:=true needs a screen, and neither DISPLAY nor WAYLAND_DISPLAY is set; '
-          'headless:=true publishes the picture without one')
+          'rviz:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; '
+          'headless:=true publishes the visualization without one')
     layout = rviz_config(site_id_of(given), Path(fresh_dir()), plan.site_file)
     return Node(package='rviz2', executable='rviz2', name='rviz', namespace='/',
                 arguments=['-d', layout], parameters=[{'use_sim_time': plan.use_sim_time}])
@@ -257,8 +258,8 @@ def robot_id_of(given: Dict[str, str], context) -> str:
     """Return the robot's id: the argument, else the namespace that an including file pushed."""
     pushed = context.launch_configurations.get('ros_namespace', '').strip('/')
     robot_id = given['robot_id'] or pushed
-    check(bool(robot_id), 'robot_id is missing: give robot_id:=<id>, or include this file where '
-          'the namespace of the robot is pushed')
+    check(bool(robot_id), 'robot_id is missing: give robot_id:=<id>, or include this file after '
+          "pushing the robot's namespace")
     return robot_id
 
 

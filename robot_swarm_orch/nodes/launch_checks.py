@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Judges what processes are to be started with, before any of them runs.
+Validates the configuration of all processes before a launch starts any of them.
 
 A node with a wrong configuration says so and ends. Where many are launched that comes too late:
 the others run by then, and the next launch meets them. So launch files ask here first. The rules
@@ -66,13 +66,13 @@ def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type
         check_ids(site_id, config.cluster_id, config.node_id, *config.voters)
         check_fleet(made[RobotConfig], config)
     robot = spec.namespace.strip('/')
-    check(not robot or is_robot_id(robot), f'{robot!r} is no robot id: a letter, then letters, '
-          'digits and single underscores')
+    check(not robot or is_robot_id(robot), f'{robot!r} is not a valid robot id: use a letter, '
+          'then letters, digits and single underscores')
     for ours, theirs in spec.remappings:
         try:
             validate_topic_name(theirs)
         except InvalidTopicNameException as error:
-            raise ConfigError(f'{theirs!r} is no topic for {ours}: '
+            raise ConfigError(f'{theirs!r} is not a valid topic name for {ours}: '
                               f'{" ".join(str(error).split())}') from error
     return made
 

@@ -53,11 +53,11 @@ def _check_folder(name: str, folder: str) -> None:
     path = Path(folder).absolute()
     nearest = next(one for one in (path, *path.parents) if os.path.exists(one))
     check(nearest.is_dir() and os.access(nearest, os.W_OK),
-          f'{name}: {nearest} is no folder that this user can write to; choose another path')
+          f'{name}: {nearest} is not a directory that this user can write to; choose another path')
 
 
 def _required(values: Mapping[str, Any], name: str, page: str) -> str:
-    check(bool(values[name]), f'{name} is missing: give {name}:=FILE; {page} shows one')
+    check(bool(values[name]), f'{name} is missing: give {name}:=FILE; see {page} for an example')
     return values[name]
 
 

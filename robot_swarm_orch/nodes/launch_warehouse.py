@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the launch files of simulated warehouses share: arguments, and the fleet they mean."""
+"""Launch arguments and fleet plan shared by the launch files of simulated warehouses."""
 
 import os
 import shutil
@@ -15,21 +15,22 @@ from robot_swarm_orch.sim.gazebo.engine import gazebo_environment
 from robot_swarm_orch.simtime.state import parse_speed
 
 ARGUMENTS: Dict[str, Tuple[str, str]] = {
-    'robots': ('10', 'how many robots there are'),
-    'robots_per_process': ('50', 'at most so many in one edge node; 1 is a process a robot'),
-    'voters': ('c1,c2,c3', 'ids of the coordinators, separated by commas; one, three or five'),
-    'seed': ('1', 'seed of the simulation'),
-    'speed': ('1', 'real-time factor to aim at, such as 0.5 or 2, or max; a machine that is too '
-              'slow for it runs the fleet more slowly'),
-    'real_time': ('false', "keep the fleet on the steady clock instead of the simulator's: for "
-                  'latency measurements, and where real robots or devices take part'),
-    'truth_path': ('', 'file that gets what really happened, as JSON lines; empty: none'),
+    'robots': ('10', 'number of simulated robots'),
+    'robots_per_process': ('50', 'maximum number of robots per edge node process; 1: one process '
+                           'per robot'),
+    'voters': ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five'),
+    'seed': ('1', 'random seed of the simulation'),
+    'speed': ('1', 'target real-time factor, such as 0.5 or 2, or max; a slow machine runs the '
+              'fleet more slowly'),
+    'real_time': ('false', "run the fleet on the steady clock instead of the simulator's: for "
+                  'latency measurements, or with real robots or devices'),
+    'truth_path': ('', 'output file for the ground truth, as JSON lines; empty: none'),
     'robot_params_file': ('', 'parameter file of the edge nodes, see config/robot.yaml; empty: '
                           'none'),
     'coordinator_params_file': ('', 'parameter file of the coordinators, see '
                                 'config/coordinator.yaml; empty: none'),
-    'data_dir': ('', 'where logs and journals go; empty: a new temporary folder. A simulation '
-                 'starts anew, so an older log would not fit it'),
+    'data_dir': ('', 'directory for logs and journals; empty: a new temporary directory. A '
+                 'simulation starts from scratch and cannot reuse an old log'),
     **GATEWAY_OPTION,
 }
 
@@ -39,7 +40,7 @@ def gazebo_window() -> ExecuteProcess:
     check(shutil.which('gz') is not None, "gui:=true needs Gazebo's command gz (apt install "
           'ros-$ROS_DISTRO-gz-sim-vendor); gui:=false runs without a window')
     check(bool(os.environ.get('DISPLAY') or os.environ.get('WAYLAND_DISPLAY')),
-          'gui:=true needs a screen, and neither DISPLAY nor WAYLAND_DISPLAY is set; gui:=false '
+          'gui:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; gui:=false '
           'runs without one')
     return ExecuteProcess(cmd=['gz', 'sim', '-g'], output='log',
                           additional_env=gazebo_environment())

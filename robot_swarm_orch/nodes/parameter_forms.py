@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The form of text parameters that name a frame, host, origin, node, robot, tool or QoS policy.
+Validates string parameters that name a frame, host, origin, node, robot, tool or QoS policy.
 
 A wrong one would not fail at the start: it would never match, or fail when it is first used.
 Parameters with a fixed set of values are checked by their settings class, files when they are

@@ -34,8 +34,8 @@ NO_SIDES: Mapping[str, str] = MappingProxyType({})
 _TYPES = {bool: (Parameter.Type.BOOL, 'true or false'),
           int: (Parameter.Type.INTEGER, 'a whole number'),
           float: (Parameter.Type.DOUBLE, 'a number with a decimal point, such as 1.0'),
-          str: (Parameter.Type.STRING, 'a text'),
-          tuple: (Parameter.Type.STRING_ARRAY, 'a list of texts')}
+          str: (Parameter.Type.STRING, 'a string'),
+          tuple: (Parameter.Type.STRING_ARRAY, 'a list of strings')}
 
 
 def descriptor(item, side: str = '') -> ParameterDescriptor:
@@ -46,7 +46,7 @@ def descriptor(item, side: str = '') -> ParameterDescriptor:
         read_only=not (item.metadata.get('live', False) or side), type=_TYPES[kind][0].value)
     if side:
         result.additional_constraints = (
-            f'while the node runs, only {side} than at its start, or back to that')
+            f'at run time, can only be set to the initial value or {side}')
     if low is not None and kind is float:
         result.floating_point_range = [FloatingPointRange(from_value=float(low),
                                                           to_value=float(high))]
@@ -79,8 +79,8 @@ def _declare(node, item, name, side):
             raise ConfigError(f'parameter {name} must be {_TYPES[kind][1]}: {error}') from error
         except InvalidParameterValueException as error:
             raise ConfigError(
-                f"parameter {name} must lie in {item.metadata['low']} to "
-                f"{item.metadata['high']}: {error}") from error
+                f'parameter {name} must be between {item.metadata["low"]} and '
+                f'{item.metadata["high"]}: {error}') from error
     try:
         value = node.get_parameter(name).value
     except ParameterUninitializedException as error:
@@ -108,40 +108,46 @@ def fits(item, name: str, value):
 
 @dataclass(frozen=True)
 class HostParams:
-    """What every node of this package needs to know."""
+    """Parameters common to all nodes."""
 
-    site_file: str = param('', 'path of the site YAML; empty: the demo warehouse')
-    site_id: str = param('', 'names the shard in topics; empty: the name in the site file')
-    autostart: bool = param(True, 'configure and activate at start, without a lifecycle manager')
-    executor: str = param('single', "rclpy's executor: single, multi or events")
-    nice: int = param(0, 'niceness of all threads: the higher, the more others go first', 0, 19)
+    site_file: str = param('', 'path of the site file (YAML); empty: the demo warehouse')
+    site_id: str = param(
+        '',
+        'site (shard) id in topic names, /fleet/<site_id>/...; empty: the name in the site file')
+    autostart: bool = param(
+        True, 'configure and activate the node at startup, without a lifecycle manager')
+    executor: str = param('single', 'rclpy executor: single, multi or events')
+    nice: int = param(0, 'nice value of all threads; higher means lower CPU priority', 0, 19)
     in_batches: bool = param(
-        False, 'for simulations, cheaper but some milliseconds later: threads that wake wait for '
-        'a core, and the robots of a process tick several at a time')
+        False, 'for simulations: save CPU time at the cost of a few milliseconds of latency; '
+        'waking threads wait for a core, and hosted robots tick in batches')
     simulation_time: bool = param(
         False, "for simulated fleets only: ticks, leases and timers follow the simulator's clock "
-        'instead of the steady one; a real robot rejects it (docs/how_to/simulate.md)')
+        'instead of the steady clock; rejected on a real robot (docs/how_to/simulate.md)')
     frame_groups: tuple = param(
-        (), 'for simulated fleets only: the robots that share a process and exchange frames, as '
-        'one text of ids with spaces for each process; empty: no frames')
+        (), 'for simulated fleets only: robots whose messages are batched into frames, as one '
+        'string of space-separated ids per process; empty: no batching')
     metrics_port: int = param(
-        0, 'port of the Prometheus endpoint of this process; 0: none', 0, 65535)
+        0, 'port of the Prometheus metrics endpoint of this process; 0: disabled', 0, 65535)
     metrics_address: str = param(
-        '127.0.0.1', 'address that the endpoint listens on; 0.0.0.0: all, for a scraper elsewhere')
+        '127.0.0.1', 'listen address of the Prometheus metrics endpoint; 0.0.0.0: all interfaces, '
+        'for a remote scraper')
     log_format: str = param(
-        'text', 'text: warnings and errors, as ROS writes them; json: every event, a line each; '
-        'may be set while the node runs', live=True)
+        'text', 'log format: text (warnings and errors, in ROS format) or json (every event, one '
+        'per line); can be set at run time', live=True)
     diagnostics: bool = param(
-        True, 'speak on /diagnostics once a second; may be set while the node runs', live=True)
+        True, 'publish on /diagnostics once per second; can be set at run time', live=True)
     fleet_keys: str = param(
-        '', 'folder with the roster of the fleet and the key of this node: words are signed, and '
-        'others do not count (docs/how_to/authentication.md); empty: whoever reaches the network '
-        'is believed')
+        '', 'directory with the fleet roster and the key of this node; enables message '
+        'authentication, which rejects unsigned messages (docs/how_to/authentication.md); empty: '
+        'every sender on the network is trusted')
 
     crash_dir: str = param(
-        '', 'folder for reports of crashes; empty: crashes/ in data_dir, or none without that')
+        '', 'directory for crash reports; empty: crashes/ in data_dir, or no reports without a '
+        'data_dir')
     crash_dsn: str = param(
-        '', 'address (DSN) of Sentry, or of who takes its envelopes, that gets them; empty: none')
+        '',
+        'DSN of Sentry or a compatible service that receives crash reports; empty: none are sent')
 
     def __post_init__(self):
         """Check ranges."""
@@ -151,7 +157,7 @@ class HostParams:
         check(self.executor in ('single', 'multi', 'events'),
               f'executor {self.executor!r} is not single, multi or events')
         check(self.autostart or not self.fleet_keys, 'a node with `fleet_keys` needs `autostart: '
-              'true`: calls of a lifecycle manager are not signed, so they do not count')
+              'true`: lifecycle manager calls are not signed, so they are rejected')
         check(not self.site_id or is_robot_id(self.site_id),
               f'site_id {self.site_id!r} must be a ROS name: letters, digits, underscores')
 
@@ -165,7 +171,7 @@ def check_ids(site_id: str, *ids: str) -> None:
     check(is_robot_id(site_id), f'site_id {site_id!r} must be a ROS name: letters, digits, '
           'underscores')
     for text in ids:
-        check(is_id(text), f'{text!r} is no id: 1 to 64 of A-Z a-z 0-9 _ . -')
+        check(is_id(text), f'{text!r} is not a valid id: use 1 to 64 of A-Z a-z 0-9 _ . -')
 
 
 # A robot's topic may go by its full name, as in qos_overrides./r001/odom.subscription.depth.
@@ -254,8 +260,9 @@ def _like(name: str, known: set) -> set:
 def parameter_page(kind: str) -> str:
     """Return the text of a file of `config/`: all parameters of a node, a comment for each."""
     lines = [f'# All parameters of the {KINDS[kind].about}, with their defaults.',
-             f'# In a file for other nodes too, those below `{kind}:` count for this kind alone.',
-             '# Written by `python3 -m robot_swarm_orch.nodes.params config`.',
+             f'# In a file shared by several kinds of node, parameters under `{kind}:` apply only '
+             'to this kind.',
+             '# Generated by `python3 -m robot_swarm_orch.nodes.params config`.',
              '/**:', '  ros__parameters:']
     for config_class, prefix in KINDS[kind].classes():
         lines.append(f'    # {_headline(config_class)}')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The perception node: looks at pictures that robots are unsure of, with a larger model than theirs.
+The perception node: runs offloaded inference for robots, with a larger model than theirs.
 
 Robots never wait for it. What it cannot answer in time it leaves unanswered.
 """
@@ -136,7 +136,7 @@ class PerceptionNode(Host):
         workers = self._crew.workers
         if self._lost:
             return (2 if self._lost == workers else 1,
-                    f'{self._lost} of {workers} workers are lost: start the node again')
+                    f'{self._lost} of {workers} workers are lost: restart the node')
         return 0, f'{self._crew.name}, {workers} worker{"s" * (workers > 1)}'
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The policy by which SROS2 lets each member of a fleet publish and hear what its role needs.
+Generates the SROS2 access control policy for each member of a fleet, by role.
 
 It follows from the table of topics and the rules of seals. Each member has an enclave of its name;
 a robot has a second one, `/r001/base`, for the drivers on its computer. `ros2 security` makes keys

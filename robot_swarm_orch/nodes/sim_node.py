@@ -122,7 +122,7 @@ class SimNode(Host):
 
     def restart(self) -> None:
         """Put the world back to its start; topics and a Gazebo server stay."""
-        self.get_logger().info('the simulation is reset')
+        self.get_logger().info('the simulation was reset')
         self.run = self.clock.run
         self._truth.close()
         self.traffic.clear()
@@ -271,7 +271,7 @@ class SimNode(Host):
         if self._truth.trouble:
             return 1, f'{word}; {self._truth.trouble}'
         if stalled_s > 1.0:
-            return 1, f'{word}; the world lost {stalled_s:.1f} s because the cores are full'
+            return 1, f'{word}; the simulation lost {stalled_s:.1f} s to CPU overload'
         return (0 if self.active else 1), word
 
 

@@ -134,239 +134,257 @@ OF_ROBOT = FLEET + 'robot/{robot}/'
 RAFT = Topic(
     'raft', FLEET + 'raft/{coordinator}', f'{OURS}/msg/RaftMessage', 'coordinator -> coordinator',
     _reliable(256),
-    'Consensus survives loss, but each lost append costs a heartbeat; volatile, because a '
-    'restarted coordinator must not hear old votes; one for each receiver, because a word wakes '
-    'all who listen.')
+    'Raft messages. Reliable, because each lost append costs a heartbeat; volatile, so that a '
+    'restarted coordinator receives no old votes; one topic per receiver, because a message wakes '
+    'every subscriber.')
 PRESENCE = Topic(
     'presence', FLEET + 'presence', f'{OURS}/msg/RaftMessage', 'coordinator -> coordinators',
     _best_effort(64),
-    'Five times a second, so a lost one is harmless; no two processes take one place.')
+    'Coordinator presence, used to detect two processes with the same id. Sent at 5 Hz, so loss '
+    'is harmless.')
 LEASE = Topic(
     'lease', FLEET + 'lease', f'{OURS}/msg/FleetLease', 'leader -> robots', _best_effort(8),
-    'A late word is worth nothing and the next comes in 50 ms; 8 deep, so that a deposed '
-    "leader's word cannot push out its successor's.")
+    'Lease renewals, which permit robots to move. Best effort, because the next follows in 50 ms; '
+    "depth 8, so that a deposed leader cannot displace its successor's message.")
 ROBOT_REPORT = Topic(
     'robot_report', FLEET + 'robot_report', f'{OURS}/msg/RobotReport', 'robot -> coordinators',
     _best_effort(256),
-    'Whole state, at once when it changed: losing one is harmless. Heard 2048 deep: two words of '
-    'each of a thousand robots between two readings.', heard=_best_effort(2048))
+    'Complete robot state, sent periodically and on change, so loss is harmless. Subscription '
+    'depth 2048: two reports from each of 1,000 robots between reads.', heard=_best_effort(2048))
 AUTHORITY = Topic(
     'authority', OF_ROBOT + 'authority', f'{OURS}/msg/MovementAuthority', 'leader -> robot',
     _best_effort(4),
-    'States what the log holds and is repeated until the robot shows it, so a retransmitted old '
-    'one would only cost time.')
+    'Movement authority: the committed reservations of one robot. Repeated until the robot '
+    'confirms it, so retransmission would only add latency.')
 COMMAND = Topic(
     'command', OF_ROBOT + 'command', f'{OURS}/msg/TaskCommand', 'leader -> robot', _reliable(8),
-    'One step a robot is open at a time; repeated until acknowledged, with a time to live.')
+    'Task commands, one open step per robot. Repeated until acknowledged, with a time to live.')
 COMMAND_ACK = Topic(
     'command_ack', FLEET + 'command_ack', f'{OURS}/msg/CommandAck', 'robot -> coordinators',
     _reliable(256),
-    'The saga waits for it; deep enough for one answer of every robot between two readings.')
+    "Command acknowledgments, which advance an order's saga. The depth holds one from every robot "
+    'between reads.')
 ROBOT_STATE = Topic(
     'robot_state', FLEET + 'zone/{zone}/robot_state', f'{OURS}/msg/RobotState',
     'robot -> robots of the zone', _best_effort(256),
-    'Whole state at up to 10 Hz for whoever is near; read once a tick, so deep enough for a full '
-    'zone.')
+    'Robot state for collision avoidance between neighbors, at up to 10 Hz. Read once per tick, '
+    'so the depth holds a full zone.')
 FLOOR_NEWS = Topic(
     'floor_news', FLEET + 'floor_news', f'{OURS}/msg/FloorNews', 'robots -> robots',
-    _best_effort(256), 'Said several times when something is new, so that loss does not matter; '
-    'deep enough for a fleet that answers a newcomer.')
+    _best_effort(256), 'Obstacles and people that robots detect. New reports are repeated, so '
+    "loss is harmless; the depth holds the whole fleet's replies to a joining robot.")
 MODELS = Topic(
     'models', FLEET + 'models', 'std_msgs/msg/String', 'robots -> robots', _latched(1),
-    'Which model of their cameras is rolled out, and how robots do with it, as JSON; latched, so '
-    'that whoever comes knows it. Heard 256 deep: one word of each process.',
+    "Camera model rollout and each robot's status in it, as JSON. Latched for late joiners. "
+    'Subscription depth 256: one message per process.',
     heard=_latched(256))
 LOOK_REQUEST = Topic(
     'look_request', FLEET + 'look_request', f'{OURS}/msg/LookRequest', 'robot -> perception',
     _best_effort(64),
-    'Pictures that a robot is unsure of; a late answer is worth nothing, so none is sent again.')
+    'Offloaded inference requests: images that a robot is unsure of. Never retransmitted, because '
+    'a late result is useless.')
 LOOK_ANSWER = Topic(
     'look_answer', OF_ROBOT + 'look_answer', f'{OURS}/msg/Detections', 'perception -> robot',
-    _best_effort(4), 'Only the answer to the last question counts, and the robot does without.')
+    _best_effort(4), 'Offloaded inference results. Only the reply to the latest request is used, '
+    'and the robot can drive without it.')
 CALL_FOR_BIDS = Topic(
     'call_for_bids', FLEET + 'call_for_bids', f'{OURS}/msg/CallForBids', 'leader -> robots',
     _best_effort(2),
-    'The next call comes soon, and the leader does without bids; only while orders wait.')
+    'Calls for bids, sent only while orders wait. Best effort, because calls repeat and the '
+    'leader can allocate without bids.')
 BID = Topic(
     'bid', FLEET + 'bid', f'{OURS}/msg/Bid', 'robot -> coordinators', _best_effort(256),
-    'Worth nothing once it is late; deep enough for one answer of every robot that is asked.')
+    "Robots' bids for waiting orders. Late bids are useless; the depth holds one from every robot "
+    'that was asked.')
 DEVICE_REQUEST = Topic(
     'device_request', FLEET + 'device_request', f'{OURS}/msg/DeviceRequest', 'leader -> doors',
-    _reliable(64), 'What doors on the way are asked for, five times a second; reliable, since '
-    'subscriptions of others ask for that by default.')
+    _reliable(64),
+    'Requests to doors and lifts, at 5 Hz. Reliable, to match default third-party subscriptions.')
 DEVICE_STATE = Topic(
     'device_state', FLEET + 'device_state', f'{OURS}/msg/DeviceState', 'door -> coordinators',
-    _reliable(64), 'At once when it changed, and in answer to each request; heard best effort, so '
-    'from every publisher.', heard=_best_effort(64))
+    _reliable(64), 'State of doors and lifts, sent on change and in reply to each request. '
+    'Subscribed best effort, to match any publisher.', heard=_best_effort(64))
 ORDER = Topic(
     'order', FLEET + 'order', f'{OURS}/msg/TaskOrder', 'client -> leader', _reliable(1000),
-    'A burst of 1,000 orders must fit; an order is repeated until a TaskStatus names it.')
+    'Order submission. The depth holds a burst of 1,000 orders; repeat an order until a '
+    'TaskStatus confirms it.')
 ORDERS = Topic(
     'orders', FLEET + 'orders', f'{OURS}/msg/OrderBatch', 'client -> leader', _reliable(100),
-    'Many orders in one message, and those that have to do with others or with time; as order.')
+    'Batch order submission, and orders with dependencies or schedules. Repeat a batch until a '
+    'TaskStatus confirms each order.')
 TASK_STATUS = Topic(
     'task_status', FLEET + 'task_status', f'{OURS}/msg/TaskStatus', 'leader -> clients',
     _reliable(1000),
-    'Clients count on it; whoever missed one asks by sending the order again.')
+    'Order status updates. Reliable, because clients depend on them; to recover a missed update, '
+    'submit the order again.')
 ORDER_NEWS = Topic(
     'order_news', FLEET + 'order_news', f'{OURS}/msg/OrderNews', 'leader -> gateways',
     _reliable(1000),
-    'As task_status, with what the orders ask for; said only while somebody listens.')
+    'Order status updates that include the order contents. Published only while there is a '
+    'subscriber.')
 FLEET_STATUS = Topic(
     'status', FLEET + 'status', f'{OURS}/msg/FleetStatus', 'leader -> everybody', _latched(1),
-    'Latched, so that a screen or a starting robot sees the fleet at once.')
+    'Fleet status summary. Latched, so that a dashboard or a starting robot receives it '
+    'immediately.')
 SITE = Topic(
     'site', FLEET + 'site', f'{OURS}/msg/RaftMessage', 'leader -> everybody', _latched(1),
-    'Which version of the site is in force, and which one comes; latched, so that whoever starts '
-    'gets the site from the fleet.')
+    'The active site version and the pending one. Latched, so that a starting node gets the site '
+    'from the fleet.')
 EMERGENCY_STOP = Topic(
     'emergency_stop', FLEET + 'emergency_stop', f'{OURS}/msg/EmergencyStop',
     'operator -> robots', _latched(16),
-    'Stops and releases of all robots. Coordinators subscribe too; whoever receives a stop relays '
-    "it. 16 deep, so that one source cannot push out another's message.")
+    'Emergency stops and releases for all robots. Coordinators subscribe too, and every receiver '
+    "relays a stop. Depth 16, so that one source cannot displace another's message.")
 ROBOT_STOPS = Topic(
     'robot_stops', FLEET + 'robot_stops', f'{OURS}/msg/StopState', 'robots -> everybody',
     _reliable(16),
-    'The stops that robots keep: three times after a change, then each second while there are '
-    'any. Relays fleet stops without a leader, and tells clients what to name in a release. '
-    'Received best effort, since it is repeated.', heard=_best_effort(1024))
+    'Emergency stops latched by robots: sent three times after a change, then each second while '
+    'any is active. Relays fleet stops without a leader, and gives clients the ids to release. '
+    'Subscribed best effort, because it is repeated.', heard=_best_effort(1024))
 FLEET_STOPS = Topic(
     'fleet_stops', FLEET + 'fleet_stops', f'{OURS}/msg/StopState', 'coordinators -> everybody',
     _latched(1),
-    'The fleet stops that a coordinator keeps, and those that were released. Latched for robots '
-    'that start later; received 32 deep, since every coordinator publishes.', heard=_latched(32))
+    'Active and released fleet-wide emergency stops known to a coordinator. Latched for robots '
+    'that start later; subscription depth 32, because every coordinator publishes.',
+    heard=_latched(32))
 ALARM = Topic(
     'alarm', FLEET + 'alarm', 'std_msgs/msg/String', 'anybody -> coordinators', _reliable(16),
-    'Raises an alarm, and says where; all coordinators remember it until it is in the log. No '
-    'message ends one. Heard best effort, so from every publisher.', heard=_best_effort(16))
+    'Raises an alarm; the string is its location. Every coordinator keeps it until it is in the '
+    'log. No message ends an alarm. Subscribed best effort, to match any publisher.',
+    heard=_best_effort(16))
 SUBMIT_ORDER = Topic(
     'submit_order', FLEET + 'submit_order', f'{OURS}/srv/SubmitOrder', 'client -> leader',
-    _reliable(10), 'Service: answers once the order is on disk on a majority; only a leader '
-    'answers, so call again with the same order_id after a timeout.')
+    _reliable(10), 'Service: submit an order. Replies once a quorum has it on disk. Only the '
+    'leader replies, so retry with the same order_id after a timeout.')
 OPERATE = Topic(
     'operate', FLEET + 'operate', f'{OURS}/srv/Operate', 'operator -> leader', _reliable(10),
-    'Service: acts of people on orders, robots, ways, places and coordinators; answers once the '
-    'act is in the log.')
+    'Service: operator commands for orders, robots, lanes, places and coordinators. Replies once '
+    'the command is in the log.')
 
 GET_ORDER = Topic(
     'get_order', FLEET + 'get_order', f'{OURS}/srv/GetOrder', 'client -> leader', _reliable(10),
-    'Service: one order with its history; only a leader answers, once a majority has confirmed '
-    'that it leads.')
+    'Service: one order with its history. Only the leader replies, after a quorum has confirmed '
+    'its leadership.')
 LIST_ORDERS = Topic(
     'list_orders', FLEET + 'list_orders', f'{OURS}/srv/ListOrders', 'client -> leader',
-    _reliable(10), 'Service: orders by id, a page at a time; as get_order.')
+    _reliable(10), 'Service: list orders by id, paginated. Only the leader replies.')
 GET_GROUP = Topic(
     'get_group', FLEET + 'get_group', f'{OURS}/srv/GetGroup', 'client -> leader', _reliable(10),
-    'Service: how the orders of a group do, and what an order has to do with others; as '
-    'get_order.')
+    'Service: progress of an order group, and the dependencies of an order. Only the leader '
+    'replies.')
 GET_LOG = Topic(
     'get_log', FLEET + 'get_log', f'{OURS}/srv/GetLog', 'client -> leader', _reliable(10),
-    "Service: a page of the leader's event log; as get_order.")
+    'Service: one page of the event log. Only the leader replies.')
 GET_REPORT = Topic(
     'get_report', FLEET + 'get_report', f'{OURS}/srv/GetReport', 'client -> leader',
-    _reliable(10), 'Service: what the fleet did, summed up for each hour of the last 400 days; '
-    'only a leader answers.')
+    _reliable(10),
+    'Service: hourly fleet statistics for the last 400 days. Only the leader replies.')
 FIND_ORDERS = Topic(
     'find_orders', FLEET + 'find_orders', f'{OURS}/srv/FindOrders', 'client -> leader',
-    _reliable(10), 'Service: orders by what they are about, a page at a time; as get_order.')
+    _reliable(10), 'Service: search orders by their contents, paginated. Only the leader replies.')
 FIND_LOADS = Topic(
     'find_loads', FLEET + 'find_loads', f'{OURS}/srv/FindLoads', 'client -> coordinators',
-    _reliable(10), 'Service: where loads are; those answer that do not lead, the first counts.')
+    _reliable(10), 'Service: look up where loads are. Followers reply; use the first response.')
 
 ODOM = Topic(
     'odom', 'odom', 'nav_msgs/msg/Odometry', 'base -> edge', _best_effort(1),
-    'Only the newest counts; best effort hears reliable publishers too.')
+    'Odometry. Only the latest message is used; best effort also matches reliable publishers.')
 POSE = Topic(
     'pose', 'pose', 'geometry_msgs/msg/PoseWithCovarianceStamped', 'localisation -> edge',
-    _best_effort(4), 'The map pose when pose_source is `pose`, its error alone when it is `tf`; '
-    'remap to amcl_pose for AMCL.')
+    _best_effort(4), 'Localization: the map pose when pose_source is `pose`, only its covariance '
+    'when it is `tf`. Remap to amcl_pose for AMCL.')
 INITIAL_POSE = Topic(
     'initial_pose', 'initialpose', 'geometry_msgs/msg/PoseWithCovarianceStamped',
-    'edge -> localisation', _reliable(1), 'Where a master control says that the robot is '
-    '(VDA 5050), or a lift has taken it; the name and type that AMCL hears.')
+    'edge -> localisation', _reliable(1), 'Initial pose for localization, set by a VDA 5050 '
+    'master control or after a lift ride. Name and type match AMCL.')
 NEW_ESTIMATE = Topic(
     'new_estimate', 'request_nomotion_update', 'std_srvs/srv/Empty', 'edge -> localisation',
-    _reliable(10), 'Service of AMCL, which says nothing new while a robot stands: called when the '
-    'pose is not known well enough to drive.')
+    _reliable(10), 'Service of AMCL, which publishes no new pose while the robot is stopped. '
+    'Called when the pose is too uncertain to drive.')
 LEVEL = Topic(
     'level', 'level', 'std_msgs/msg/String', 'edge -> localisation', _latched(1),
-    'On sites with lifts, the level whose map the robot is on now. Latched, so that a '
-    'localisation that starts knows it.')
+    'Current floor of the robot on sites with lifts, to select the map. Latched for a localizer '
+    'that starts later.')
 SCAN = Topic(
     'scan', 'scan', 'sensor_msgs/msg/LaserScan', 'laser -> edge', _best_effort(1),
-    'Sensor data: only the newest counts.')
+    'Lidar scans. Only the latest message is used.')
 IMAGE = Topic(
     'image', 'camera/image_raw', 'sensor_msgs/msg/Image', 'camera -> edge', _best_effort(1),
-    'Sensor data: only the newest counts. Read with `camera: true`; rgb8, bgr8, mono8, rgba8 or '
-    'bgra8.')
+    'Camera images, subscribed with `camera: true`: rgb8, bgr8, mono8, rgba8 or bgra8. Only the '
+    'latest is used.')
 BATTERY_STATE = Topic(
     'battery_state', 'battery_state', 'sensor_msgs/msg/BatteryState', 'base -> edge',
-    _best_effort(1), 'Slow whole state: only the newest counts.')
+    _best_effort(1), 'Battery state. Only the latest message is used.')
 CMD_VEL = Topic(
     'cmd_vel', 'cmd_vel', 'geometry_msgs/msg/TwistStamped', 'edge -> base', _reliable(1),
-    'Reliable matches both kinds of subscription; 1 deep, so that an old speed is never driven. '
-    'The simulated base hears it best effort. geometry_msgs/msg/Twist with cmd_vel_stamped: '
-    'false.',
+    'Velocity commands; geometry_msgs/msg/Twist with cmd_vel_stamped: false. Reliable, to match '
+    'any subscription; depth 1, so that a stale command is never executed. The simulated base '
+    'subscribes best effort.',
     heard=_best_effort(1))
 LOAD_COMMAND = Topic(
     'load_command', 'load_command', f'{OURS}/msg/LoadCommand', 'edge -> payload', _reliable(4),
-    'Repeated until load_state names the action.')
+    'Commands to the payload device, such as pick and drop. Repeated until load_state confirms '
+    'the action.')
 LOAD_STATE = Topic(
     'load_state', 'load_state', f'{OURS}/msg/LoadState', 'payload -> edge', _latched(1),
-    'Latched: after a reboot it decides at once whether a pick took place.')
+    'State of the payload device. Latched, so that a restarted edge node knows immediately '
+    'whether a pick happened.')
 SAFETY_STATE = Topic(
     'safety_state', 'safety_state', f'{OURS}/msg/SafetyState', 'edge -> people', _latched(1),
-    'Sent when it changes, so whoever looks later must get the last one.')
+    'Whether and why the robot is stopped. Sent on change, and latched for late subscribers.')
 DETECTIONS = Topic(
     'detections', 'detections', f'{OURS}/msg/Detections', 'edge -> people', _reliable(4),
-    'What the camera saw, image by image; reliable, since that is what subscriptions of others '
-    'ask for by default.')
+    'Camera detections for each image. Reliable, to match default third-party subscriptions.')
 ROBOT_STOP = Topic(
     'robot_stop', 'emergency_stop', f'{OURS}/msg/EmergencyStop', 'operator -> edge', _latched(16),
-    'As the fleet-wide stop, for one robot.')
+    'Emergency stops and releases for one robot. Depth 16, so that one source cannot displace '
+    "another's message.")
 MANUAL = Topic(
     'manual', 'manual', 'std_msgs/msg/Bool', 'panel -> edge', _latched(1),
-    'true: a person drives the robot, by joystick or its own panel; false: it drives by itself. '
-    'Latched, so that a robot that starts knows it.')
+    'Manual mode. true: a person drives the robot by joystick or control panel; false: automatic '
+    'mode. Latched for an edge node that starts later.')
 
 MARKERS = Topic(
     'markers', FLEET + 'markers', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove',
     _reliable(1),
-    'The whole fleet 5 times a second while somebody listens; reliable, since RViz asks for that, '
-    'and 1 deep: only the newest counts.')
+    'Markers of the whole fleet, at 5 Hz while there is a subscriber. Reliable, as RViz requests; '
+    'depth 1, because only the latest is used.')
 ROADMAP = Topic(
     'roadmap', FLEET + 'roadmap', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove',
-    _latched(1), 'Streets and places, said once; latched for viewers that start later.')
+    _latched(1),
+    'Markers of lanes and places, published once. Latched for viewers that start later.')
 MAP = Topic(
     'map', FLEET + 'map', 'nav_msgs/msg/OccupancyGrid', 'viz -> RViz, Foxglove', _latched(1),
-    'Racks and free streets, said once; latched, as maps are everywhere in ROS.')
+    'Occupancy grid of racks and lanes, published once. Latched, as is usual for ROS maps.')
 TF = Topic(
     'tf', '/tf', 'tf2_msgs/msg/TFMessage', 'viz -> all', _reliable(100),
-    "Robots' poses with publish_tf: true, for simulated fleets; ROS's own profile for it.")
+    'Robot poses of a simulated fleet, with publish_tf: true. Uses the standard TF profile.')
 
 DIAGNOSTICS = Topic(
     'diagnostics', '/diagnostics', 'diagnostic_msgs/msg/DiagnosticArray', 'all -> people',
-    _reliable(10), "ROS's own place for health, 1 Hz; figures as compact JSON under `metrics`.")
+    _reliable(10),
+    'Standard ROS diagnostics, at 1 Hz. Metrics are compact JSON under the key `metrics`.')
 CLOCK = Topic(
     'clock', '/clock', 'rosgraph_msgs/msg/Clock', 'simulation -> all', _best_effort(1),
     'ROS time for nodes with use_sim_time.')
 SIMULATION_TIME = Topic(
     'simulation_time', FLEET + 'simulation/time', f'{OURS}/msg/SimulationTime',
     'simulation -> simulated fleet, clients', _best_effort(1),
-    'The clock of a simulated fleet; each message replaces the one before.')
+    'Clock of a simulated fleet. Each message replaces the previous one.')
 SIMULATION_ACK = Topic(
     'simulation_ack', FLEET + 'simulation/ack', f'{OURS}/msg/SimulationAck',
     'simulated fleet -> simulation', _best_effort(512),
-    'Repeated while time stands still, so loss costs real time only; deep enough for several '
-    'ticks of every process.')
+    'Acknowledges simulation ticks. Repeated while time is halted, so loss costs only real time; '
+    'the depth holds several ticks of every process.')
 SIMULATION_CONTROL = Topic(
     'simulation_control', FLEET + 'simulation/control', f'{OURS}/msg/SimulationControl',
-    'operator -> simulation', _reliable(16), 'Pause, resume, step, speed and reset.')
+    'operator -> simulation', _reliable(16),
+    'Simulation control: pause, resume, step, speed and reset.')
 FRAME = Topic(
     'frame', FLEET + '_frames/{stream}', f'{OURS}/msg/Frame',
     'simulated fleet -> simulated fleet', _best_effort(64),
-    "One process's messages of one tick as one sample; best effort, as their subscriptions are. "
-    'Hidden, so that tools that subscribe to everything get the plain topics.')
+    'All messages of one process and tick, batched into one sample. Best effort, like their '
+    'subscriptions. Hidden, so that tools that subscribe to everything get the plain topics.')
 
 TOPICS: Tuple[Topic, ...] = (
     RAFT, PRESENCE, LEASE, ROBOT_REPORT, AUTHORITY, COMMAND, COMMAND_ACK, ROBOT_STATE,
@@ -388,7 +406,7 @@ def _shown(template: str) -> str:
 
 def _shown_qos(topic: Topic) -> str:
     """Return a topic's profile, and whether others need not keep to it."""
-    return f'{topic.qos}' + ('; volatile ones are heard too'
+    return f'{topic.qos}' + ('; volatile publishers are accepted too'
                              if topic.is_from_others and topic.qos.latched else '')
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The master control of bought robots: hosts their minds, and speaks VDA 5050 with them over MQTT.
+The VDA 5050 master control node: runs an agent for each third-party AGV, over MQTT.
 
 To the fleet they are robots like others, each with its topics in a namespace of its own. A
 vehicle says something once a second rather than twenty times, so a robot ticks when something came
@@ -38,8 +38,8 @@ class Vda5050Node(RobotHost):
         self._options = declare(self, MasterConfig)
         self._data_dir = self._options.data_dir
         check(bool(self._options.vehicles_file),
-              'vehicles_file is missing: name the file that says which vehicles there are; '
-              'docs/how_to/vda5050.md shows one')
+              'vehicles_file is missing: set it to the file that lists the vehicles; see '
+              'docs/how_to/vda5050.md for an example')
         self._entries = {entry.robot: entry for entry in read_roster(self._options.vehicles_file)}
         self._robots = tuple(self._entries)
         self._check_size()
@@ -122,7 +122,7 @@ class Vda5050Node(RobotHost):
     def troubles(self) -> list:
         """Return what is wrong with the broker and the vehicles."""
         word = '' if self._broker is None else self._broker.trouble(time.monotonic())
-        return [(2, f'{word}. VDA 5050 robots drive to the end of what they were given, and stand'
+        return [(2, f'{word}. VDA 5050 robots drive to the end of their base and stop'
                  )] * bool(word) + super().troubles()
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A robot of ours under somebody else's master control, to which it is a VDA 5050 vehicle.
+Runs one robot as a VDA 5050 vehicle under a third-party master control.
 
 It runs on the robot in place of the edge node, with the same topics to the same base, and hears no
 coordinators. Its own safety limiter is last.
@@ -49,9 +49,9 @@ class Vda5050RobotNode(RosBases):
         namespace = self.get_namespace().strip('/')
         check(is_robot_id(namespace) and not self._options.robots,
               f'the namespace is {self.get_namespace()!r}: run the node in the namespace of its '
-              'robot (-r __ns:=/r001); it drives that one alone')
-        check(self._options.driver == 'cmd_vel', f'driver {self._options.driver!r}: a robot that '
-              'obeys by VDA 5050 is driven by cmd_vel')
+              'robot (-r __ns:=/r001); it drives only that robot')
+        check(self._options.driver == 'cmd_vel', f'driver {self._options.driver!r}: a robot under '
+              'a VDA 5050 master control needs the driver cmd_vel')
         self._robots = (namespace,)
         self._address = self._master.address(namespace)
         self._broker: Any = None
@@ -110,7 +110,8 @@ class Vda5050RobotNode(RosBases):
     def troubles(self) -> list:
         """Return what is wrong with the broker, and around the robot."""
         word = '' if self._broker is None else self._broker.trouble(time.monotonic())
-        return [(2, f'{word}. The robot stands without it')] * bool(word) + super().troubles()
+        return [(2, f'{word}. The robot cannot move without the '
+                 'broker')] * bool(word) + super().troubles()
 
 
 def main(args: Optional[List[str]] = None) -> None:

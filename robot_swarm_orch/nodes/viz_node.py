@@ -173,7 +173,7 @@ class VizNode(Host):
         if not self.active or self._node is None:
             return 1, 'inactive'
         if not self._inboxes:
-            return 0, 'nobody looks'
+            return 0, 'no viewers'
         return 0, f'{self._scene.robots} robots, {self._markers_out.listeners} viewers'
 
 

@@ -73,8 +73,8 @@ def take(site_id: str, path: Path, timeout_s: float, settle_s: float, width_px: 
         viewer = Viewer(client)
         if not client.wait(timeout_s, lambda: viewer.complete):
             raise NoAnswer(
-                f'no drawing of site {site_id} was heard within {timeout_s:g} s. Does viz_node '
-                f'run, with this site id, {on_domain(client.node)}?')
+                f'no markers of site {site_id} were received within {timeout_s:g} s. Is viz_node '
+                f'running with this site id, {on_domain(client.node)}?')
         client.wait(settle_s)
         shapes = viewer.shapes(HIDDEN)
         draw(sorted(shapes, key=height_m), viewer.grid, path, width_px, bounds)
@@ -84,15 +84,15 @@ def take(site_id: str, path: Path, timeout_s: float, settle_s: float, width_px: 
 def options_of(arguments=None):
     """Return the options given on the command line."""
     parser = argparse.ArgumentParser(
-        prog='viz_picture', description='a picture of a running fleet, as RViz would show it')
+        prog='viz_picture', description='save an image of a running fleet, as RViz would show it')
     parser.add_argument('--site', default='warehouse', help='site id (default: %(default)s)')
     parser.add_argument('--out', default='fleet.png', help='file to write (default: %(default)s)')
     parser.add_argument('--timeout', type=float, default=15.0,
-                        help='wait so long for the viz node [s] (default: %(default)s)')
+                        help='time to wait for the viz node [s] (default: %(default)s)')
     parser.add_argument('--settle', type=float, default=4.0,
-                        help='then watch for so long [s] (default: %(default)s)')
+                        help='time to watch the fleet before saving [s] (default: %(default)s)')
     parser.add_argument('--width', type=int, default=1600,
-                        help='width of the picture [pixels] (default: %(default)s)')
+                        help='width of the image [pixels] (default: %(default)s)')
     parser.add_argument('--bounds', type=float, nargs=4, metavar=('X0', 'Y0', 'X1', 'Y1'),
                         help='show this part of the map [m] (default: all)')
     return parser.parse_args(arguments)

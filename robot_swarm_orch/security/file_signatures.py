@@ -54,7 +54,7 @@ def _parts(data: bytes) -> List[bytes]:
     while data:
         end = 4 + int.from_bytes(data[:4], 'big')
         if end > len(data):
-            raise ValueError('it ends early')
+            raise ValueError('it is truncated')
         found.append(data[4:end])
         data = data[end:]
     return found
@@ -88,11 +88,11 @@ def keys_of(lines: List[str], path: Any) -> Tuple[bytes, ...]:
             if at < 0 or kind != KIND or len(key) != 32:
                 raise ValueError('no such key')
         except (IndexError, ValueError, binascii.Error) as error:
-            raise ConfigError(f'{path}, line {number}: this is no public key of the kind '
-                              f'{KIND.decode()}; ssh-keygen -t ed25519 makes one') from error
+            raise ConfigError(f'{path}, line {number}: not a public key of type {KIND.decode()}; '
+                              'create one with ssh-keygen -t ed25519') from error
         keys.append(key)
     if not keys:
-        raise ConfigError(f'{path} names no public key')
+        raise ConfigError(f'{path} contains no public key')
     return tuple(keys)
 
 
@@ -105,10 +105,11 @@ def private_key(path: Any) -> Any:
     except OSError as error:
         raise ConfigError(f'cannot read {error.filename}: {error.strerror}') from error
     except (TypeError, ValueError) as error:
-        raise ConfigError(f'{path} cannot be used ({error}); with a passphrase let OpenSSH '
-                          f'sign: ssh-keygen -Y sign -n {NAMESPACE} -f {path} FILE') from error
+        raise ConfigError(f'{path} cannot be used ({error}); if it has a passphrase, sign with '
+                          f'OpenSSH: ssh-keygen -Y sign -n {NAMESPACE} -f {path} FILE') from error
     if not isinstance(key, ed25519.Ed25519PrivateKey):
-        raise ConfigError(f'{path} is of another kind: ssh-keygen -t ed25519 makes the right')
+        raise ConfigError(f'{path} has the wrong key type: create a key with ssh-keygen -t '
+                          'ed25519')
     return key
 
 
@@ -137,18 +138,18 @@ def check(content: bytes, signature: str, keys: Tuple[bytes, ...]) -> None:
     from cryptography.exceptions import InvalidSignature
     blob = base64.b64decode(signature.replace(BEGIN, '').replace(_END, ''))
     if blob[:6] != _MAGIC or int.from_bytes(blob[6:10], 'big') != 1:
-        raise ValueError('it is no signature of OpenSSH')
+        raise ValueError('it is not an OpenSSH signature')
     key, name, _, digest, proof = _parts(blob[10:])
     (_, public), (_, signed) = _parts(key), _parts(proof)
     if name != NAMESPACE.encode() or digest != _HASH:
-        raise ValueError(f'it is for {name.decode(errors="replace")!r}, by '
+        raise ValueError(f'it has the wrong namespace or hash: {name.decode(errors="replace")!r}, '
                          f'{digest.decode(errors="replace")}')
     if public not in keys:
-        raise ValueError('it is by a key that is not among those allowed')
+        raise ValueError('it was made with a key that is not allowed')
     try:
         ed25519.Ed25519PublicKey.from_public_bytes(public).verify(signed, _signed(content))
     except InvalidSignature as error:
-        raise Changed('it is of other content') from error
+        raise Changed('it does not match the content') from error
 
 
 def sign(path: Any, key_path: Any) -> Path:
@@ -172,9 +173,9 @@ def verify(path: Any, keys: Tuple[bytes, ...]) -> None:
     try:
         check(content, text, keys)
     except Changed as error:
-        raise Unsigned(f'{path} is not what was signed: it was changed since') from error
+        raise Unsigned(f'{path} was changed after it was signed') from error
     except ValueError as error:
-        raise Unsigned(f'{path}.sig does not count: {error}') from error
+        raise Unsigned(f'{path}.sig is rejected: {error}') from error
 
 
 def last_good(path: Any, keys: Tuple[bytes, ...], kept: Path) -> Tuple[Path, str]:
@@ -191,7 +192,7 @@ def last_good(path: Any, keys: Tuple[bytes, ...], kept: Path) -> Tuple[Path, str
             verify(kept, keys)
         except Unsigned:
             raise error from None
-        return kept, f'{error}; the last one that was signed is used'
+        return kept, f'{error}; using the last signed version'
     try:
         with ExitStack() as copies:  # file and signature are replaced together
             for source, target in ((Path(path), kept), (Path(f'{path}.sig'), Path(f'{kept}.sig'))):

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The folder of whoever gives out keys: one secret that signs the roster, and what was issued.
+The key authority's directory: the secret that signs the roster, and the issued keys.
 
     authority.key   signs the roster; it never leaves this folder
     roster          for every machine of the fleet
@@ -37,9 +37,10 @@ SPREADS_S = 60.0
 def found(folder: Path, site: str) -> 'KeyAuthority':
     """Make the folder of a new fleet; raises ConfigError where there is one."""
     if not is_ros_name(site):
-        raise ConfigError(f'{site!r} is no site id: letters, digits and single underscores')
+        raise ConfigError(f'{site!r} is not a valid site id: use letters, digits and single '
+                          'underscores')
     if (folder / AUTHORITY).exists():
-        raise ConfigError(f'{folder} holds the keys of a fleet already: choose another --keys')
+        raise ConfigError(f'{folder} already holds the keys of a fleet: choose another --keys')
     ed25519 = ed25519_of_cryptography()
     from cryptography.hazmat.primitives import serialization
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -63,7 +64,7 @@ class KeyAuthority:
         """Open a folder that `found` made; raises ConfigError."""
         path = folder / AUTHORITY
         if not path.exists():
-            raise ConfigError(f'{folder} holds no keys of a fleet: `swarm keys init` makes them')
+            raise ConfigError(f'{folder} holds no fleet keys: create them with `swarm keys init`')
         check_private(path)
         self.folder, self._key = folder, private_key(path)
         self._line = public_line(self._key)
@@ -74,13 +75,13 @@ class KeyAuthority:
         """Make keys for new members; return their files. All or none; raises ConfigError."""
         names = list(dict.fromkeys(names))
         if role not in ROLES:
-            raise ConfigError(f'{role!r} is no role: {", ".join(ROLES)}')
+            raise ConfigError(f'{role!r} is not a role: use one of {", ".join(ROLES)}')
         for name in names:
             if not (is_ros_name if role == 'robot' else is_id)(name) or name == 'authority':
-                raise ConfigError(f'{name!r} can be no {role}')
+                raise ConfigError(f'{name!r} is not a valid name for the role {role}')
             if self.roster.of(name):
-                raise ConfigError(f'{name} has a key already: `swarm keys rotate {name}` makes '
-                                  'a new one')
+                raise ConfigError(f'{name} already has a key: `swarm keys rotate {name}` replaces '
+                                  'it')
         made = [self._make(name, role) for name in names]
         return self._hand_out(made, self.roster.members + tuple(member for member, _ in made))
 
@@ -134,7 +135,7 @@ class KeyAuthority:
     def _known(self, name: str) -> Tuple[Member, ...]:
         members = self.roster.of(name)
         if not members:
-            raise ConfigError(f'{name} is not on the roster: `swarm keys list` shows who is')
+            raise ConfigError(f'{name} is not on the roster: `swarm keys list` shows the members')
         return members
 
     def _make(self, name: str, role: str) -> Tuple[Member, bytes]:
@@ -187,6 +188,6 @@ def _next_change_s(until_s: float) -> float:
 def listing(roster: Roster, now_s: float) -> List[str]:
     """Return a line for each key of a roster."""
     return [f'{member.name:16}{member.role:13}{member.id.hex()}' + (
-        '' if member.until_s == inf else '  has ended' if member.until_s <= now_s
-        else f'  ends in {(member.until_s - now_s) / 60.0:.0f} min')
+        '' if member.until_s == inf else '  expired' if member.until_s <= now_s
+        else f'  expires in {(member.until_s - now_s) / 60.0:.0f} min')
         for member in sorted(roster.members, key=lambda one: (one.role, one.name, one.until_s))]

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The key files of one process, read again when they have changed."""
+"""Loads the key files of one process, and reloads them when they change."""
 
 from math import inf
 from pathlib import Path
@@ -27,8 +27,8 @@ def own_files(place: Path, names: Sequence[str], usual: str = '') -> List[Path]:
         return [folder / f'{name}{SUFFIX}' for name in names or [usual]]
     found = sorted(path for path in folder.glob(f'*{SUFFIX}') if path.name != AUTHORITY)
     if len(found) != 1:
-        raise ConfigError(f'{folder} holds {len(found)} keys, and nothing says which is meant: '
-                          f'name the file itself, as {folder / "NAME"}{SUFFIX}')
+        raise ConfigError(f'{folder} holds {len(found)} keys instead of one: name the key file '
+                          f'itself, as {folder / "NAME"}{SUFFIX}')
     return found
 
 
@@ -57,15 +57,15 @@ class KeyFiles:
         own, roster = self._read()
         if roster.site != site:
             raise ConfigError(f'the keys in {self._roster.parent} are for site {roster.site!r}, '
-                              f'this is {site!r}')
+                              f'but this site is {site!r}')
         self.ring = Keyring(own, roster)
 
     def _read(self) -> Tuple[Sequence[Secret], Roster]:
         missing = [path.stem for path in self._own if not path.exists()]
         if missing:
             raise ConfigError(f'{self._roster.parent} has no key for the {self._role} '
-                              f'{", ".join(missing[:8])}: copy it there; `swarm keys issue '
-                              '--help` says how to make one')
+                              f'{", ".join(missing[:8])}: copy it there; see `swarm keys issue '
+                              '--help` to create one')
         read = [read_secret(path) for path in self._own]
         return [secret for secret, _ in read], read_roster(
             read_text(self._roster, 'roster'), read[0][1], self._roster)
@@ -101,7 +101,7 @@ class KeyFiles:
                 self._due_s = inf
             self.ring.renew(own, roster)
         except (ConfigError, OSError) as error:
-            self.trouble, self._due_s = f'new keys are not used: {error}', inf
+            self.trouble, self._due_s = f'the new keys are not used: {error}', inf
         else:
             self.trouble = ''
         return True

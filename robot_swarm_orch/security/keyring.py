@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What one process has of keys: its own, and those of the members on the roster."""
+"""The keys of one process: its own, and the public keys of the members on the roster."""
 
 from typing import Any, Dict, FrozenSet, Optional, Sequence, Tuple
 
@@ -31,10 +31,11 @@ class Keyring:
     def renew(self, own: Sequence[Secret], roster: Roster) -> None:
         """Go on with new keys; raises ConfigError, and changes nothing, if they do not fit."""
         if f'{roster.site}/{roster.fleet}' != self.fleet:
-            raise ConfigError('the roster is of another fleet now: start this process again')
+            raise ConfigError('the roster now belongs to another fleet: restart this process')
         if roster.number < self.roster.number:
-            raise ConfigError(f'the roster has number {roster.number}, but {self.roster.number} '
-                              'was here already: an old one does not count')
+            raise ConfigError(f'the roster has number {roster.number}, but number '
+                              f'{self.roster.number} was already loaded: older rosters are '
+                              'rejected')
         self._take(tuple(own), roster)
         self.version += 1
 
@@ -103,7 +104,8 @@ class Keyring:
         begun = [(from_s, name, key) for name, (from_s, key) in self._common.items()
                  if from_s <= now_s]
         if not begun:
-            raise ConfigError('this member has no common key: it is for robots and coordinators')
+            raise ConfigError('this member has no group key: only robots and coordinators have '
+                              'one')
         return max(begun)[1:]
 
     def common(self, name: bytes, now_s: float) -> Optional[bytes]:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The secret of one member, its file, and what others know of it.
+The secret key of one member, its file format and its public key.
 
 From one secret of 32 bytes come two keys: one signs words that anybody may check (Ed25519), one
 agrees with each other member on a key that only the two know (X25519), for words that are too many
@@ -94,13 +94,13 @@ def read_secret(path: Path) -> Tuple[Secret, Tuple[bytes, ...]]:
             raise ValueError(f'a secret of {len(seed)} bytes')
         name, authority = str(content['name']), str(content['authority'])
     except (ValueError, KeyError, TypeError) as error:
-        raise ConfigError(f'{path} is no key of a member ({error}): copy it again from where it '
-                          'was issued') from error
+        raise ConfigError(f'{path} is not a valid member key ({error}): copy it again from where '
+                          'it was issued') from error
     return Secret(name, seed), keys_of([authority], path)
 
 
 def check_private(path: Path) -> None:
     """Raise ConfigError for a secret that others on this machine can read."""
     if not is_private(path):
-        raise ConfigError(f'others on this machine can read the secret in {path}: chmod 600 '
+        raise ConfigError(f'other users of this machine can read the secret in {path}: chmod 600 '
                           f'{path}')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Seals: what stands behind the bytes of a word and shows whose it is, that it is whole, and new.
+Signs and verifies messages: sender, integrity and replay protection.
 
 A reader of serialized messages passes over what stands behind them, so whoever checks no seals
 reads sealed words as any others. A seal is made of proofs and a foot of fixed length:
@@ -151,26 +151,29 @@ class Verifier:
         """Return the word within a seal; raises Refused, and remembers nothing of it."""
         at = len(data) - _FOOT.size
         if at < 0 or data[-3:] != SEAL:
-            raise self._refusal('unsigned', 'its sender signs nothing: give it keys '
-                                '(docs/how_to/authentication.md), or find out who that is')
+            raise self._refusal('unsigned', 'the message is not signed: give its sender a key '
+                                '(docs/how_to/authentication.md), or find out who sent it')
         sender, session, sealed_ns, size, proof, _ = _FOOT.unpack_from(data, at)
         member = self._ring.member(sender, now_ns * 1e-9)
         if member is None:
             raise self._refusal('stranger', f'key {sender.hex()} is not on the roster of this '
-                                'fleet: revoked, of another fleet, or the roster here is old')
+                                'fleet: it was revoked, belongs to another fleet, or the local '
+                                'roster is outdated')
         if member.role not in self._rule.senders:
-            raise self._refusal('role', f'{member.name} is a {member.role}, who has no say here')
+            raise self._refusal('role', f'{member.name} has the role {member.role}, which may not '
+                                'send this message')
         word = data[:max(0, at - size)]
         state = self._begun.copy()
         state.update(word)
         state.update(data[at:])
         if size > at or proof != self._rule.proof or not self._proves(
                 member, state.digest(), data[at - size:at], now_ns):
-            raise self._refusal('forged', f'the seal is not that of {member.name} for this word '
-                                'and listener; if its roster is old, renew it')
+            raise self._refusal('forged', f'the signature of {member.name} is invalid for this '
+                                'message and receiver; if its roster is outdated, update it')
         self._check_time(member, session, sealed_ns, now_ns)
         if self._rule.speaker and self._rule.speaker(word) != member.name:
-            raise self._refusal('speaker', f'{member.name} speaks as {self._rule.speaker(word)!r}')
+            raise self._refusal('speaker', f'{member.name} claims to be '
+                                f'{self._rule.speaker(word)!r}')
         self._note((sender, session), sealed_ns, now_ns)
         return word
 
@@ -197,15 +200,18 @@ class Verifier:
         """Raise Refused for what was heard before, or may have been."""
         age_ns, is_kept = now_ns - sealed_ns, self._rule.kept
         if sealed_ns <= self._newest.get((member.id, session), -1):
-            raise self._refusal('replayed', f'a word of {member.name} came again, or later than '
-                                'one that it said after it')
+            raise self._refusal('replayed', f'a message from {member.name} was replayed or '
+                                'arrived out of order')
         if age_ns < -_WINDOW_NS or age_ns > _WINDOW_NS and not is_kept:
-            raise self._refusal('old', f'{member.name} sealed it {age_ns * 1e-9:.0f} s ago by its '
-                                'clock: a word of old, or clocks that differ (chrony)')
+            raise self._refusal('old', f'{member.name} signed it {age_ns * 1e-9:.0f} s ago by its '
+                                'own clock: the message is old, or the clocks are not '
+                                'synchronized (chrony)')
         if self._rule.latest and sealed_ns < self._latest_ns - _WINDOW_NS:
-            raise self._refusal('old', f'{member.name} said it before what was heard already')
+            raise self._refusal('old', f'{member.name} signed it before a message that was '
+                                'already received')
         if sealed_ns < self._since_ns and not is_kept:
-            raise self._refusal('before', f'{member.name} sealed it before this process listened')
+            raise self._refusal('before', f'{member.name} signed it before this process '
+                                'subscribed')
 
     def _note(self, who: Tuple[bytes, int], sealed_ns: int, now_ns: int) -> None:
         """Remember the newest word of a session, and forget sessions that ended long ago."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Why the leader and another participant reject each other, judged by the signatures they send.
+Diagnoses from their signatures why the leader and another participant reject each other.
 
 A lease carries a MAC for each robot, client and operator key on the leader's roster, so anybody
 can see whether a key is on it. Nothing is verified here: the result is only for messages.

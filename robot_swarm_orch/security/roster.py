@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The roster of a fleet: who belongs to it, in which role, with which public key.
+The roster of a fleet: its members, with their roles and public keys.
 
 It is a file without secrets, signed by whoever gives out keys, in the format of `ssh-keygen -Y`.
 The higher number counts. With it comes the *common key* of robots and coordinators, by which
@@ -113,9 +113,9 @@ def read_roster(text: str, keys: Tuple[bytes, ...], path: Any) -> Roster:
     try:
         check(content.encode(), begin + signature, keys)
     except ValueError as error:
-        raise ConfigError(f'the roster {path} does not count: its signature is missing, or not '
-                          f'by who issued the key beside it ({error}). Copy the roster and the '
-                          'key from the same folder') from error
+        raise ConfigError(f'the roster {path} is rejected: it is unsigned, or not signed by the '
+                          f'issuer of the key beside it ({error}). Copy the roster and the key '
+                          'from the same folder') from error
     try:
         told = json.loads(content)
         if told['format'] != _FORMAT:
@@ -131,7 +131,7 @@ def _member(told: Dict[str, Any]) -> Member:
     member = Member(told['name'], told['role'], _read(told['key']),
                     float(told.get('until_s', inf)))
     if member.role not in ROLES or not is_id(member.name) or len(member.public) != PUBLIC_SIZE:
-        raise ValueError(f'{member.name!r} has no role or key that this release knows')
+        raise ValueError(f'{member.name!r} has a role or key that this release does not support')
     return member
 
 

@@ -1,10 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How a running fleet is looked into: metrics for Prometheus, log lines, and the judgement of health.
+Monitoring of a running fleet: Prometheus metrics, logs, health checks and crash reports.
 
-`families` says which of our figures is which Prometheus metric, `exporter` serves them over HTTP,
-`event_log` writes log lines, `trail` turns orders, commands and answers into such lines, and
-`health` says OK, WARN, ERROR or STALE. Nothing here imports ROS, and nothing here works on the
-path of a tick: figures are read when somebody scrapes, lines are written by a thread of their own.
+`families` defines the Prometheus metrics, `exporter` serves them over HTTP, `event_log` writes log
+lines, `trail` turns orders, commands and acknowledgments into log lines, and `health` computes OK,
+WARN, ERROR or STALE. Nothing here imports ROS or runs in the control loop: metrics are read at
+scrape time, and log lines are written by a separate thread.
 """

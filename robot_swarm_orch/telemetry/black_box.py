@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a process said last, kept where its death does not reach it.
+Keeps the last log lines of a process where they survive a crash.
 
 The first part of the file holds the identity of the process, its state a second ago, and the
 newest log lines in a ring. It survives a SIGKILL. Behind it Python's fault handler writes the

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reports of processes that ended by a fault of the program: a JSON file for each, in one folder.
+Crash reports: one JSON file per crash, in one directory.
 
 A report says which release it was, where the program was, how it did a second before, and what it
 logged last. What looks like a secret is struck out; values of parameters, variables and the

@@ -159,8 +159,9 @@ class Exporter:
             from prometheus_client import CollectorRegistry, MetricsHandler, ProcessCollector
         except ImportError as error:
             raise ConfigError(
-                f'metrics_port is {port}, but the Python package prometheus_client is not there: '
-                'install it (apt install python3-prometheus-client), or set metrics_port to 0'
+                f'metrics_port is {port}, but the Python package prometheus_client is not '
+                'installed: install it (apt install python3-prometheus-client), or set '
+                'metrics_port to 0'
             ) from error
         registry = CollectorRegistry()
         registry.register(collector)

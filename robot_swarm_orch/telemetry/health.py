@@ -21,29 +21,42 @@ WINDOW_S = 10.0
 
 @dataclass(frozen=True)
 class HealthParams:
-    """From where on a figure is a warning or an error in /diagnostics."""
+    """Warning and error thresholds for /diagnostics."""
 
     overruns_warn: float = param(
-        0.01, 'part of the ticks of ten seconds that overran: a warning from here', 0.0, 1.0)
-    overruns_error: float = param(0.2, 'the same: an error from here', 0.0, 1.0)
-    cpu_warn: float = param(0.8, 'cores used over ten seconds: a warning from here', 0.0, 1024.0)
-    cpu_error: float = param(0.97, 'the same: an error from here', 0.0, 1024.0)
+        0.01, 'warning threshold for the fraction of ticks that overran in the last 10 s',
+        0.0, 1.0)
+    overruns_error: float = param(
+        0.2, 'error threshold for the fraction of ticks that overran in the last 10 s', 0.0, 1.0)
+    cpu_warn: float = param(
+        0.8, 'warning threshold for CPU usage over the last 10 s [cores]', 0.0, 1024.0)
+    cpu_error: float = param(
+        0.97, 'error threshold for CPU usage over the last 10 s [cores]', 0.0, 1024.0)
     input_warn_s: float = param(
-        0.3, 'age of pose or laser scan: a warning from here [s]', 0.01, 60.0)
-    input_error_s: float = param(0.6, 'the same: an error from here [s]', 0.01, 60.0)
+        0.3, 'warning threshold for the age of the pose or laser scan [s]', 0.01, 60.0)
+    input_error_s: float = param(
+        0.6, 'error threshold for the age of the pose or laser scan [s]', 0.01, 60.0)
     input_stale_s: float = param(
-        3.0, 'the same: from here on, or if there was none yet, the robot is STALE [s]',
+        3.0, 'age of the pose or laser scan at which the robot is reported STALE, as it is before '
+        'the first one [s]',
         0.1, 600.0)
     lease_warn_s: float = param(
-        0.3, 'what is left of a lease: a warning below; without a lease an error [s]', 0.0, 30.0)
-    battery_warn: float = param(0.2, 'state of charge: a warning below', 0.0, 1.0)
-    battery_error: float = param(0.05, 'the same: an error below', 0.0, 1.0)
+        0.3, 'remaining lease time below which a warning is reported; no lease is an error [s]',
+        0.0, 30.0)
+    battery_warn: float = param(
+        0.2, 'battery state of charge below which a warning is reported', 0.0, 1.0)
+    battery_error: float = param(
+        0.05, 'battery state of charge below which an error is reported', 0.0, 1.0)
     sync_warn_s: float = param(
-        0.05, 'worst write of the log in a second: a warning from here [s]', 0.0, 60.0)
-    sync_error_s: float = param(0.15, 'the same: an error from here [s]', 0.0, 60.0)
+        0.05, 'warning threshold for the slowest Raft log write (fsync) in each second [s]',
+        0.0, 60.0)
+    sync_error_s: float = param(
+        0.15, 'error threshold for the slowest Raft log write (fsync) in each second [s]',
+        0.0, 60.0)
     leaderless_warn_s: float = param(
-        1.0, 'time without a known leader: a warning from here [s]', 0.0, 600.0)
-    leaderless_error_s: float = param(5.0, 'the same: an error from here [s]', 0.0, 600.0)
+        1.0, 'warning threshold for the time without a known leader [s]', 0.0, 600.0)
+    leaderless_error_s: float = param(
+        5.0, 'error threshold for the time without a known leader [s]', 0.0, 600.0)
 
     def __post_init__(self):
         """Check ranges, and that no error comes before its warning."""
@@ -110,9 +123,9 @@ def judge_process(window: Window, limits: HealthParams) -> Tuple[Finding, ...]:
     """Return what is to be said of a process's ticks and processor."""
     ratio, cores = window.overrun_ratio, window.cpu_cores
     return (above(ratio, limits.overruns_warn, limits.overruns_error,
-                  f'{100.0 * ratio:.1f} % of its ticks came late')
+                  f'{100.0 * ratio:.1f} % of ticks were late')
             + above(cores, limits.cpu_warn, limits.cpu_error,
-                    f'it uses {cores:.2f} of a core'))
+                    f'CPU usage is {cores:.2f} of a core'))
 
 
 def judge_coordinator(leaderless_s: Optional[float], sync_worst_s: float,
@@ -124,10 +137,10 @@ def judge_coordinator(leaderless_s: Optional[float], sync_worst_s: float,
     write of the log since the last look.
     """
     found = above(sync_worst_s, limits.sync_warn_s, limits.sync_error_s,
-                  f'its log waited {1000.0 * sync_worst_s:.0f} ms for the disk')
+                  f'a Raft log write took {1000.0 * sync_worst_s:.0f} ms')
     if leaderless_s is not None:
         found += above(leaderless_s, limits.leaderless_warn_s, limits.leaderless_error_s,
-                       f'no leader is known for {leaderless_s:.1f} s')
+                       f'no leader for {leaderless_s:.1f} s')
     return found
 
 
@@ -156,11 +169,10 @@ class RobotCondition:
 
 _STANDS = {
     'EMERGENCY': (ERROR, 'emergency stop: {0.emergency}'),
-    'POSE': (ERROR, 'its body is outside the nodes that it holds, or its pose is not known well '
-             'enough'),
-    'IN_DOUBT': (ERROR, 'nobody can tell whether a pick or drop took place: a person settles it'),
-    'FENCED': (WARN, 'its last boot is over; it joins anew'),
-    'JOINING': (WARN, 'joining: it waits for the coordinators'),
+    'POSE': (ERROR, 'the robot is outside its reserved nodes, or its pose is too uncertain'),
+    'IN_DOUBT': (ERROR, 'a pick or drop is in doubt: an operator must resolve it'),
+    'FENCED': (WARN, 'fenced: its previous session has ended; rejoining'),
+    'JOINING': (WARN, 'joining: waiting for the coordinators'),
     'INACTIVE': (WARN, 'inactive'),
 }
 
@@ -168,15 +180,16 @@ _STANDS = {
 def judge_robot(robot: RobotCondition, limits: HealthParams) -> Finding:
     """Return how a robot is."""
     if robot.halted:
-        return ERROR, f'halted by a fault of the program: {robot.halted}'
+        return ERROR, f'halted by an internal error: {robot.halted}'
     found = _inputs(robot, limits) + tuple((WARN, word) for word in robot.lacks.values())
     if robot.reason in _STANDS and robot.stopped:
         level, words = _STANDS[robot.reason]
         found += ((level, words.format(robot)),)
     elif not robot.lease_left_s > 0.0:
-        found += ((ERROR, 'no lease: no leader hears this robot, or none leads'),)
+        found += ((ERROR, 'no lease: there is no leader, or the leader receives no reports from '
+                   'this robot'),)
     elif robot.lease_left_s < limits.lease_warn_s:
-        found += ((WARN, f'its lease ends in {robot.lease_left_s:.2f} s'),)
+        found += ((WARN, f'lease expires in {robot.lease_left_s:.2f} s'),)
     if robot.battery < limits.battery_error:
         found += ((ERROR, f'battery {100.0 * robot.battery:.0f} %'),)
     elif robot.battery < limits.battery_warn:
@@ -197,5 +210,5 @@ def _inputs(robot: RobotCondition, limits: HealthParams) -> Tuple[Finding, ...]:
             found += ((STALE, f'no {what} for {age_s:.1f} s'),)
         else:
             found += above(age_s, limits.input_warn_s, limits.input_error_s,
-                           f'its {what} is {age_s:.2f} s old')
+                           f'{what} is {age_s:.2f} s old')
     return found

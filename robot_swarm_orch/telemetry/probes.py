@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a probe is told that asks whether a process lives, and whether others can count on it.
+Liveness and readiness probes of a process.
 
 Its loop says once a second how it is; a thread of the exporter passes that on. So a process whose
 loop hangs does not live, though its threads go on answering.
@@ -32,7 +32,7 @@ class Standing:
             live = HTTPStatus.SERVICE_UNAVAILABLE, 'starting'
         elif now_s - self._said[0] > HANGS_S:
             live = (HTTPStatus.SERVICE_UNAVAILABLE,
-                    f'its loop has said nothing for {now_s - self._said[0]:.0f} s')
+                    f'the main loop has not responded for {now_s - self._said[0]:.0f} s')
         else:
             live = HTTPStatus.OK, 'alive'
         if live[0] is not HTTPStatus.OK or not self._said:

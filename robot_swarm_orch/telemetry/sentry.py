@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reports of crashes for Sentry, or whoever takes its envelopes (GlitchTip, Bugsink).
+Sends crash reports to Sentry or a compatible service (GlitchTip, Bugsink).
 
 The address (DSN) is `https://KEY@HOST/PROJECT`, as the service shows it. An event's id follows
 from the report, so one that is sent twice counts once.

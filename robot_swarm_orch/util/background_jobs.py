@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What takes too long for a control period or for consensus, made beside it."""
+"""Runs jobs in the background that take too long for the control loop or for consensus."""
 
 from typing import Any, Callable, Dict, Optional
 

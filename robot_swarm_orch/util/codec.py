@@ -117,7 +117,7 @@ def array_header(count: int) -> bytes:
 def unpack(data: bytes, max_bytes: int = _MAX_BYTES):
     """Return the value behind canonical bytes; raise WireError when they are not such bytes."""
     if len(data) > max_bytes:
-        raise WireError(f'{len(data)} bytes are more than the {max_bytes} allowed')
+        raise WireError(f'{len(data)} bytes exceed the limit of {max_bytes}')
     try:
         return msgpack.unpackb(data, ext_hook=_from_ext, use_list=False, raw=False)
     except WireError:

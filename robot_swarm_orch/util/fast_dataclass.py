@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Frozen dataclasses that are made often: a robot makes some twenty in each tick.
+Frozen dataclasses with fast construction: a robot creates about twenty per tick.
 
 A frozen dataclass gets round its own frost with one call for each field. `@quick` sets all of them
 by one call, in half the time; nothing else about the class changes.
@@ -20,7 +20,7 @@ def quick(cls: Class) -> Class:
     if hasattr(kind, '__post_init__') or '__dict__' not in vars(kind) or any(
             not item.init or item.kw_only or item.default_factory is not MISSING
             for item in fields(kind)):
-        raise TypeError(f'{cls.__name__} is more than plain fields: leave out @quick')
+        raise TypeError(f'{cls.__name__} has more than plain fields: remove @quick')
     names = [item.name for item in fields(kind)]
     scope: Dict[str, Any] = {'_set': vars(kind)['__dict__'].__set__}
     pairs = ', '.join(f'{name!r}: {name}' for name in names)

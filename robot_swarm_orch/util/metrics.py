@@ -108,7 +108,7 @@ class Histogram:
         try:
             count, total, largest, flat = plain
             if len(flat) % 2 or len(flat) > 2 * _BUCKET_LIMIT:
-                raise ValueError(f'{len(flat)} numbers are no list of buckets')
+                raise ValueError(f'{len(flat)} numbers are not a valid list of buckets')
             histogram.buckets = {int(index): int(hits)
                                  for index, hits in zip(flat[::2], flat[1::2])}
             histogram.count, histogram.total = int(count), float(total)
@@ -199,7 +199,7 @@ class Metrics:
 def _number(value):
     """Return a counter's value, or raise ValueError."""
     if isinstance(value, bool) or not isinstance(value, (int, float)):
-        raise ValueError(f'{value!r} is no count')
+        raise ValueError(f'{value!r} is not a count')
     return value
 
 

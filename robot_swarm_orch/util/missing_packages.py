@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How a Python package that is missing gets into the Python that runs this."""
+"""Builds the pip command that installs a missing package into the running Python."""
 
 from pathlib import Path
 import sys

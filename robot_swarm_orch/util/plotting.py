@@ -10,7 +10,7 @@ def pyplot():
     try:
         import matplotlib
     except ImportError as error:
-        raise ImportError('a picture needs matplotlib: apt install python3-matplotlib, or '
+        raise ImportError('plotting needs matplotlib: apt install python3-matplotlib, or '
                           f'{pip_install("matplotlib")}') from error
     matplotlib.use('Agg')
     from matplotlib import pyplot as result

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Work on a Ray cluster, for whom one machine is not enough; nothing else connects to one."""
+"""Runs work on a Ray cluster; the only module that connects to one."""
 
 from collections import deque
 from contextlib import contextmanager
@@ -44,7 +44,7 @@ def _connect(address: str) -> Any:
     try:
         import ray
     except ImportError as error:
-        raise ConfigError(f'a Ray cluster is named, and Ray does not load ({error}): '
+        raise ConfigError(f'a Ray cluster is configured, but Ray cannot be imported ({error}): '
                           f'{pip_install("ray")}') from error
     package = str(Path(__file__).resolve().parents[1])
     options: Dict[str, Any] = ({'include_dashboard': False} if address == LOCAL else

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads text files as people, their editors and their spreadsheets save them."""
+"""Reads text files in the encodings that editors and spreadsheets produce."""
 
 import json
 from pathlib import Path
@@ -35,7 +35,7 @@ def read_text(path: Union[str, Path], what: str) -> str:
     try:
         return decoded(data)
     except UnicodeDecodeError as error:
-        raise ConfigError(f'the {what} {path} is no text in {error.encoding.upper()}: byte '
+        raise ConfigError(f'the {what} {path} is not valid {error.encoding.upper()} text: byte '
                           f'{error.start} is 0x{data[error.start]:02x}'
                           + _advice(data, error.start)) from error
 
@@ -53,7 +53,7 @@ def is_text(data: bytes) -> bool:
 def as_number(written: Any) -> float:
     """Return the number that a file means; TypeError or ValueError where it is none."""
     if isinstance(written, bool):
-        raise TypeError('yes and no are no numbers')
+        raise TypeError('a boolean is not a number')
     try:
         # Text documents and web pages have a minus of their own.
         return float(written.replace('\u2212', '-') if isinstance(written, str) else written)

@@ -81,7 +81,7 @@ def told_yaml(text: str, path, what: str, form=None):
         raise ConfigError(f'the {what} {path} is not YAML: {" ".join(str(error).split())}'
                           ) from error
     except RecursionError as error:
-        raise ConfigError(f'the {what} {path} holds lists in lists without end') from error
+        raise ConfigError(f'the {what} {path} is nested too deeply') from error
 
 
 def parse(text: str, form=None):
@@ -116,7 +116,7 @@ class _Reader:
         self._next()
         more = self._next()
         if type(more) is not StreamEndEvent:
-            raise _wrong('a second document begins here, and one is expected', more)
+            raise _wrong('a second document begins here, but only one is allowed', more)
         return value
 
     def _value(self, event, form):
@@ -135,7 +135,7 @@ class _Reader:
             return _scalar(event, form)
         is_list = kind is SequenceStartEvent
         if event.tag not in (_LISTS if is_list else _MAPPINGS):
-            raise _wrong(f'{event.tag} means nothing here', event)
+            raise _wrong(f'unsupported tag {event.tag}', event)
         value = [] if is_list else {}
         if event.anchor is not None:
             self._anchors[event.anchor] = value
@@ -155,7 +155,7 @@ class _Reader:
         """Return the value of an alias, which counts towards the limits as if written out."""
         name = event.anchor
         if name not in self._anchors:
-            raise _wrong(f'*{name} stands for nothing: no &{name} before', event)
+            raise _wrong(f'*{name} is undefined: there is no &{name} before it', event)
         if name not in self._extents:
             raise _wrong(f'*{name} is inside the value that it refers to: remove it', event)
         size, levels = self._extents[name]
@@ -193,10 +193,10 @@ class _Reader:
                 continue
             key = self._value(event, None if form is None else str)
             if not isinstance(key, Hashable):
-                raise _wrong('a list or mapping can be no key', event)
+                raise _wrong('a list or mapping cannot be a key', event)
             if key in lines:
-                raise _wrong(f'the key {getattr(event, "value", key)!r} stands twice, first in '
-                             f'line {lines[key] + 1}', event)
+                raise _wrong(f'duplicate key {getattr(event, "value", key)!r}, first used in line '
+                             f'{lines[key] + 1}', event)
             lines[key] = event.start_mark.line
             mapping[key] = self._value(self._next(), forms.get(key, rest))
         if merged:
@@ -214,7 +214,7 @@ def _merge(mapping, merged) -> None:
     for event, value in merged:
         for part in reversed(value) if isinstance(value, list) else (value,):
             if not isinstance(part, dict):
-                raise _wrong('<< takes mappings only', event)
+                raise _wrong('<< accepts only mappings', event)
             mapping.update(part)
     mapping.update(own)
 
@@ -234,7 +234,7 @@ def _scalar(event, form):
     if not is_plain and event.tag in (None, '!'):
         return text
     if event.tag not in _SCALARS and event.tag not in (None, '!'):
-        raise _wrong(f'{event.tag} means nothing here', event)
+        raise _wrong(f'unsupported tag {event.tag}', event)
     try:
         return _value_of(text) if is_plain else _made(text, event.tag)
     except ValueError as error:  # a date that is none
@@ -294,6 +294,6 @@ def _trouble(error, text) -> str:
     at = '' if mark is None else ''.join(text.split('\n')[mark.line:][:1])[mark.column:][:1]
     words = words.replace('character that', f'the character {at!r} that')
     if 'escape character' in words:
-        words += ('; a backslash between "double quotes" begins one: take \'single quotes\' for '
-                  'paths of Windows')
+        words += ('; a backslash in "double quotes" starts an escape sequence: '
+                  "use 'single quotes' for Windows paths")
     return f'{words}; indent with spaces, not with tabs' if at == '\t' else words

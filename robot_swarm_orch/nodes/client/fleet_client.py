@@ -61,8 +61,8 @@ def where_else(node, site_id: str) -> str:
     """Return what to check when a site is not heard: its name, if there is another, or ROS."""
     others = [other for other in sites_on(node) if other != site_id]
     if others:
-        return f'There is {" and ".join(others)}, though: ask for it with --site {others[0]}'
-    return f'Does the fleet run, with this site id, {on_domain(node)}?'
+        return f'Found site {" and ".join(others)} instead: select it with --site {others[0]}'
+    return f'Is the fleet running with this site id, {on_domain(node)}?'
 
 
 class FleetClient:
@@ -75,7 +75,8 @@ class FleetClient:
         timeout_s: how long the fleet may take to answer.
         """
         if not is_robot_id(site_id):
-            raise ConfigError(f'--site {site_id!r} is no site id: letters, digits, underscores')
+            raise ConfigError(f'--site {site_id!r} is not a valid site id: use letters, digits, '
+                              'underscores')
         self.site_id = site_id
         self.wire = Wire(site_id)
         self.guard = guard_of_user(self.wire)
@@ -254,8 +255,8 @@ class FleetClient:
             if is_published(topics.SIMULATION_ACK) and not self.wait(self._timeout_s, is_received):
                 self._has_clock = None
                 raise NoAnswer(f'site {self.site_id} runs on simulation time, but its clock was '
-                               f'not received within {self._timeout_s:g} s. Does the simulator '
-                               'run?')
+                               f'not received within {self._timeout_s:g} s. Is the simulator '
+                               'running?')
         return self._has_clock
 
     def machine_ns(self) -> int:
@@ -267,7 +268,7 @@ class FleetClient:
         port = self.port
         if not self.wait(timeout_s, lambda: port.view() is not None):
             raise NoAnswer(
-                f'no leader of site {self.site_id} was heard within {timeout_s:g} s. '
+                f'no leader of site {self.site_id} was found within {timeout_s:g} s. '
                 + self.what_to_check())
         self.wait(0.3)  # of two that believe to lead for a moment the newer one counts
         return port.last_view()

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Which site a fleet has, as its leader tells it: so that nobody needs its file to name places."""
+"""Gets the active site from the leader, so that clients can name places without the site file."""
 
 import contextlib
 from typing import Any, Optional
@@ -42,9 +42,9 @@ class SiteEar:
         word = self.next_word(timeout_s)
         if word is None:
             raise NoAnswer(
-                f'no leader of site {self._client.site_id} said within {timeout_s:g} s which site '
-                'it has. Does the fleet run, with this site id, and with a release that '
-                'can change its site while it drives?')
+                f'no leader of site {self._client.site_id} published its site within '
+                f'{timeout_s:g} s. Is the fleet running with this site id, and with a release '
+                'that supports live site changes?')
         return word
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a command finds out about a running fleet before it reports something as missing."""
+"""Probes a running fleet before a command reports something as missing."""
 
 import time
 from typing import Any, Dict, List, Set, Tuple

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Says why a robot or an order does not get on, to programs that go on working meanwhile.
+Explains why a robot or an order is waiting, without blocking the caller.
 
 `swarm why` listens, then speaks. Here a lookout listens for as long as somebody asks now and then,
 and questions are answered a step at a time, as soon as enough was heard.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-When a coordinator takes its next step. Waking up costs more than an idle step, so it wakes rarely.
+Schedules a coordinator's next step. It wakes rarely, as waking costs more than an idle step.
 
 | Situation                    | Next step                                                   |
 |------------------------------|-------------------------------------------------------------|

@@ -20,7 +20,7 @@ from robot_swarm_orch.types import OrderState
 PATIENCE_S = 5.0
 WAITING_MAX = 10_000
 AGAIN = coded(Refusal.UNDECIDED,
-              'not decided here: the coordinators are choosing a leader; call again')
+              'not decided: a leader election is in progress; retry')
 
 
 class FrontDesk:
@@ -52,7 +52,7 @@ class FrontDesk:
             self._refuse(ticket, self.why_malformed(request.order))
         elif len(self._waiting_orders) >= WAITING_MAX:
             self._refuse(ticket, self._refusal(request.order, coded(
-                Refusal.QUEUE_FULL, 'too many calls are waiting; call again later')))
+                Refusal.QUEUE_FULL, 'too many calls are pending; retry later')))
         else:
             self._waiting_orders.setdefault(order.order_id, []).append(
                 (ticket, now_s + PATIENCE_S))

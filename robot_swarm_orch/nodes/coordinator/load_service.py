@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The service that says where loads are.
+The service that looks up where loads are.
 
 A call reaches every coordinator. Those answer that do not lead, from their copies of the fleet
 state and of the event log, so that screens which ask all the time are no burden to the leader. Who

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What robots see on the floor, as a coordinator keeps it: for newcomers, and for people."""
+"""Caches the obstacles that robots report, for joining robots and for operators."""
 
 from typing import Any, Dict, List
 
@@ -46,7 +46,7 @@ class ObstacleCache:
         names = site.node_names
         return [
             f'{what}{BARS}{names[start]} to {names[node]}, seen {now_s - seen_s:.0f} s ago by '
-            f'{robot}: clear it away'
+            f'{robot}: remove it'
             for (start, node), (what, seen_s, robot) in self._board.blocked(now_s).items()
             if start != ANYWHERE and what != PERSON and site.is_point(start)
             and site.is_point(node)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How the orders of a group do, and what one order has to do with others, for who asks."""
+"""The service that returns the progress of an order group and the dependencies of an order."""
 
 from typing import Any
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders that come over topics: one a message, or many (`OrderBatch`).
+Receives orders on topics, singly or in batches (`OrderBatch`).
 
 Each is answered on the topic of order states. One that is malformed is refused there with the
 reason, and does no harm to the others of its message, unless all or none are wanted.

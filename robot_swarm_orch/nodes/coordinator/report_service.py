@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The service that tells what the fleet did, hour by hour.
+The service that returns hourly fleet statistics.
 
 A call reaches every coordinator; only who leads answers. The past needs no majority to confirm it:
 the sums are the same everywhere.
@@ -45,5 +45,6 @@ class ReportService:
 def _look(request: Any, hours: ReportStore) -> Report:
     """Return the report that a request asks for."""
     if len(request.bounds) > SPANS_MAX + 1:
-        return Report(reason=f'a report has at most {SPANS_MAX} spans: ask for a shorter time')
+        return Report(reason=f'a report has at most {SPANS_MAX} intervals: request a shorter time '
+                      'range')
     return hours.report(tuple(request.bounds), request.by)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a leader hears from robots and doors, and what it tells each robot."""
+"""The topics between the leader and its robots and doors."""
 
 import time
 from typing import Any, Dict, Iterable, Tuple

@@ -123,7 +123,7 @@ class Scribe:
             self.notes.give_back(notes)
             self._refused(now_s, error)
         except Exception as error:  # an entry that nobody can write must not stop the others
-            self._refused(now_s, ChronicleRefused(f'a fault of the program: {error!r}'))
+            self._refused(now_s, ChronicleRefused(f'internal error: {error!r}'))
 
     def _follow_up(self, notes):
         """After missed entries: ask for the state, and recall when live orders were accepted."""
@@ -145,7 +145,7 @@ class Scribe:
             self._sum_s = now_s + SUM_PERIOD_S * (not self._hours.follow(self._chronicle))
             self.sums_trouble = ''
         except Exception as error:
-            self.sums_trouble = f'the sums for reports are not written: {error}'
+            self.sums_trouble = f'cannot write the report statistics: {error}'
             self._sum_s = now_s + RETRY_S
             self._close_sums()
 
@@ -166,14 +166,14 @@ class Scribe:
 
     def _refused(self, now_s, error):
         """Say so, and begin anew in a while."""
-        self.trouble = f'the event log is not written: {error}'
+        self.trouble = f'cannot write the event log: {error}'
         self._retry_s = now_s + RETRY_S
         self._shut()
         if error.is_damaged:
             try:
                 set_aside(self._path)
             except ChronicleRefused as worse:
-                self.trouble = f'the event log is not written: {worse}'
+                self.trouble = f'cannot write the event log: {worse}'
 
     def _answer(self, question):
         if self._chronicle is None:
@@ -183,7 +183,7 @@ class Scribe:
         except ChronicleRefused as error:
             return error
         except Exception as error:  # who asks about one thing must not end it for all
-            return ChronicleRefused(f'a fault of the program: {error!r}')
+            return ChronicleRefused(f'internal error: {error!r}')
 
     def _shut(self):
         chronicle, self._chronicle = self._chronicle, None

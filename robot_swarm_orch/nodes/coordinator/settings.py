@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How a coordinator node is wired."""
+"""ROS parameters of the coordinator node."""
 
 from dataclasses import dataclass
 
@@ -9,17 +9,18 @@ from robot_swarm_orch.config import check, check_ranges, param
 
 @dataclass(frozen=True)
 class CoordinatorParams:
-    """How a coordinator node is wired."""
+    """Storage and startup of a coordinator node."""
 
-    data_dir: str = param('', "directory of this coordinator's log; needed")
+    data_dir: str = param('', 'directory for the Raft log of this coordinator; required')
     enrol_count: int = param(
-        0, 'robots that the first leader enrols at their starting places (simulation)', 0, 100_000)
-    seed: int = param(-1, 'seed of the random timeouts; -1: from the system', -1, 1 << 62)
+        0, 'for simulations: number of robots that the first leader enrolls at their start places',
+        0, 100_000)
+    seed: int = param(
+        -1, 'random seed of the election timeouts; -1: seeded by the system', -1, 1 << 62)
     chronicle_age_s: float = param(
-        86_400.0, 'how long the event log beside the log keeps what happened, in time that the '
-        'fleet was led [s]', 60.0, 1e8)
+        86_400.0, 'retention time of the event log; counts only time with a leader [s]', 60.0, 1e8)
     chronicle_mib: int = param(
-        4096, 'how large the event log may grow [MiB]; docs/concepts/consensus.md', 16, 1 << 30)
+        4096, 'maximum size of the event log (docs/concepts/consensus.md) [MiB]', 16, 1 << 30)
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

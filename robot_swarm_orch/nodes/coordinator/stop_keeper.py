@@ -32,7 +32,7 @@ class StopFile:
         except StorageError as error:
             raise StorageError(
                 f'the fleet stops in {path} cannot be read ({str(error).partition(":")[0]}). Move '
-                'the file away: robots and other coordinators keep the stops, too') from error
+                'the file away: robots and other coordinators also store the stops') from error
 
     def load(self) -> JournalState:
         """Return what the file holds."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The site file that a log was laid for, kept beside it.
+The copy of the site file that is stored beside the Raft log.
 
 People change a site file in its place and start the coordinators again. The log knows the old site
 by its hash alone until it is first changed while the fleet drives, so a copy lies in the data
@@ -53,9 +53,9 @@ class StoredSite:
             self._unsaved = unpacked(given.source).encode()
             self.save()
         elif now is None or not shows(now, given):
-            self.trouble = ('the site file is not that of the fleet, which goes on with its own: '
-                            '`swarm site plan FILE` tells what is different, `swarm site apply '
-                            'FILE` lets the fleet go over to it')
+            self.trouble = ("the site file differs from the fleet's active site, which stays in "
+                            'use: `swarm site plan FILE` shows the differences, `swarm site apply '
+                            'FILE` switches to the file')
         return replica
 
     def save(self) -> None:
@@ -67,7 +67,7 @@ class StoredSite:
                 write_whole(self._path, self._unsaved)
         except OSError as error:
             self.trouble = (f'cannot write the copy of the site file {self._path}: '
-                            f'{error.strerror}. Free the disk; the write is retried')
+                            f'{error.strerror}. Free disk space; the write is retried')
         else:
             self._unsaved, self.trouble = None, ''
 

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Messages to checked values and back."""
+"""Conversion between ROS messages and validated Python values."""

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How the steps of an order are done: messages to plain values and back."""
+"""Converts the action parameters of an order between messages and values."""
 
 from typing import Any, List, Sequence, Tuple, Union
 
@@ -34,7 +34,7 @@ def read_parameters(msg: Any, field: str, told: Sequence[Parameter]) -> Paramete
     found = []
     for one in told:
         if one.value.type not in _BY_TYPE:
-            refuse(msg, field, f'{one.name[:80]!r} must be a text, a number, true or false')
+            refuse(msg, field, f'{one.name[:80]!r} must be a string, a number, true or false')
         value = getattr(one.value, _BY_TYPE[one.value.type])
         why_not = why_no_value(value)
         if why_not:
@@ -62,5 +62,5 @@ def read_work(msg: Any, told: Sequence[OrderWork]) -> Tuple[Tuple[int, Work], ..
         read_parameters(msg, 'work', one.pick_parameters),
         read_parameters(msg, 'work', one.drop_parameters)) for one in told[:LEGS_MAX + 2]}
     if len(found) < len(told) or not all(-1 <= leg < LEGS_MAX for leg in found):
-        refuse(msg, 'work', 'it names a leg twice, or one that there is not')
+        refuse(msg, 'work', 'it names a leg twice, or a leg that does not exist')
     return tuple(found.items())

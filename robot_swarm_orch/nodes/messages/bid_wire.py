@@ -41,7 +41,8 @@ class BidWire:
         self._site(msg)
         goals = self._goals(msg)
         if len(goals) != len(msg.times):
-            refuse(msg, 'times', f'{len(goals)} goals and {len(msg.times)} times do not pair')
+            refuse(msg, 'times',
+                   f'{len(goals)} goals but {len(msg.times)} times; the counts must match')
         times_s = [within(msg, 'times', seconds, 0.0, WAY_S_MAX) for seconds in msg.times]
         return Bid(
             robot_name(msg, msg.robot_id), msg.boot_id, count(msg, 'term', msg.term),

@@ -45,7 +45,7 @@ def read_image_bytes(data: bytes) -> Image:
         pixels = np.frombuffer(data, np.uint8, count, step_at + _SIZE.size)
         taken_s = cdr.stamp_s(data)
     except (struct.error, UnicodeDecodeError, ValueError) as error:
-        refuse(_IMAGE, 'header', f'the message ends early: {error}')
+        refuse(_IMAGE, 'header', f'the message is truncated: {error}')
     return _image(height, width, encoding, step, pixels, taken_s)
 
 
@@ -60,13 +60,14 @@ def _image(height, width, encoding, step, pixels, taken_s) -> Image:
     """Return the checked image: what its size and encoding promise must be there."""
     known = ENCODINGS.get(encoding)
     if known is None:
-        refuse(_IMAGE, 'encoding', f'{encoding[:40]!r} is none of {", ".join(ENCODINGS)}; '
-               'let the camera driver convert (image_proc, v4l2_camera: output_encoding)')
+        refuse(_IMAGE, 'encoding', f'{encoding[:40]!r} is not one of {", ".join(ENCODINGS)}; '
+               'convert it in the camera driver (image_proc, v4l2_camera: output_encoding)')
     if not (1 <= height <= SIDE_MAX_PX and 1 <= width <= SIDE_MAX_PX):
-        refuse(_IMAGE, 'height', f'{width} x {height} pixels; 1 to {SIDE_MAX_PX} a side')
+        refuse(_IMAGE, 'height',
+               f'{width} x {height} pixels; each side must be 1 to {SIDE_MAX_PX}')
     channels = known[0]
     if step < width * channels:
-        refuse(_IMAGE, 'step', f'{step} bytes a row cannot hold {width} pixels of {encoding}')
+        refuse(_IMAGE, 'step', f'{step} bytes per row cannot hold {width} pixels of {encoding}')
     if len(pixels) < step * height:
         refuse(_IMAGE, 'data', f'{len(pixels)} bytes; {width} x {height} {encoding} in rows of '
                f'{step} bytes needs {step * height}')
@@ -113,7 +114,7 @@ def _detection(thing) -> Detection:
 def read_detections(msg: Detections) -> tuple:
     """Return (robot, seq, model, inference time [s], labels with confidence) of a message."""
     if len(msg.detections) > LIST_MAX:
-        refuse(msg, 'detections', f'{len(msg.detections)} things')
+        refuse(msg, 'detections', f'too many detections: {len(msg.detections)}')
     return (short_text(msg, 'robot_id', msg.robot_id), msg.seq,
             short_text(msg, 'model', msg.model),
             within(msg, 'inference_time', msg.inference_time, 0.0, DURATION_S),

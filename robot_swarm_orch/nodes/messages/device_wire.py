@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What doors and lifts are asked for and say: messages to plain values and back."""
+"""Converts door and lift requests and states between messages and values."""
 
 from typing import Any
 

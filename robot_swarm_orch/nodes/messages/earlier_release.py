@@ -40,4 +40,4 @@ def read_message(data: bytes, message: type) -> Any:
     try:
         return message_of(data, message)
     except (RuntimeError, UnicodeDecodeError) as error:
-        raise WireError(f'{message.__name__}.bytes: they are no such message') from error
+        raise WireError(f'{message.__name__}.bytes: not a message of this type') from error

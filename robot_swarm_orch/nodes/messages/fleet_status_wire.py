@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The fleet at a glance (FleetStatus), to plain values and back; a part of `wire.Wire`."""
+"""Converts FleetStatus between messages and values; a part of `wire.Wire`."""
 
 from array import array
 from typing import Any, Tuple
@@ -79,11 +79,12 @@ class ViewWire:
         if counts:
             pairs_up(msg, 'way_counts', counts, msg.robots)
         if sum(counts) != len(nodes) or max(counts, default=0) > WAY_NODES_MAX:
-            refuse(msg, 'way_nodes', f'{len(nodes)} nodes for ways of {sum(counts)} in all; one '
-                   f'has {WAY_NODES_MAX} at most')
+            refuse(msg, 'way_nodes', f'{len(nodes)} nodes, but the route lengths add up to '
+                   f'{sum(counts)}; a route has at most {WAY_NODES_MAX} nodes')
         if nodes and max(nodes) >= self._node_limit:
             refuse(msg, 'way_nodes',
-                   f'node {max(nodes)} is not on a roadmap of {self._node_limit}')
+                   f'node index {max(nodes)} is out of range for a roadmap of {self._node_limit} '
+                   'nodes')
         return Ways(tuple(nodes), bytes(counts), tuple([
             within(msg, 'way_starts', start_s, -WAY_START_MAX_S, WAY_START_MAX_S)
             for start_s in starts_s]))

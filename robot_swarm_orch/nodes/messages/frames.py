@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Whether poses are in the frame that they are taken for: else a robot is somewhere else."""
+"""Checks that poses are in the expected TF frame."""
 
 from typing import Any, Optional
 
@@ -25,6 +25,6 @@ class ExpectedFrame:
         if told == self._known:
             return
         if told and told.rsplit('/', 1)[-1] != self.name.rsplit('/', 1)[-1]:
-            refuse(self._message, 'header', f'it is in the frame {told[:80]!r}, where '
-                   f'{self.name!r} is needed: correct the driver, or {self._parameter}')
+            refuse(self._message, 'header', f'the frame is {told[:80]!r}, but {self.name!r} is '
+                   f'required: correct the driver, or {self._parameter}')
         self._known = told

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Laser scans: messages to values of the base frame, and where the laser sits.
+Converts laser scans to the base frame, using the lidar's mounting pose.
 
 Ranges are read by REP-117, and towards standstill where drivers keep to it in part:
 
@@ -78,7 +78,7 @@ class LaserMount:
             told = np.frombuffer(data, np.dtype('<f4'), count, numbers + BEAMS.size + 4)
             taken_s = cdr.stamp_s(data)
         except (struct.error, ValueError) as error:
-            refuse(_SCAN, 'header', f'the message ends early: {error}')
+            refuse(_SCAN, 'header', f'the message is truncated: {error}')
         return self._scan(_SCAN, beams, told, taken_s, moves)
 
     def _scan(self, msg: LaserScan, beams: Beams, told: np.ndarray, taken_s: float,
@@ -92,8 +92,7 @@ class LaserMount:
         ranges = np.where(told > high_m, _NOTHING, told)
         if not nearest >= low_m:
             if np.isnan(told).all():
-                refuse(msg, 'ranges', f'none of {len(told)} beams measured anything: all are NaN, '
-                       'so the laser is blind')
+                refuse(msg, 'ranges', f'all {len(told)} beams are NaN, so the laser is blind')
             ranges = np.maximum(ranges, np.float32(0.0))
         first, step = self._yaw + self._turns * beams[0], self._turns * beams[2]
         frozen = self._frost is not None and self._frost.look(told, taken_s, moves)
@@ -136,7 +135,7 @@ def _check_beams(msg: LaserScan, count: int, first: float, last: float, step: fl
         refuse(msg, 'ranges', f'{count} beams; 1 to {BEAMS_MAX} are allowed')
     within(msg, 'angle_increment', step, -pi, pi)
     if step == 0.0 and count > 1:
-        refuse(msg, 'angle_increment', 'is 0 between two beams')
+        refuse(msg, 'angle_increment', 'must not be 0 with more than one beam')
     within(msg, 'angle_min', first, -4.0 * pi, 4.0 * pi)
     within(msg, 'range_min', low_m, 0.0, FAR_M)
     within(msg, 'range_max', high_m, 0.0, FAR_M)
@@ -149,7 +148,7 @@ def _check_beams(msg: LaserScan, count: int, first: float, last: float, step: fl
         refuse(msg, 'angle_increment', f'{step:.4f} rad between {count} beams is more than a full '
                'circle: it must be in radians')
     if last not in (0.0, first) and not abs(first + span - last) <= slack:
-        refuse(msg, 'angle_max', f'{last:.3f} rad is not where {count} beams end that begin at '
+        refuse(msg, 'angle_max', f'{last:.3f} rad does not match {count} beams that start at '
                f'{first:.3f} and are {step:.4f} apart')
 
 
@@ -199,7 +198,7 @@ class Laser:
         try:
             lookup = self._transforms()
         except ConfigError:
-            return self._assumed(frame, 'there is no tf2_ros here')
+            return self._assumed(frame, 'tf2_ros is not installed')
         found = lookup.mounting(self._base, frame)
         if found is not None:
             x_m, y_m, turn = found
@@ -208,15 +207,16 @@ class Laser:
         if now_s - self._since_s < TF_COMES_S:
             return None
         if not lookup.knows(self._base):
-            return self._assumed(frame, f'TF knows no {self._base}')
-        refuse(_SCAN, 'header', f'TF does not connect its frame {frame!r} to {self._base}: have '
-               'the robot description publish where the laser sits, correct the frame in its '
-               'driver, or set laser_from_tf: false and laser_x_m, laser_y_m, laser_yaw_rad')
+            return self._assumed(frame, f'TF has no frame {self._base}')
+        refuse(_SCAN, 'header', f'TF does not connect the frame {frame!r} to {self._base}: '
+               "publish the laser's mounting pose in the robot description, correct the frame in "
+               'the laser driver, or set laser_from_tf: false and laser_x_m, laser_y_m, '
+               'laser_yaw_rad')
 
     def _assumed(self, frame: str, why: str) -> LaserMount:
         """Return the mount of the parameters, and let it be known that nobody confirms it."""
-        self.trouble = (f'where its laser {frame!r} sits is not known ({why}): it counts as at '
-                        'the centre, looking forward. If that is right, set laser_from_tf: false')
+        self.trouble = (f'the mounting pose of the laser {frame!r} is unknown ({why}): assuming '
+                        'the center, facing forward. If that is correct, set laser_from_tf: false')
         return self._given
 
 
@@ -226,7 +226,7 @@ def mount_at(frame: str, x_m: float, y_m: float, turn: Tuple[float, float, float
     x, y, z, w = turn
     upright = 1.0 - 2.0 * (x * x + y * y)
     if abs(upright) < cos(TILT_RAD):
-        refuse(_SCAN, 'header', f'by TF, its frame {frame!r} is tilted by '
-               f'{degrees(acos(upright)):.0f} degrees: a laser must look along the floor')
+        refuse(_SCAN, 'header', f'the frame {frame!r} is tilted by {degrees(acos(upright)):.0f} '
+               'degrees in TF: the laser must be horizontal')
     yaw_rad = atan2(2.0 * (x * y + w * z), 1.0 - 2.0 * (y * y + z * z))
     return LaserMount(x_m, y_m, yaw_rad, upright < 0.0, frost)

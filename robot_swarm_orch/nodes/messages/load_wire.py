@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Loads, and orders with their facts, as people look them up: messages to values and back."""
+"""Converts load and order query results between messages and values."""
 
 from dataclasses import replace
 from typing import Any, Callable, Iterable, Tuple

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What robots tell each other of a roll-out: JSON in a String, as people can read it."""
+"""Converts model rollout messages, which are readable JSON in a String."""
 
 from dataclasses import dataclass, field
 import json
@@ -34,17 +34,17 @@ def write_model_word(word: ModelWord) -> String:
 def read_model_word(msg: String) -> ModelWord:
     """Return what was said; raises WireError."""
     if len(msg.data) > _BYTES_MAX:
-        refuse(msg, 'models', f'{len(msg.data)} characters')
+        refuse(msg, 'models', f'too long: {len(msg.data)} characters')
     try:
         word = ModelWord(**json.loads(msg.data))
     except (TypeError, ValueError) as error:
-        refuse(msg, 'models', f'no word of a roll-out: {error}')
+        refuse(msg, 'models', f'not a rollout message: {error}')
     for text in (word.plan, word.signature):
         if not isinstance(text, str):
-            refuse(msg, 'models', 'a plan is a text')
+            refuse(msg, 'models', 'the plan must be a string')
     for told in (word.said, word.does):
         if not (isinstance(told, dict) and all(
                 is_robot_id(robot) and isinstance(text, str) and len(text) <= TEXT_MAX
                 for robot, text in told.items())):
-            refuse(msg, 'models', 'robots, each with a short text, are expected')
+            refuse(msg, 'models', 'expected robot ids, each with a short string')
     return word

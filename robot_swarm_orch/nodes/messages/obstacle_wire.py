@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What robots tell each other of the floor: messages to plain values and back."""
+"""Converts robots' obstacle reports between messages and values."""
 
 from typing import Any
 
@@ -31,7 +31,8 @@ class FloorWire:
         """Return what a robot saw."""
         self._site(msg)
         if len(msg.sightings) > SIGHTINGS_MAX:
-            refuse(msg, 'sightings', f'{len(msg.sightings)} things; {SIGHTINGS_MAX} at most')
+            refuse(msg, 'sightings',
+                   f'{len(msg.sightings)} sightings; at most {SIGHTINGS_MAX} are allowed')
         sightings = tuple(Sighting(
             within(msg, 'sightings', one.node, 0, self._node_limit - 1),
             short_text(msg, 'sightings', one.what),

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Questions to perception nodes and their answers, as messages and back; rules as in `wire.py`."""
+"""Converts offloaded inference requests and results; the rules are those of `wire.py`."""
 
 from array import array
 from typing import Any, List, NamedTuple, Sequence, Tuple
@@ -53,8 +53,8 @@ def read_question(msg: LookRequest) -> Asked:
         refuse(msg, 'picture', f'{len(picture)} bytes; at most {PICTURE_BYTES} are allowed')
     rows, columns = size_of(picture)
     if not (0 < rows <= PICTURE_PX and 0 < columns <= PICTURE_PX):
-        refuse(msg, 'picture', f'{columns} x {rows} pixels; a JPEG of 1 to {PICTURE_PX} a side is '
-               'needed')
+        refuse(msg, 'picture',
+               f'{columns} x {rows} pixels; expected a JPEG of 1 to {PICTURE_PX} pixels per side')
     return Asked(robot, count(msg, 'seq', msg.seq),
                  within(msg, 'time_left', msg.time_left, 0.0, DURATION_S), picture, msg.header)
 
@@ -73,7 +73,8 @@ def write_answer(answer: Answer, header: Header) -> Detections:
 def read_answer(msg: Detections) -> Answer:
     """Return an answer whose boxes lie in or beside the largest picture that is sent."""
     if len(msg.detections) > _THINGS_MAX:
-        refuse(msg, 'detections', f'{len(msg.detections)} things; at most {_THINGS_MAX}')
+        refuse(msg, 'detections',
+               f'{len(msg.detections)} detections; at most {_THINGS_MAX} are allowed')
     return Answer(_robot(msg), count(msg, 'seq', msg.seq), short_text(msg, 'model', msg.model),
                   within(msg, 'inference_time', msg.inference_time, 0.0, DURATION_S),
                   _seen(msg))
@@ -87,7 +88,7 @@ def _seen(msg: Detections) -> List[Seen]:
                           for side in (thing.x_min, thing.y_min, thing.x_max, thing.y_max))
         if not (thing.label and x0 < x1 and y0 < y1):
             refuse(msg, 'detections', f'{thing.label[:40]!r} from {x0:g}, {y0:g} to {x1:g}, '
-                   f'{y1:g} is nothing')
+                   f'{y1:g} is not a valid detection')
         found.append((short_text(msg, 'detections', thing.label),
                       within(msg, 'detections', thing.confidence, 0.0, 1.0), (x0, y0, x1, y1)))
     return found
@@ -96,5 +97,5 @@ def _seen(msg: Detections) -> List[Seen]:
 def _robot(msg: Any) -> str:
     """Return the robot that a message is about."""
     if not is_robot_id(msg.robot_id):
-        refuse(msg, 'robot_id', f'{msg.robot_id[:80]!r} is no robot id')
+        refuse(msg, 'robot_id', f'{msg.robot_id[:80]!r} is not a valid robot id')
     return str(msg.robot_id)

@@ -39,25 +39,27 @@ class OperationWire:
         if len(nodes) > NODES_MAX:
             refuse(msg, field, f'{len(nodes)} nodes; at most {NODES_MAX} are allowed')
         if max(nodes) >= self._node_limit:
-            refuse(msg, field, f'node {max(nodes)} is not on a roadmap of {self._node_limit}')
+            refuse(msg, field, f'node index {max(nodes)} is out of range for a roadmap of '
+                   f'{self._node_limit} nodes')
         return tuple(nodes)
 
     def _edges(self, msg, field, flat):
         nodes = self._nodes(msg, field, flat)
         if len(nodes) % 2:
-            refuse(msg, field, f'{len(nodes)} nodes do not pair')
+            refuse(msg, field, f'{len(nodes)} nodes; expected pairs')
         return tuple(zip(nodes[::2], nodes[1::2]))
 
     def _node_or_none(self, msg, field, node):
         if not -1 <= node < self._node_limit:
-            refuse(msg, field, f'node {node} is not on a roadmap of {self._node_limit}')
+            refuse(msg, field,
+                   f'node index {node} is out of range for a roadmap of {self._node_limit} nodes')
         return node
 
     def read_operation(self, msg: Operate.Request):
         """Return an operator's act: an Enrolment, a Clearance, a Blockage, ...; see `acts`."""
         read = _READ.get(msg.verb)
         if read is None:
-            return refuse(msg, 'verb', f'{msg.verb} means nothing here')
+            return refuse(msg, 'verb', f'unknown value {msg.verb}')
         return read(self, msg, short_text(msg, 'operator_id',
                                           msg.operator_id.partition(SEALED)[0]))
 
@@ -147,7 +149,8 @@ def _read_slot_word(wire, msg, operator):
 
 def _read_site_change(wire, msg, operator):
     if len(msg.what) > SITE_FILE_MAX:
-        refuse(msg, 'what', f'{len(msg.what)} characters; a site file may have {SITE_FILE_MAX}')
+        refuse(msg, 'what',
+               f'{len(msg.what)} characters; a site file may have at most {SITE_FILE_MAX}')
     return SiteChange(msg.what, short_text(msg, 'result', msg.result), operator)
 
 

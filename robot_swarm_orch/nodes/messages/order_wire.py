@@ -82,8 +82,7 @@ class OrderWire:
         if len(msg.orders) > BATCH_MAX:
             refuse(msg, 'orders', f'{len(msg.orders)} orders; at most {BATCH_MAX} are allowed')
         if msg.terms and len(msg.terms) != len(msg.orders):
-            refuse(msg, 'terms', f'{len(msg.terms)} terms do not belong to {len(msg.orders)} '
-                   'orders')
+            refuse(msg, 'terms', f'{len(msg.terms)} terms do not match {len(msg.orders)} orders')
         return len(msg.orders)
 
     def read_batched(self, msg: OrderBatch, number: int) -> Order:
@@ -200,7 +199,7 @@ def _write_leg(leg: Leg) -> TaskLeg:
 def _read_leg(msg: TaskLeg) -> Leg:
     kind = member(msg, 'kind', OrderKind, msg.kind)
     if kind not in _OF_LEG:
-        refuse(msg, 'kind', 'a sequence may not hold another one')
+        refuse(msg, 'kind', 'a sequence cannot contain another sequence')
     return Leg(kind, short_text(msg, 'pick', msg.pick), short_text(msg, 'drop', msg.drop),
                short_texts(msg, 'alternates', msg.alternates, CHOICES_MAX),
                short_texts(msg, 'places', msg.places, PLACES_MAX),

@@ -42,9 +42,9 @@ def _pose_of(msg, pose) -> Pose:
 def _planar(msg, x_m, y_m, x, y, z, w) -> Pose:
     """Return the pose of a point and a quaternion."""
     if not (-FAR_M <= x_m <= FAR_M and -FAR_M <= y_m <= FAR_M):
-        refuse(msg, 'pose', f'({x_m}, {y_m}) is no place within {FAR_M:.0f} m')
+        refuse(msg, 'pose', f'({x_m}, {y_m}) is not a position within {FAR_M:.0f} m')
     if not 0.98 <= x * x + y * y + z * z + w * w <= 1.02:
-        refuse(msg, 'pose', 'the orientation is no unit quaternion')
+        refuse(msg, 'pose', 'the orientation is not a unit quaternion')
     return Pose(x_m, y_m, atan2(2.0 * (w * z + x * y), 1.0 - 2.0 * (y * y + z * z)))
 
 
@@ -101,7 +101,7 @@ def read_odometry_bytes(data: bytes) -> Odometry:
         taken_s = cdr.stamp_s(data)
         body = _BODY.unpack_from(data, _body_offset(data))
     except struct.error as error:
-        refuse(_ODOMETRY, 'header', f'the message ends early: {error}')
+        refuse(_ODOMETRY, 'header', f'the message is truncated: {error}')
     motion = Motion(within(_ODOMETRY, 'twist', body[43], -FAST_MPS, FAST_MPS),
                     within(_ODOMETRY, 'twist', body[48], -FAST_RADPS, FAST_RADPS))
     return Odometry(
@@ -194,7 +194,7 @@ def read_battery_bytes(data: bytes) -> float:
         percentage, present = _CHARGE.unpack_from(
             data, cdr.aligned(cdr.behind_string(data, cdr.FRAME_AT), 4))
     except struct.error as error:
-        refuse(_BATTERY, 'header', f'the message ends early: {error}')
+        refuse(_BATTERY, 'header', f'the message is truncated: {error}')
     return _charge(_BATTERY, percentage, present)
 
 
@@ -274,7 +274,7 @@ def read_motion_bytes(data: bytes, stamped: bool) -> Motion:
     try:
         numbers = _TWIST.unpack_from(data, _velocity_offset(data, stamped))
     except struct.error as error:
-        refuse(_VELOCITY, 'header', f'the message ends early: {error}')
+        refuse(_VELOCITY, 'header', f'the message is truncated: {error}')
     return _motion(_VELOCITY, numbers[0], numbers[5])
 
 

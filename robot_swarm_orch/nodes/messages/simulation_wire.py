@@ -52,7 +52,7 @@ def read_time(data: bytes, arrived_s: float) -> ClockState:
     if not (0.0 <= steady_s <= _TIME_MAX_S and 0.0 <= time_s <= limit_s <= _TIME_MAX_S
             and SPEED_MIN <= rate <= SPEED_MAX and is_speed(speed) and 0.0 <= factor < inf):
         raise WireError(f'SimulationTime.time: {time_s} up to {limit_s} at rate {rate} and speed '
-                        f'{speed} cannot be followed')
+                        f'{speed} is not a valid clock state')
     return ClockState(min(steady_s, arrived_s) if host == host_id() else arrived_s, time_s, rate,
                       limit_s, offset_ns, run, speed, factor, paused, request_id)
 
@@ -67,7 +67,7 @@ def read_ack(data: bytes) -> TickAck:
     """Return a serialized SimulationAck; the process id is 0 unless it is of this machine."""
     (_, process, host, pid, run), (time_s, until_s) = _fields(data, SimulationAck, _ACK)
     if not (0.0 <= time_s <= _TIME_MAX_S and until_s >= 0.0):
-        raise WireError(f'SimulationAck.time: {time_s} and {until_s} are no times')
+        raise WireError(f'SimulationAck.time: {time_s} and {until_s} are not valid times')
     return TickAck(process[:TEXT_MAX], until_s, time_s, run, pid if host == host_id() else 0)
 
 
@@ -108,5 +108,6 @@ def read_control(msg: SimulationControl) -> Control:
     if command == Command.STEP:
         within(msg, 'value', msg.value, 0.0, DURATION_S)
     elif command == Command.SPEED and not is_speed(msg.value):
-        refuse(msg, 'value', f'{msg.value} must lie in {SPEED_MIN} to {SPEED_MAX}, or be infinite')
+        refuse(msg, 'value',
+               f'{msg.value} must be between {SPEED_MIN} and {SPEED_MAX}, or infinite')
     return Control(command, msg.value, msg.request_id)

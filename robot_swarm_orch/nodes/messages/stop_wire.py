@@ -59,7 +59,7 @@ class StopWire:
         """Return the stops that robots or a coordinator keep; the topic says which."""
         self._site(msg)
         if len(msg.stops) > _IDS_MAX:
-            refuse(msg, 'stops', f'{len(msg.stops)} stops; {_IDS_MAX} at most')
+            refuse(msg, 'stops', f'{len(msg.stops)} stops; at most {_IDS_MAX} are allowed')
         stops = tuple(EmergencyStop(one.source[:TEXT_MAX], one.seq, True, one.reason[:TEXT_MAX],
                                     None, one.fleet, one.sent_ns) for one in msg.stops)
         return StopState(_names(msg, 'holders', msg.holders), stops, is_coordinator,
@@ -70,12 +70,13 @@ class StopWire:
 def _ids(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
     ids = tuple(values)
     if len(ids) > _IDS_MAX or not all(map(_is_id, ids)):
-        refuse(msg, field, f'not up to {_IDS_MAX} ids of stops, as `swarm estop --list` shows')
+        refuse(msg, field,
+               f'expected up to {_IDS_MAX} stop ids, as listed by `swarm estop --list`')
     return ids
 
 
 def _names(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
     names = tuple(short_text(msg, field, name) for name in values)
     if len(names) > _NAMES_MAX:
-        refuse(msg, field, f'{len(names)} names; {_NAMES_MAX} at most')
+        refuse(msg, field, f'{len(names)} names; at most {_NAMES_MAX} are allowed')
     return names

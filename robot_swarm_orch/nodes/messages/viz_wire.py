@@ -119,7 +119,7 @@ def _read_marker(marker: Marker) -> Shape:
     try:
         kind = Kind(marker.type)
     except ValueError as error:
-        raise WireError(f'Marker.type: {marker.type} is no kind of shape that we draw') from error
+        raise WireError(f'Marker.type: {marker.type} is not a supported shape') from error
     place, turn, size, color = (marker.pose.position, marker.pose.orientation, marker.scale,
                                 marker.color)
     return Shape(
@@ -141,7 +141,7 @@ def read_grid(msg: OccupancyGrid) -> Grid:
     """Return an occupancy grid; raises WireError when it has another size than it says."""
     info = msg.info
     if len(msg.data) != info.width * info.height:
-        raise WireError(f'OccupancyGrid.data: {len(msg.data)} cells are not {info.width} by '
+        raise WireError(f'OccupancyGrid.data: {len(msg.data)} cells do not match {info.width} by '
                         f'{info.height}')
     cells = np.asarray(msg.data, dtype=np.int8).reshape(info.height, info.width)
     return Grid(cells, info.resolution, (info.origin.position.x, info.origin.position.y))

@@ -156,7 +156,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         self._site(msg)
         mode, safety = MODES.get(msg.mode), REASONS.get(msg.safety)
         if mode is None or safety is None:
-            refuse(msg, 'mode', f'mode {msg.mode} or reason {msg.safety} means nothing here')
+            refuse(msg, 'mode', f'unknown mode {msg.mode} or reason {msg.safety}')
         errors = msg.errors
         if errors:
             if len(errors) > 32:
@@ -182,9 +182,9 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         """Return the pose of a report or state."""
         x_m, y_m, yaw_rad = msg.x, msg.y, msg.yaw
         if not (-FAR_M <= x_m <= FAR_M and -FAR_M <= y_m <= FAR_M):
-            refuse(msg, 'x', f'({x_m}, {y_m}) is no place within {FAR_M:.0f} m')
+            refuse(msg, 'x', f'({x_m}, {y_m}) is not a position within {FAR_M:.0f} m')
         if not -YAW_RAD <= yaw_rad <= YAW_RAD:
-            refuse(msg, 'yaw', f'{yaw_rad} must lie in -pi to pi')
+            refuse(msg, 'yaw', f'{yaw_rad} must be between -pi and pi')
         return Pose(x_m, y_m, yaw_rad)
 
     def write_state(self, value: Peer) -> RobotState:
@@ -220,7 +220,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         self._site(msg)
         mode = MODES.get(msg.mode)
         if mode is None:
-            refuse(msg, 'mode', f'{msg.mode} means nothing here')
+            refuse(msg, 'mode', f'unknown value {msg.mode}')
         motion = Motion(within(msg, 'speed', msg.speed, -FAST_MPS, FAST_MPS),
                         within(msg, 'yaw_rate', msg.yaw_rate, -FAST_RADPS, FAST_RADPS))
         return Peer(
@@ -263,8 +263,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         """Return a lease with all pairs of robot and newest report heard."""
         self._site(msg)
         if len(msg.robots) != len(msg.heard_seqs) or len(msg.robots) > LIST_MAX:
-            refuse(msg, 'robots', f'{len(msg.robots)} robots and {len(msg.heard_seqs)} numbers '
-                   f'do not pair, or are beyond {LIST_MAX}')
+            refuse(msg, 'robots', f'{len(msg.robots)} robots and {len(msg.heard_seqs)} sequence '
+                   f'numbers; the counts must match and be at most {LIST_MAX}')
         return Lease(
             count(msg, 'term', msg.term), an_id(msg, 'leader_id', msg.leader_id),
             count(msg, 'seq', msg.seq),
@@ -374,7 +374,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         self._site(msg)
         word = codec.unpack(bytes(msg.payload))
         if not isinstance(word, SiteWord):
-            refuse(msg, 'payload', 'it tells of no site')
+            refuse(msg, 'payload', 'it contains no site')
         self.grow(max(drawing.count for drawing in (word.now, word.coming) if drawing))
         return word
 
@@ -383,11 +383,12 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         self._site(msg)
         if msg.cluster_id != cluster_id:
             refuse(msg, 'cluster_id', f'{msg.sender[:80]!r} of cluster {msg.cluster_id[:80]!r} '
-                   f'speaks on this site, whose cluster is {cluster_id!r}: two fleets on one '
-                   'site_id; give one of them another')
+                   f'publishes on this site, whose cluster is {cluster_id!r}: two fleets share a '
+                   'site_id; change one of them')
         if msg.version != RaftMessage.VERSION:
-            refuse(msg, 'version', f'{msg.sender[:80]!r} speaks version {msg.version}, this '
-                   f'release version {RaftMessage.VERSION}: install the same release everywhere')
+            refuse(msg, 'version', f'{msg.sender[:80]!r} uses protocol version {msg.version}, '
+                   f'this release uses version {RaftMessage.VERSION}: install the same release '
+                   'everywhere')
 
     def read_raft(self, msg: RaftMessage, cluster_id: str):
         """Return the consensus message in an envelope."""
@@ -399,8 +400,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         except MalformedMessage as error:
             raise WireError(f'RaftMessage.payload: from {msg.sender[:80]!r}: {error}') from error
         if (message.sender, message.to) != (msg.sender, msg.to):
-            refuse(msg, 'sender', f'{msg.sender[:80]!r} to {msg.to[:80]!r} on the envelope, '
-                   f'{message.sender!r} to {message.to!r} inside')
+            refuse(msg, 'sender', f'the envelope is from {msg.sender[:80]!r} to {msg.to[:80]!r}, '
+                   f'but the payload is from {message.sender!r} to {message.to!r}')
         return message
 
 

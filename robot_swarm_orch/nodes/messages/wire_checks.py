@@ -43,7 +43,7 @@ def refuse(msg: Any, field: str, why: str) -> NoReturn:
 def within(msg, field, value, low, high):
     """Return a number between two bounds; NaN lies between none."""
     if not low <= value <= high:
-        refuse(msg, field, f'{value} must lie in {low} to {high}')
+        refuse(msg, field, f'{value} must be between {low} and {high}')
     return value
 
 
@@ -55,7 +55,7 @@ def or_nan(msg, field, value, low, high):
 def count(msg, field, value):
     """Return a term, sequence number or index."""
     if value >= COUNT_MAX:
-        refuse(msg, field, f'{value} is beyond 2^62')
+        refuse(msg, field, f'{value} exceeds 2^62')
     return value
 
 
@@ -86,7 +86,7 @@ def short_texts(msg, field, values, most):
 def an_id(msg, field, value):
     """Return an id."""
     if not is_id(value):
-        refuse(msg, field, f'{value[:80]!r} is no id: 1 to 64 of A-Z a-z 0-9 _ . - are allowed')
+        refuse(msg, field, f'{value[:80]!r} is not a valid id: use 1 to 64 of A-Z a-z 0-9 _ . -')
     return value
 
 
@@ -98,7 +98,7 @@ def id_or_empty(msg, field, value):
 def robot_name(msg, value):
     """Return a robot id."""
     if not is_ros_name(value):
-        refuse(msg, 'robot_id', f'{value[:80]!r} is no robot id')
+        refuse(msg, 'robot_id', f'{value[:80]!r} is not a valid robot id')
     return value
 
 
@@ -107,14 +107,14 @@ def member(msg, field, table, value):
     try:
         return table(value)
     except ValueError:
-        refuse(msg, field, f'{value} means nothing here')
+        refuse(msg, field, f'unknown value {value}')
 
 
 def pairs_up(msg, field, one, two) -> None:
     """Refuse two lists that belong together but differ in length, or are too long."""
     if len(one) != len(two) or len(one) > LIST_MAX:
-        refuse(msg, field, f'{len(one)} and {len(two)} values do not pair, or are beyond '
-               f'{LIST_MAX}')
+        refuse(msg, field, f'{len(one)} and {len(two)} values; the counts must match and be at '
+               f'most {LIST_MAX}')
 
 
 def seconds_of(time) -> float:

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What every process is made of: lifecycle, endpoints, its pace and its pulse."""
+"""Building blocks of every node process: lifecycle, endpoints, clock and diagnostics."""

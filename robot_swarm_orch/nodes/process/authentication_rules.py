@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Who may say what on which topic, where words are signed: one table.
+Message authentication rules: which roles may publish and subscribe on each topic.
 
 What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
 robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard

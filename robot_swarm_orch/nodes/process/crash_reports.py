@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What is left of a process that ends by a fault: a report in the node's own folder.
+Writes a crash report to the node's own directory when its process fails.
 
 Nothing here may be the reason that a node does not start, or does not stop: a folder that cannot
 be written is said in the log, a service that does not answer is asked again at the next start.
@@ -50,7 +50,7 @@ class CrashReports:
                 'node': node, 'build': release(), 'pid': os.getpid(), 'ros_log': _ros_log()})
         except OSError as error:
             # Said by a node that runs on: what ends it at once has a line of its own.
-            self.trouble = f'no report will be left of a crash: {error}'
+            self.trouble = f'crash reports are disabled: {error}'
             self._retry_s = time.monotonic() + RETRY_S
             return
         self.trouble = ''

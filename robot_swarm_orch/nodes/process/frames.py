@@ -156,7 +156,7 @@ class _Receiver:
     def unpack(self, frame: Frame) -> None:
         data, names, sizes = frame.data.tobytes(), frame.topics, frame.sizes
         if len(names) != len(sizes) or sum(sizes) != len(data):
-            refuse(frame, 'sizes', f'{len(sizes)} sizes of {sum(sizes)} bytes in all do not fit '
+            refuse(frame, 'sizes', f'{len(sizes)} sizes totaling {sum(sizes)} bytes do not match '
                    f'{len(names)} topics and {len(data)} bytes of data')
         start, queues = 0, self.queues
         for name, end in zip(names, accumulate(sizes)):

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A latched topic of other people's nodes, heard whichever way they publish it.
+Subscribes to a latched third-party topic, whether its publisher is latched or volatile.
 
 A subscription that asks for history is not matched with ordinary, volatile publishers: the
 emergency stop of somebody who uses ROS's defaults would not be heard. So there are two, one for

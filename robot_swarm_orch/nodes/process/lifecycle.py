@@ -50,8 +50,8 @@ HEALTH_PERIOD_S = 1.0
 # Whoever publishes /clock is found within this time after the start [s].
 CLOCK_COMES_S = 3.0
 # What follows the refusal of a parameter that is fixed.
-FIXED = (' Others reckon with it, so it is read at the start alone: change the parameter file, '
-         'and start the node again')
+FIXED = (' Other nodes depend on it, so it is read only at startup: change the parameter file and '
+         'restart the node')
 _LEVELS = (DiagnosticStatus.OK, DiagnosticStatus.WARN, DiagnosticStatus.ERROR)
 
 
@@ -297,7 +297,7 @@ class Host(LifecycleNode):
 
     def change_site(self, site) -> None:
         """Begin anew with the site that the fleet has now, for who only shows it."""
-        self.get_logger().info(f'the site has changed to {site.hash:016x}: beginning anew')
+        self.get_logger().info(f'the site has changed to {site.hash:016x}: restarting')
         self.site = site
         self.dismantle()
         self._build()

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The QoS of a topic: as the table has it, and as parameters of the host node override it."""
+"""The QoS profile of a topic: the default from the topic table, plus parameter overrides."""
 
 from typing import Any
 

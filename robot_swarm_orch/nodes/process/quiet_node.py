@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Plain nodes on which polled endpoints stand, and the remappings that these obey."""
+"""Minimal nodes that own polled endpoints, and their remapping rules."""
 
 from typing import Iterable, List, Optional, Sequence
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which of many polled subscriptions have something new, found out at once.
+Finds in one call which of many polled subscriptions have new messages.
 
 To ask each of nine subscriptions of fifty robots in every tick costs more than to read what has
 come: most are empty most of the time. One question to the middleware about all of them is cheaper.

@@ -52,9 +52,9 @@ class Troubles:
             if count != self._counts.get(kind, 0):
                 self._counts[kind] = count
                 if self._is_new(kind, now_s):
-                    news.append(f'refused, nothing of it was used: {text}. More of this kind are '
+                    news.append(f'message rejected: {text}. Further rejections of this kind are '
                                 f'only counted, as refused.{kind}')
             if now_s - self._last_s.get(kind, -QUIET_S) < QUIET_S:
                 level = max(level, 1)
-                current.append(f'refused {count} times: {text}')
+                current.append(f'rejected {count} times: {text}')
         return level, current, news

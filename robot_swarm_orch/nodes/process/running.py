@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the node of a process until it is to end; what went wrong is one line and an exit code."""
+"""Runs the node of a process until shutdown; reports a failure as one line and an exit code."""
 
 import contextlib
 from math import inf
@@ -90,7 +90,7 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
     except Exception as error:
         with contextlib.suppress(OSError):
             traceback.print_exc()
-        code = _complain(host, 'ended by a fault of the program, see above', EXIT_FAILED)
+        code = _complain(host, 'stopped by an internal error, see above', EXIT_FAILED)
         if host is not None and host.aftermath is not None:
             host.event_log.close()  # its last lines belong to the report
             host.aftermath.crashed(error)
@@ -107,7 +107,7 @@ def _init(args: Optional[List[str]]) -> None:
     try:
         rclpy.init(args=args, signal_handler_options=SignalHandlerOptions.NO)
     except RuntimeError as error:  # the base of rclpy's own errors
-        raise ConfigError(f'ROS refuses the arguments: {" ".join(str(error).split())}') from error
+        raise ConfigError(f'ROS rejected the arguments: {" ".join(str(error).split())}') from error
 
 
 def step_back(nice: int) -> None:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Services and calls that no executor serves: both ends are read when their reader has time."""
+"""Services and clients that are polled instead of being served by an executor."""
 
 from math import inf
 from typing import Any, List, Tuple

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Publishers, subscriptions and services whose words are signed, where a process has keys.
+Publishers, subscriptions and services with message authentication.
 
 `Endpoints` makes these in place of its plain ones for topics in `seal_rules.RULES`, so nobody else
 knows of keys. What is refused was never heard: it is counted as `refused.<Message>.<reason>`, and
@@ -48,8 +48,8 @@ ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim
                           'perception': 'device', 'gateway': 'operator'})
 """Which role kinds of node have that are no robots'."""
 
-NO_KEYS = ('this fleet takes signed calls only: name your key in SWARM_KEYS, or the parameter '
-           '`fleet_keys` (docs/how_to/authentication.md)')
+NO_KEYS = ('this fleet accepts only signed calls: set SWARM_KEYS or the parameter `fleet_keys` to '
+           'your key (docs/how_to/authentication.md)')
 
 
 class Guard:
@@ -63,8 +63,8 @@ class Guard:
         """Return (level, sentence) of what is wrong with the keys [s, Unix time]."""
         left_s = self.files.ring.ends_s() - now_s
         ends = '' if left_s > ENDS_S else (
-            f'a key in use here ends in {max(0.0, left_s) / 60.0:.0f} min: give this machine the '
-            'new one that `swarm keys rotate` made')
+            f'a key of this process expires in {max(0.0, left_s) / 60.0:.0f} min: copy the new '
+            'key from `swarm keys rotate` to this machine')
         return [(1, text) for text in (self.files.trouble, ends) if text]
 
     def _rule(self, topic: Topic, is_heard: bool) -> Any:
@@ -305,8 +305,8 @@ def _changing(node: Node) -> Iterator[Any]:
 
 def _refuse(request: Any, response: Any) -> Any:
     """Answer a call that would change the node."""
-    refusal = SetParametersResult(successful=False, reason='this node takes signed words only: '
-                                  'change its parameter file, and start it again')
+    refusal = SetParametersResult(successful=False, reason='this node accepts only signed '
+                                  'messages: change its parameter file and restart it')
     if hasattr(response, 'results'):
         response.results = [refusal] * len(request.parameters)
     elif hasattr(response, 'result'):

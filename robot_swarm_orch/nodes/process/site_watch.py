@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Hears which site the fleet has, for processes that show it or simulate its hall."""
+"""Follows the fleet's active site, for processes that display or simulate it."""
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache

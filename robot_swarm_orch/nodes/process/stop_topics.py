@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reading the topics of emergency stops, with what the middleware knows of each message."""
+"""Reads the emergency stop topics, with the middleware's metadata for each message."""
 
 from dataclasses import replace
 import time

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One robot's program in a process, and what it asks of ROS."""
+"""Parts of the edge node: hosts a robot's agent and connects it to ROS."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The host of some robots' bodies, whoever decides where they go.
+Base node that hosts robots, whether the coordinators or another master control command them.
 
 Deactivated or after an error, the agents tick on with `active` false, so the robots stand and say
 so.
@@ -29,9 +29,9 @@ from robot_swarm_orch.simtime.state import run_folder
 
 # Simulation time waits for a tick that is later than this share of its period.
 SLACK = 0.8
-REAL_ROBOTS = ('simulation_time is for robots that the simulation hosts (the parameter `robots` '
-               "of an edge node): a real robot's lease must not depend on a clock from outside. "
-               'Set it to false, and start the simulation with real_time:=true')
+REAL_ROBOTS = ('simulation_time is only for simulated robots (the parameter `robots` of an edge '
+               "node): a real robot's lease must not depend on an external clock. Set it to "
+               'false, and start the simulation with real_time:=true')
 
 
 class BodyHost(Host):

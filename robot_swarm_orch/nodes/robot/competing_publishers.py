@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Finds whoever else drives one robot's base, or speaks for it.
+Detects other nodes that publish a robot's velocity commands or odometry.
 
 A namespace belongs to one robot, but nothing in ROS sees to that: two sites on one domain may both
 have an r001, and Nav2's controller may have been left running. Then two programs send to one
@@ -88,7 +88,7 @@ class _Watched:
         if len(names) > 1:
             return f'{" and ".join(sorted(names))} publish on {self._name}'
         if sum(names.values()) > 1 and self._are_heard(now_s):
-            return f'two programs called {next(iter(names))} publish on {self._name}'
+            return f'two nodes named {next(iter(names))} publish on {self._name}'
         return ''
 
     def _are_heard(self, now_s: float) -> bool:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Whether somebody is at the other end of a robot's topics, and what is missing there, in words.
+Checks that a robot's topics have matching publishers and subscribers, and explains why not.
 
 A topic without a publisher is silent like one whose driver hangs, and a base that listens for
 another type, or in another namespace, just does not move. ROS says nothing of either. So an edge
@@ -70,9 +70,9 @@ class Line:
             return ''
         if now_s - self._searched_s >= SEARCH_S:
             self._searched_s = now_s
-            does = 'publishes' if self.listens else 'listens on'
+            does = 'publishes' if self.listens else 'subscribes to'
             self._word = (self._searches and self.unheard()
-                          or f'nobody {does} {self.name} ({self.type}){self._near()}')
+                          or f'no node {does} {self.name} ({self.type}){self._near()}')
         return f'{self._word}; {self.means}'
 
     def unheard(self) -> str:
@@ -81,17 +81,17 @@ class Line:
         if self.listens:
             there, does = node.get_publishers_info_by_topic(self.name), 'publishes'
         else:
-            there, does = node.get_subscriptions_info_by_topic(self.name), 'listens for'
+            there, does = node.get_subscriptions_info_by_topic(self.name), 'subscribes to'
         for other in there:
             who = f'{other.node_namespace.rstrip("/")}/{other.node_name}'
             if 'UNKNOWN' in who:  # found by DDS, but not yet by ROS
-                who = 'somebody'
+                who = 'a node'
             if other.topic_type != self.type:
-                return (f'{who} {does} {other.topic_type} on {self.name}, where '
-                        f'{self.type} is spoken')
+                return (f'{who} {does} {other.topic_type} on {self.name}, but {self.type} is '
+                        'expected')
             why = self._misfit(other.qos_profile) if self.listens else ''
             if why:
-                return f'{who} publishes on {self.name}, but is not heard: {why}'
+                return f'{who} publishes on {self.name} with incompatible QoS: {why}'
         return ''
 
     def _misfit(self, offered: QoSProfile) -> str:
@@ -99,10 +99,10 @@ class Line:
         asked = self._end.qos
         if (asked.reliability == ReliabilityPolicy.RELIABLE
                 and offered.reliability == ReliabilityPolicy.BEST_EFFORT):
-            return 'it is best effort, and has to be reliable'
+            return 'it is best effort, but must be reliable'
         if (asked.durability == DurabilityPolicy.TRANSIENT_LOCAL
                 and offered.durability == DurabilityPolicy.VOLATILE):
-            return 'it is volatile, and has to be transient local'
+            return 'it is volatile, but must be transient local'
         return ''
 
     def _near(self) -> str:
@@ -115,14 +115,14 @@ class Line:
                  if self.type in types and name != self.name and count(name)]
         if not 0 < len(found) <= _NEAR_MAX:
             return ''
-        return (f', but somebody does on {" and ".join(sorted(found))}: start that node in the '
-                f"robot's namespace, or remap the topic")
+        return (f", but one does on {' and '.join(sorted(found))}: start that node in the robot's "
+                'namespace, or remap the topic')
 
 
-_MEANS = {topics.ODOM: 'it stands without odometry',
-          topics.POSE: 'it stands until it is told where it is',
-          topics.SCAN: 'it stands without laser scans',
-          topics.CMD_VEL: 'its base does not move'}
+_MEANS = {topics.ODOM: 'the robot cannot move without odometry',
+          topics.POSE: 'the robot cannot move until it is localized',
+          topics.SCAN: 'the robot cannot move without laser scans',
+          topics.CMD_VEL: 'the mobile base receives no commands'}
 _STOPS = (topics.ROBOT_STOP.key, topics.EMERGENCY_STOP.key)
 
 
@@ -196,10 +196,10 @@ class ConnectionChecks:
             return ''
         asked = self._lines[topics.LOAD_COMMAND.key]
         if not line.partners():
-            return (f'its payload device is missing: nobody publishes {line.name} ({line.type}), '
-                    f'and {asked.partners()} listen on {asked.name}')
+            return (f'the payload device is missing: no node publishes {line.name} ({line.type}), '
+                    f'and {asked.partners()} subscribe to {asked.name}')
         if runner.lacks_device:
             return ''
         what = 'cancel ' if runner.cancels else ''
-        return (f'its payload device does not answer: it was asked to {what}{runner.action} on '
-                f'{asked.name}, and {line.name} has said nothing of it for {waits_s:.0f} s')
+        return (f'the payload device does not respond: it was asked to {what}{runner.action} on '
+                f'{asked.name}, but has not confirmed on {line.name} for {waits_s:.0f} s')

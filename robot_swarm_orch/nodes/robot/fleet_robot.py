@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One robot as the fleet knows it: its program, and what it hears and says beside its base."""
+"""One robot of the fleet: its agent and the fleet topics that it uses."""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -24,7 +24,7 @@ from robot_swarm_orch.types import (
     EmergencyStop, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
 from robot_swarm_orch.util.metrics import Metrics
 
-FROZEN = 'frozen: always the same odometry, though the base is to move'
+FROZEN = 'frozen: the odometry does not change although the base is commanded to move'
 
 
 class FleetRobot:

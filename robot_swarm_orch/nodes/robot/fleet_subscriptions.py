@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What is said to all robots at once, heard once for those of a process."""
+"""Subscriptions to fleet-wide topics, shared by all robots of a process."""
 
 from typing import Any, Dict, Iterable, Mapping, Optional, Tuple
 

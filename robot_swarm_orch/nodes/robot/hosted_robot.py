@@ -142,7 +142,7 @@ class HostedRobot(FleetRobot):
         if value is not None:
             self._faults.pop(reason, None)
         elif self._wire.refused:
-            self._faults[reason] = f'refused: {self._wire.refused}'[:250]
+            self._faults[reason] = f'rejected: {self._wire.refused}'[:250]
         return value
 
     def _read_odometry(self, data):
@@ -166,7 +166,7 @@ class HostedRobot(FleetRobot):
         """Return (level, sentence) of what is wrong with this robot and needs a person."""
         found = super().troubles(now_s)
         if self.rivals is not None and self.rivals.word:
-            found.append((2, f'{self.robot} stands: {self.rivals.word}'))
+            found.append((2, f'{self.robot} is stopped: {self.rivals.word}'))
         if self._laser.trouble:
             found.append((1, f'{self.robot}: {self._laser.trouble}'))
         return found

@@ -26,7 +26,7 @@ from std_msgs.msg import Header
 def load_lane_model(path: str = '') -> LaneModel:
     """Return the lane model of a file, by default this package's; ConfigError if it is none."""
     model = load_model(path, DetectorOptions())
-    check(isinstance(model, LaneModel), f'{path} is a detector, and no lane model')
+    check(isinstance(model, LaneModel), f'{path} is an object detector, not a lane model')
     return model
 
 
@@ -94,7 +94,7 @@ class LaneCamera:
         began = perf_counter()
         image = self._wire.hear(read_image_bytes, data)
         if image is None:
-            return self._be_blind(f'refused: {self._wire.refused}')
+            return self._be_blind(f'rejected: {self._wire.refused}')
         known, watch = self.sight, self.ladder.watch
         try:
             # A large image is read once: to come by its pixels takes longer than to judge them.
@@ -103,7 +103,7 @@ class LaneCamera:
                 return self._be_blind(trouble)
             sight = self.ladder.look(image, seen)
         except Exception as error:  # those of ONNX Runtime have no class in common
-            return self._be_blind(f'{watch.model.name} fails: {error}')
+            return self._be_blind(f'{watch.model.name} failed: {error}')
         if sight is None:
             self._metrics.count('images_left_out')
             return known

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A localiser that says nothing new while its robot stands, and has to be asked for it."""
+"""Requests a pose update from a localizer that publishes none while the robot is stopped."""
 
 from math import inf
 from typing import Optional

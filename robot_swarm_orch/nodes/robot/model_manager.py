@@ -169,13 +169,13 @@ class ModelManager:
     def _does(self, robot: str) -> str:
         """Return what a robot's camera looks with, in words."""
         rollout, uses = self.rollout, self._uses[robot]
-        text = f'goes by {name_of(uses)}'
+        text = f'uses {name_of(uses)}'
         if rollout is None or robot in self._refused:
             return (self._refused.get(robot) or text)[:200]
         if rollout.model_for(robot) != uses:
-            return f'{text}; {self._store.trouble or "is getting another one"}'[:200]
+            return f'{text}; {self._store.trouble or "loading another model"}'[:200]
         trial = self._cameras[robot].eye
-        return f'tries {name_of(uses)}: {trial.in_words()}' if rollout.tries(robot) else text
+        return f'testing {name_of(uses)}: {trial.in_words()}' if rollout.tries(robot) else text
 
     def troubles(self) -> list:
         """Return (level, sentence) of what a person has to see to."""

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Fetches models and loads them beside the control loop; gives out only what is as planned."""
+"""Downloads, verifies and loads models outside the control loop."""
 
 from contextlib import suppress
 import errno
@@ -40,7 +40,7 @@ def fetch(model: Model, folder: Path) -> Path:
         with suppress(OSError):
             new.unlink()  # the robots' journals may need the space
         if getattr(error, 'errno', None) in (errno.ENOSPC, errno.EDQUOT):
-            raise NotThere(f'the disk of {folder} is full: free it') from error
+            raise NotThere(f'the disk of {folder} is full: free disk space') from error
         raise NotThere(f'{model.place} cannot be read: {error}') from error
     if found.hexdigest() != model.digest:
         new.unlink()
@@ -96,7 +96,7 @@ class ModelStore:
             return job.loaded
         if isinstance(job.error, ConfigError):
             raise job.error
-        self.trouble = f'{model.name} cannot be had: {job.error}'
+        self.trouble = f'{model.name} is unavailable: {job.error}'
         job.ended_s = job.ended_s or now_s
         if now_s - job.ended_s > _AGAIN_S:
             del self._jobs[model.digest]

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The motion driver `nav2`: Nav2's controller server drives, and the edge node has the last word.
+The motion driver `nav2`: Nav2's controller server drives within the edge node's limits.
 
 It is given one straight path after the other (action `follow_path`) and the limiter's speed
 (`speed_limit`). Its velocities come on `cmd_vel_nav`, are cut to that, and leave on `cmd_vel`.
@@ -87,15 +87,15 @@ class Nav2Driver:
             self._wanted, self._heard_s = read_motion(msg), monotonic()
         except WireError as error:
             self._wanted = STANDSTILL
-            self._warn(f'Nav2 commands no velocity: {error}')
+            self._warn(f'invalid velocity command from Nav2: {error}')
 
     def _follow(self, path: Path) -> None:
         """Let the controller follow a path instead of the one before."""
         self._number += 1
         self._stands, number = False, self._number
         if not self._client.server_is_ready():
-            self._warn('there is no action follow_path: is the controller server active, and in '
-                       "the robot's namespace?")
+            self._warn('the action follow_path is not available: is the controller server active, '
+                       "and in the robot's namespace?")
             self._guide.ended(monotonic())
             return
         sent = self._client.send_goal_async(
@@ -123,7 +123,7 @@ class Nav2Driver:
                 goal.cancel_goal_async()
             return
         if not goal.accepted:
-            self._warn('Nav2 refuses the path: its controller server must be active')
+            self._warn('Nav2 rejected the path: its controller server must be active')
             self._guide.ended(monotonic())
             return
         self._goal = goal

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Asks perception nodes for one robot's camera, and hears what they answer; it never waits."""
+"""Non-blocking client for offloaded inference of one robot's camera images."""
 
 import random
 import secrets

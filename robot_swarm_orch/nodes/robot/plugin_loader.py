@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Motion drivers by name (`edge/plugins.py`): ours, and any that a robot's builder brings."""
+"""Loads motion driver plugins by name (`edge/plugins.py`), built-in or third-party."""
 
 from importlib import import_module
 from typing import Callable, Optional
@@ -31,7 +31,7 @@ def driver_maker(name: str) -> Callable[[str, RobotConfig, Node], Optional[Motio
         return DRIVERS[name]
     path, colon, word = name.partition(':')
     if not (path and colon and word):
-        raise ConfigError(f'driver {name!r} is neither {" nor ".join(DRIVERS)}, nor written as '
+        raise ConfigError(f'driver {name!r} is neither {" nor ".join(DRIVERS)}, nor of the form '
                           'package.module:Class')
     try:
         return getattr(import_module(path), word)

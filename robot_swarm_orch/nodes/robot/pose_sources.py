@@ -97,7 +97,7 @@ class PoseMessages:
     A localiser is silent while the robot stands, so a correction does not age.
     """
 
-    needs = 'a pose (PoseWithCovarianceStamped) that belongs to its odometry'
+    needs = 'a pose (PoseWithCovarianceStamped) that matches its odometry'
 
     def __init__(self, drift: float, error_m: float = 0.0):
         """Start without a pose; `error_m` is the error of poses that say none."""

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The host of some robots of a fleet, whatever moves them."""
+"""Base node that hosts robots of a fleet, with any kind of motion driver."""
 
 import random
 import secrets
@@ -83,7 +83,7 @@ class RobotHost(BodyHost):
         too_large = next(filter(None, (why_too_large(self._config, self.site, robot)
                                        for robot in self._robots)), '')
         check(not too_large, f'this robot is {too_large}; correct the parameters if it is '
-              'smaller, else it needs a site that is drawn for it')
+              'smaller, or use a site designed for its size')
 
     def _due(self, shared: Shared, now_s: float) -> Sequence[FleetRobot]:
         """Return the robots that tick now, and hear what is shared."""
@@ -174,6 +174,6 @@ class RobotHost(BodyHost):
     def troubles(self) -> list:
         """Return what the robots find wrong, and that two groups lead here."""
         return super().troubles() + [
-            (2, 'two groups of coordinators lead on this site, so no robot moves: '
-             'docs/how_to/operate.md, "Two groups of one name"')
+            (2, 'two coordinator clusters have a leader on this site, so no robot moves: '
+             'docs/how_to/operate.md, "Split brain"')
         ] * self._ears.leaders.are_two(self.clock.now_s())

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What hosts of robots whose bases speak ROS have in common."""
+"""Shared code of nodes that host robots with a ROS interface to the mobile base."""
 
 from pathlib import Path
 from types import SimpleNamespace

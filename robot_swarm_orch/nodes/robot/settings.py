@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How an edge node is wired to its robots, and what may be made stricter while it runs."""
+"""ROS parameters of the edge node, and the limits that can be tightened at run time."""
 
 from dataclasses import dataclass, replace
 from typing import Any, Mapping
@@ -23,64 +23,75 @@ def stricter(config: RobotConfig, values: Mapping[str, Any]) -> RobotConfig:
     for name, value in values.items():
         start, side = getattr(config, name), STRICTER[name]
         check(value <= start if side == 'lower' else value >= start,
-              f'{name} {value:g}: a running robot takes only what is {side} than {start:g}, with '
-              'which it started. Change its parameter file and start it again')
+              f'{name} {value:g}: at run time it can only be set {side} than its initial value '
+              f'{start:g}. Change the parameter file and restart the node')
     return replace(config, **values)
 
 
 @dataclass(frozen=True)
 class EdgeParams:
-    """How an edge node is wired to its robots."""
+    """Localization, motion driver and sensors of an edge node."""
 
-    robots: tuple = param((), 'ids of the hosted robots; empty: one, named by the namespace')
-    data_dir: str = param('', "directory of the robots' journals; empty: kept in memory only")
-    pose_source: str = param('tf', 'map pose from: tf, pose, or odom (simulation only)')
+    robots: tuple = param(
+        (), 'ids of the robots that this process hosts; empty: one robot, named by the namespace')
+    data_dir: str = param(
+        '', "directory for the robots' journals; empty: keep them in memory only")
+    pose_source: str = param(
+        'tf', "source of the robot's pose in the map frame: tf, pose, or odom (simulation only)")
     odom_is_map_pose: bool = param(
-        False, 'says that odom is a pose in the map frame, as in a simulation')
-    map_frame: str = param('map', 'frame of the roadmap')
-    odom_frame: str = param('odom', 'frame of the odometry; hosted robots: <robot>/<frame>')
-    base_frame: str = param('base_link', 'frame of the base; hosted robots: <robot>/<frame>')
+        False, 'declare that odom is a pose in the map frame, as in a simulation')
+    map_frame: str = param('map', 'TF frame of the site map')
+    odom_frame: str = param('odom', 'TF frame of the odometry; for hosted robots, <robot>/<frame>')
+    base_frame: str = param(
+        'base_link', 'TF frame of the mobile base; for hosted robots, <robot>/<frame>')
     odom_drift: float = param(
-        0.05, 'error that odometry gathers per metre driven since the last pose', 0.0, 1.0)
+        0.05, 'odometry drift: position error per meter driven since the last localized pose',
+        0.0, 1.0)
     localisation_error_m: float = param(
-        0.05, 'error of a map pose that says none itself: over TF, or with an empty covariance '
-        '[m]', 0.0, 10.0)
+        0.05, 'localization error assumed for a pose from TF or with an empty covariance [m]',
+        0.0, 10.0)
     driver: str = param(
-        'cmd_vel', 'what moves the robot: cmd_vel, nav2, or a driver of your own as '
-        'package.module:Class; docs/reference/robot_requirements.md')
+        'cmd_vel', 'motion driver plugin: cmd_vel, nav2, or your own as package.module:Class '
+        '(docs/reference/robot_requirements.md)')
     nav2_controller_id: str = param(
-        '', "with driver nav2: one of Nav2's controller_plugins; empty: its only one")
+        '',
+        "with driver nav2: name of one of Nav2's controller_plugins; empty if there is only one")
     nav2_goal_checker_id: str = param(
-        '', "with driver nav2: one of Nav2's goal_checker_plugins; empty: its only one")
+        '',
+        "with driver nav2: name of one of Nav2's goal_checker_plugins; empty if there is only one")
     nav2_progress_checker_id: str = param(
-        '', "with driver nav2: one of Nav2's progress_checker_plugins; empty: its only one")
+        '', "with driver nav2: name of one of Nav2's progress_checker_plugins; empty if there is "
+        'only one')
     nav2_path_handler_id: str = param(
-        '', "with driver nav2: one of Nav2's path_handler_plugins; empty: its only one")
-    cmd_vel_stamped: bool = param(True, 'cmd_vel is a TwistStamped; false: a Twist')
+        '',
+        "with driver nav2: name of one of Nav2's path_handler_plugins; empty if there is only one")
+    cmd_vel_stamped: bool = param(
+        True, 'message type of cmd_vel; true: TwistStamped, false: Twist')
     other_drivers: tuple = param(
-        (), "names of nodes that may publish on cmd_vel or odom as well, such as a joystick's; "
-        'for anybody else the robot stands')
+        (), 'names of other nodes that may publish on cmd_vel or odom, such as a joystick teleop '
+        'node; any other publisher stops the robot')
     tick_phase: float = param(
-        -1.0, 'part of a control period at which to tick, so that processes of one machine take '
-        'turns; negative: random', -1.0, 1.0)
+        -1.0, 'phase of the control tick as a fraction of the period, to stagger processes on one '
+        'machine; negative: random', -1.0, 1.0)
     laser_from_tf: bool = param(
-        True, 'TF says where the laser sits, unless one of the next four does; false: they do, '
-        'whatever they say')
-    laser_x_m: float = param(0.0, 'where the laser sits on the base, forward [m]', -10.0, 10.0)
-    laser_y_m: float = param(0.0, 'where the laser sits on the base, to the left [m]', -10.0, 10.0)
+        True, 'read the lidar mounting pose from TF, unless laser_x_m, laser_y_m, laser_yaw_rad '
+        'or laser_upside_down is set; false: always use those parameters')
+    laser_x_m: float = param(0.0, 'lidar mounting position on the base, forward [m]', -10.0, 10.0)
+    laser_y_m: float = param(
+        0.0, 'lidar mounting position on the base, to the left [m]', -10.0, 10.0)
     laser_yaw_rad: float = param(
-        0.0, 'where the laser looks, counter-clockwise from forward [rad]', -3.15, 3.15)
-    laser_upside_down: bool = param(False, 'the laser hangs upside down')
+        0.0, 'lidar mounting yaw, counterclockwise from forward [rad]', -3.15, 3.15)
+    laser_upside_down: bool = param(False, 'the lidar is mounted upside down')
     camera_model: str = param(
-        '', "ONNX model that judges the lane ahead; empty: this package's own")
+        '', 'ONNX model that checks the lane ahead for obstacles; empty: the bundled model')
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""
         check_ranges(self)
         object.__setattr__(self, 'robots', tuple(self.robots))
         wrong = [robot for robot in self.robots if not is_ros_name(robot)]
-        check(not wrong, f'robots {wrong} are no robot ids: a letter, then letters, digits and '
-              'single underscores')
+        check(not wrong, f'robots {wrong} are not valid robot ids: use a letter, then letters, '
+              'digits and single underscores')
         check(len(set(self.robots)) == len(self.robots), 'robots names a robot twice')
         check(self.pose_source in ('tf', 'pose', 'odom'),
               f'pose_source {self.pose_source!r} is not tf, pose or odom')

@@ -89,7 +89,7 @@ class CameraFeed:
         except Exception as error:
             self.works = False
             if not self._ended:
-                self._host.get_logger().error(f'the cameras of the simulation ended: {error!r}')
+                self._host.get_logger().error(f'the simulated cameras stopped: {error!r}')
         finally:
             camera.close()
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the simulation simulates; the simulator itself is imported when a value is checked."""
+"""ROS parameters of the simulation node; the simulator is imported only to validate them."""
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -14,43 +14,45 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class SimParams:
-    """What the simulation simulates."""
+    """Simulated robots, physics and sensors."""
 
-    robot_count: int = param(10, 'robots in the simulated warehouse', 1, 100_000)
-    seed: int = param(1, 'seed of everything random', 0, 1 << 62)
-    truth_path: str = param('', 'file that gets what really happened, as JSON lines; empty: none')
-    load_s: float = param(5.0, 'time of a pick and of a drop [s]', 0.0, 3600.0)
-    step_s: float = param(0.05, 'period of the simulation [s]', 0.005, 0.1)
+    robot_count: int = param(10, 'number of simulated robots', 1, 100_000)
+    seed: int = param(1, 'random seed of the simulation', 0, 1 << 62)
+    truth_path: str = param('', 'output file for the ground truth, as JSON lines; empty: none')
+    load_s: float = param(5.0, 'duration of a simulated pick or drop [s]', 0.0, 3600.0)
+    step_s: float = param(0.05, 'time step of the simulation [s]', 0.005, 0.1)
     speed: str = param(
-        '1x', 'real-time factor to aim at with simulation_time, such as 0.5x or 2x, or max')
+        '1x', 'target real-time factor with simulation_time, such as 0.5x or 2x, or max')
     physics: str = param(
-        'kinematic', 'how bodies move: kinematic, exactly as they are told, or mujoco or gazebo, '
-        'with wheels that slip, masses and contacts (needs MuJoCo or Gazebo)')
+        'kinematic', 'physics engine: kinematic (robots move exactly as commanded), or mujoco or '
+        'gazebo (wheel slip, mass and contacts; needs MuJoCo or Gazebo)')
     slippery_patches: int = param(
-        0, 'slippery patches on the lanes, unless the physics is kinematic', 0, 1000)
+        0, 'number of slippery patches on the lanes; not for kinematic physics', 0, 1000)
     slippery_friction: float = param(
-        0.1, 'friction of wheels on a slippery patch; elsewhere it is 0.8', 0.01, 2.0)
-    physics_step_s: float = param(0.02, 'step of the physics gazebo [s]', 0.001, 0.05)
-    drive: str = param('forces', 'what moves robots in Gazebo: forces, or wheels, up to some 50 '
-                       'robots')
+        0.1, 'wheel friction coefficient on a slippery patch; elsewhere it is 0.8', 0.01, 2.0)
+    physics_step_s: float = param(0.02, 'time step of Gazebo physics [s]', 0.001, 0.05)
+    drive: str = param(
+        'forces', 'drive model in Gazebo: forces, or wheels (up to about 50 robots)')
     wheel_odometry: bool = param(
-        False, 'odom is what the wheels alone say, and drifts; the localisation is on pose, as on '
-        'a robot, and edge nodes need pose_source: pose')
+        False, 'publish drifting wheel odometry on odom and the localization on pose, as on a '
+        'real robot; edge nodes then need pose_source: pose')
     publish_clock: bool = param(
         False,
-        'for nodes with use_sim_time: ROS time starts at 1 s and is published on /clock; with '
-        'simulation_time it is published there in any case')
+        'publish ROS time on /clock, starting at 1 s, for nodes with use_sim_time; with '
+        'simulation_time, /clock is always published')
     camera_frames_per_s: float = param(
-        0.0, 'camera images that all robots together get [1/s]; 0: no cameras', 0.0, 200.0)
+        0.0, 'total rate of simulated camera images, shared by all robots; 0: no cameras [1/s]',
+        0.0, 200.0)
     obstacles: tuple = param(
-        (), 'what lies about, each `x y radius [kind [from [until]]]` [m; s]; kinds: pallet, '
+        (), 'simulated obstacles, each `x y radius [kind [from [until]]]` [m; s]; kinds: pallet, '
         'forks, box, person')
     doors: bool = param(
-        True, 'simulate the doors that the site file names, too; false: others answer for them')
-    cmd_vel_stamped: bool = param(True, 'cmd_vel is a TwistStamped; false: a Twist')
-    map_frame: str = param('map', 'frame of the poses in odom, or on pose with wheel_odometry')
-    odom_frame: str = param('odom', 'frame of odom with wheel_odometry: <robot>/<frame>')
-    base_frame: str = param('base_link', 'frame of the base: <robot>/<frame>')
+        True, 'simulate the doors of the site file; false: other nodes publish their state')
+    cmd_vel_stamped: bool = param(
+        True, 'message type of cmd_vel; true: TwistStamped, false: Twist')
+    map_frame: str = param('map', 'TF frame of the poses on odom, or on pose with wheel_odometry')
+    odom_frame: str = param('odom', 'TF frame of odom with wheel_odometry, as <robot>/<frame>')
+    base_frame: str = param('base_link', 'TF frame of the mobile base, as <robot>/<frame>')
 
     def __post_init__(self) -> None:
         """Check ranges, obstacles and the world's options."""

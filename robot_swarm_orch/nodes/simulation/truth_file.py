@@ -105,7 +105,7 @@ class TruthFile:
                 del self._pending[:self._file.write(self._pending)]
         except OSError as error:
             self.trouble = (f'cannot write truth_path {self._file.name}: {error.strerror}. Free '
-                            'the disk; the write is retried')
+                            'disk space; the write is retried')
         else:
             self.trouble = ''
 

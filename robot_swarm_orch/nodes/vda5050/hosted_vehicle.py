@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One robot whose base is a vehicle that speaks VDA 5050."""
+"""One fleet robot whose mobile base is a VDA 5050 vehicle."""
 
 from datetime import datetime, timezone
 from types import SimpleNamespace

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Virtual vehicles that speak VDA 5050 through a real broker, to try a fleet with.
+Virtual VDA 5050 vehicles that connect to a real MQTT broker, for testing a fleet.
 
     python3 -m robot_swarm_orch.nodes.vda5050.virtual_fleet vehicles.yaml
 
@@ -101,20 +101,20 @@ def _heard(entry: Entry) -> Tuple[str, ...]:
 def main(arguments: Optional[Sequence[str]] = None) -> int:
     """Run virtual vehicles until Ctrl-C; return the exit status."""
     parser = argparse.ArgumentParser(
-        prog='virtual_fleet', description='Virtual vehicles that speak VDA 5050, to try a fleet '
-        'with.')
+        prog='virtual_fleet', description='Run virtual VDA 5050 vehicles to test a fleet.')
     add = parser.add_argument
-    add('vehicles', metavar='FILE', help='the file of vehicles that the fleet has')
+    add('vehicles', metavar='FILE', help="the fleet's vehicles file")
     add('--site', default=default_site_file(), metavar='FILE',
         help='site file (default: the demo warehouse)')
     add('--broker', default='127.0.0.1', metavar='HOST', help='MQTT broker (default: %(default)s)')
-    add('--broker-port', type=int, default=0, metavar='PORT', help='its port (default: 1883)')
+    add('--broker-port', type=int, default=0, metavar='PORT', help='port of the MQTT broker '
+        '(default: 1883)')
     add('--after', type=int, default=0, metavar='N',
-        help='leave the first places to so many other robots (default: %(default)s)')
+        help='number of start places to leave for other robots (default: %(default)s)')
     add('--action', action='append', default=[], metavar='NAME',
-        help='what the vehicles can do besides, such as scan; may be given several times')
+        help='additional action that the vehicles support, such as scan; repeatable')
     add('--quirk', action='append', default=[], choices=QUIRKS,
-        help="behave as some makers' vehicles do; may be given several times")
+        help="imitate a quirk of some manufacturers' vehicles; repeatable")
     options = parser.parse_args(arguments)
     try:
         fleet = VirtualFleet(load_site(options.site), read_roster(options.vehicles), MasterConfig(

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The bytes of messages that hold numbers and texts only, without a message object between.
+Serializes messages of only numbers and strings, without message objects.
 
 A commit waits for an order and for its status, and to make their objects takes longer than all
 that is done with them. The layout is that of `cdr.py`; tests compare both ways.

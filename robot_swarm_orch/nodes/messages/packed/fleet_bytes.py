@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reports, neighbour states and movement authorities as bytes, without a message object between.
+Serializes reports, neighbor states and movement authorities without message objects.
 
 These are the most frequent messages of a fleet, and making their objects costs several times as
 much as packing their fields. The layout is plain CDR (`cdr.py`) in the order of the .msg files;

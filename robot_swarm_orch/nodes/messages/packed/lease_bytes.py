@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Leases as bytes. One names every robot, twenty times a second, and the names hardly ever change.
+Serializes leases, which list every robot at 20 Hz; the list rarely changes.
 
 So their serialized list is kept and compared instead of converted. What is read has the fields of
 the message, and `Wire.read_lease` checks it as that. The layout is that of `cdr.py`.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Single orders and their states as bytes, for the topics on which somebody waits for them.
+Serializes single orders and their statuses for latency-sensitive topics.
 
 What is read has the fields of the message and is checked as that is, by `order_wire.py`. An order
 with lists takes the long way, through its message.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Consensus messages as the bytes of a RaftMessage, without its object between.
+Serializes Raft messages without RaftMessage objects.
 
 Between two coordinators all before the payload is the same each time. What does not begin so, or
 is unusual otherwise, is for `Wire.read_raft`, which says what is wrong with it.

@@ -134,7 +134,7 @@ def _text(data: bytes, at: int):
     size, = _UINT32.unpack_from(data, at)
     end = at + 4 + size
     if data[end - 1]:
-        raise WireError('RobotReport.bytes: a text without an end')
+        raise WireError('RobotReport.bytes: unterminated string')
     return data[at + 4:end - 1].decode(), end
 
 
