@@ -1,9 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The fleet over HTTP: what a warehouse management system and an operator's screen talk to.
+The gateway: the fleet's HTTP API, for warehouse management systems and the web UI.
 
-No ROS here. `app.py` makes a web application over a `client.port.FleetPort`. To read in this
-order: `settings` (what can be chosen), `gate` (who may do what, how often), `shield` (what is no
-decent request), `orders`, `acts`, `sights`, `streams` (the routes), `app` (all together).
+No ROS here. `app.py` builds a web application on a `client.port.FleetPort`. Read in this order:
+`settings` (parameters), `middleware.gate` (authorization and rate limits), `middleware.shield`
+(request validation), `routes`, `app`.
 """

@@ -176,8 +176,8 @@ def add_refusals(app: FastAPI) -> None:
                        leader=error.leader).answer_to(request.scope)
 
     async def fault(request, error):
-        return Problem('fault', 'the gateway has met a fault of its own; its log has the '
-                       f'traceback of request {request.state.request_id}').response()
+        return Problem('fault', "internal gateway error; the gateway's log has the traceback of "
+                       f'request {request.state.request_id}').response()
 
     app.add_exception_handler(Problem, own)
     app.add_exception_handler(HTTPException, framework)

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The editor of site files by itself, without a fleet: what `swarm map edit` serves.
+Serves the site editor without a fleet, for `swarm map edit`.
 
 It writes a file, so it serves this machine only, and the shield keeps web pages of others away as
 it does before a fleet.
@@ -33,7 +33,7 @@ class _NoFleet:
 
     async def operate(self, act: Any) -> Any:
         """Write nothing."""
-        return False, 'there is no fleet behind the editor'
+        return False, 'the site editor is not connected to a fleet'
 
 
 class EditorServer:
@@ -80,7 +80,7 @@ class EditorServer:
             new.write_text(text, encoding='utf-8', newline='')
             new.replace(self._path)
         except OSError as error:
-            raise Problem('conflict', f'{self._path} cannot be written: {error.strerror}'
+            raise Problem('conflict', f'cannot write {self._path}: {error.strerror}'
                           ) from error
 
     def turn_away(self) -> None:

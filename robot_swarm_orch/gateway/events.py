@@ -199,7 +199,7 @@ class Reader:
         if self.missed:
             if not hub.knows_log:
                 return None, []
-            gap = {'text': 'events were missed: read /audit and /orders, then go on from here',
+            gap = {'text': 'events were missed: read /audit and /orders, then continue from here',
                    'next': ring.id_of(self.at), 'audit_until': hub.index}
             self.missed = False
         events = ring.after(self.at)

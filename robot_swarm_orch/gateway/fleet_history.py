@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The fleet as it was at any moment that the event log keeps, as far as its lines tell.
+Reconstructs the fleet's state at a past time from the event log.
 
 They say what robots were told to do and what they answered, not how they drove. So a robot stands
 where it was when it answered last, and is on its way to where it was told to go.

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Makes a frame of all robots each period, while there are viewers and for a while after."""
+"""Produces periodic frames of all robots while there are viewers, and for a while after."""
 
 import asyncio
 from contextlib import suppress
@@ -32,7 +32,7 @@ class FrameProducer:
         self._always = config.record_always and self._linger_s > 0.0
         self._watched_s = -inf
         self._wanted, self._rolling = asyncio.Event(), asyncio.Event()
-        self.task = Supervised('the recorder of frames', self._turn, count)
+        self.task = Supervised('the frame recorder', self._turn, count)
         port.listen(self.frames)
         port.listen(self.heat)
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-All robots in one frame a period, which any number of viewers share.
+Periodic frames with the state of all robots, shared by all viewers.
 
 A frame says what has changed since the one before: places of robots as whole numbers, everything
 else as facts under names. Who comes new, or missed a frame, gets a full one. The last minutes are

@@ -78,7 +78,7 @@ class Names:
         """Return the fleet at a glance; raise Problem for a robot that is not enrolled there."""
         view = self._port.view()
         if view is None:
-            raise Problem('no-consensus', 'no leader was heard lately', 1.0,
+            raise Problem('no-consensus', 'no leader: no recent fleet status was received', 1.0,
                           leader=self._port.leader())
         if name not in view.robots:
             raise Problem('not-found', f'there is no robot {name!r}'

@@ -34,7 +34,7 @@ class Notes:
         self._rate = Buckets(_NOTES_PER_S, _NOTES_BURST)
         self._tasks = set()
         self._kept = deque()
-        self._keeper = Supervised('the writer of audit notes', self._write_kept, count)
+        self._keeper = Supervised('the audit note writer', self._write_kept, count)
         self._rng = random.Random()
 
     def add(self, subject: str, what: str, result: str) -> None:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders that come in over HTTP: what is looked at before they are said, and what an answer means.
+Validates and submits orders received over HTTP, and interprets the leader's response.
 
 An order's id is its idempotency key. Each submission has a trace of its own, and an order's status
 names the trace with which it was accepted: so whoever answers, this gateway knows whether it was
@@ -32,7 +32,7 @@ _ORDERS_PER_TURN = 10  # of the event loop, so that a batch does not delay an em
 async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> ToldAnswers:
     """Hand many orders in; return the answer to each."""
     if given.all_or_none and len(given.orders) > BATCH_MAX:
-        raise Problem('invalid', f'all_or_none takes {BATCH_MAX} orders at most, not '
+        raise Problem('invalid', f'all_or_none is limited to {BATCH_MAX} orders, got '
                       f'{len(given.orders)}')
     orders: List[Order] = []
     answers: Dict[str, ToldAnswer] = {}  # by trace
@@ -41,8 +41,8 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
         await _yield_at(number)
         where = f'body/orders/{number}'
         if one.order_id is None:
-            raise Problem('no-idempotency-key', f'{where} has no order_id: without it a '
-                          'repetition would be a second order')
+            raise Problem('no-idempotency-key', f'{where} has no order_id: without one, a retry '
+                          'would create a second order')
         order = one.value(one.order_id, f'{trace}.{number}', request.state.caller.subject)
         try:
             await check_order(gate.port, order)
@@ -90,8 +90,8 @@ async def places_for(gate: Gate, count: int) -> AsyncIterator[None]:
     try:
         while taken < count:
             if not gate.orders.take('all'):
-                raise Problem('queue-full', f'{gate.orders.total} orders wait for their commit at '
-                              'this gateway', 1.0)
+                raise Problem('queue-full', f'{gate.orders.total} orders are waiting to be '
+                              'committed at this gateway', 1.0)
             taken += 1
         yield
     finally:
@@ -102,8 +102,8 @@ async def places_for(gate: Gate, count: int) -> AsyncIterator[None]:
 async def check_order(port: FleetPort, order: Order) -> None:
     """Raise Problem for an order that need not be said to the fleet."""
     if order.only_asks:  # on the order topic that would be a question, not an order
-        raise Problem('invalid', f'a {order.kind.name.lower()} needs a drop', errors=[
-            {'where': 'body/drop', 'detail': 'where is it to go?'}])
+        raise Problem('invalid', f'a {order.kind.name.lower()} order needs a drop', errors=[
+            {'where': 'body/drop', 'detail': 'a destination is required'}])
     _check_created(port, order)
     await _check_deadline(port, order)
 
@@ -112,13 +112,12 @@ def _check_created(port: FleetPort, order: Order) -> None:
     """Raise Problem for an order of the future, or so old that it says nothing to the fleet."""
     ahead_s = order.created_s - port.time_s()
     if ahead_s > CLOCKS_DIFFER_S:
-        text = (f"lies {ahead_s:.0f} s ahead of the fleet's clock: set yours, or write another "
-                'zone')
+        text = (f"is {ahead_s:.0f} s ahead of the fleet's clock: check your clock and time zone")
         raise Problem('invalid', f'body/created_at: {text}', errors=[
             {'where': 'body/created_at', 'detail': text}])
     if order.created_s and ahead_s < -SIMULATED_S:
-        raise Problem('too-old', 'it was made years ago: look whether it was carried out, and '
-                      'hand it in as a new order if it was not')
+        raise Problem('too-old', 'the order was created years ago: check whether it was executed, '
+                      'and if not, submit it as a new order')
 
 
 async def _check_deadline(port: FleetPort, order: Order) -> None:
@@ -132,7 +131,7 @@ def what_changes(port: FleetPort, given: GivenChange) -> Tuple[int, float]:
     """Return (priority, deadline [s]) of a change, as an Amendment has them; raise Problem."""
     named = given.model_fields_set
     if not named:
-        raise Problem('invalid', 'name a priority or a deadline to change')
+        raise Problem('invalid', 'specify a priority or a deadline to change')
     deadline_s = (given.deadline or 0.0) if 'deadline' in named else -1.0
     if 0.0 < deadline_s <= port.time_s():
         raise _passed()
@@ -140,8 +139,8 @@ def what_changes(port: FleetPort, given: GivenChange) -> Tuple[int, float]:
 
 
 def _passed() -> Problem:
-    return Problem('invalid', 'body/deadline: it has passed already', errors=[
-        {'where': 'body/deadline', 'detail': 'it has passed already'}])
+    return Problem('invalid', 'body/deadline: is in the past', errors=[
+        {'where': 'body/deadline', 'detail': 'is in the past'}])
 
 
 def judge(order: Order, status: OrderStatus) -> bool:
@@ -162,5 +161,5 @@ def judge(order: Order, status: OrderStatus) -> bool:
 
 
 def _reused(order: Order) -> Problem:
-    return Problem('key-reused', f'the order {order.order_id!r} was handed in with other content, '
-                   'and is unchanged: choose a new key for a new order')
+    return Problem('key-reused', f'order {order.order_id!r} was already submitted with different '
+                   'content and is unchanged: use a new key for a new order')

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The packages from pip that a gateway is made of, and how to get them."""
+"""The pip packages that the gateway needs, and how to install them."""
 
 from importlib.util import find_spec
 

@@ -89,11 +89,12 @@ class BoundedHeads:
         if self._in_head:
             self._head_bytes += len(data)
             if self._head_bytes > HEAD_BYTES_MAX + self.bounds.body_max_bytes:
-                self._refuse(Problem('head-too-large', 'this is no head of a request'))
+                self._refuse(Problem('head-too-large', 'invalid request line or headers'))
                 return
         super().data_received(data)
         if self._in_head and self._head_bytes > HEAD_BYTES_MAX:
-            self._refuse(Problem('head-too-large', f'a head may have {HEAD_BYTES_MAX} bytes'))
+            self._refuse(Problem('head-too-large', 'the request headers are limited to '
+                                 f'{HEAD_BYTES_MAX} bytes'))
 
     def on_message_begin(self):
         """Expect a head."""
@@ -128,7 +129,7 @@ class BoundedHeads:
 
     def _too_slow(self):
         self._head_timer = None
-        self._refuse(Problem('too-slow', 'the head of the request did not arrive within '
+        self._refuse(Problem('too-slow', 'the request headers did not arrive within '
                              f'{self.bounds.header_s:g} s'))
 
     def _refuse(self, problem):
@@ -172,7 +173,7 @@ def listen(config: GatewayConfig) -> socket.socket:
         made.bind((config.address, config.port))
         made.listen(1024)
     except OSError as error:
-        raise ConfigError(f'port {config.port} of address {config.address} cannot be opened: '
+        raise ConfigError(f'cannot open port {config.port} on address {config.address}: '
                           f'{error.strerror or error}; choose another port or address') from error
     made.setblocking(False)
     return made

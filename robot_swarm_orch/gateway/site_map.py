@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The site as a map draws it: nodes, streets, places, racks, areas, aisles and free zones."""
+"""The site as map data for clients: nodes, lanes, places, racks, areas, aisles and free zones."""
 
 from typing import Any, Dict, List
 

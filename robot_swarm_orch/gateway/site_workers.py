@@ -64,7 +64,7 @@ class _Worker:
     def next_line(self, question: Optional[Told], within_s: float) -> 'asyncio.Future[bytes]':
         """Send a question, if any; return the future of the next line, b'' if it has ended."""
         if self._is_ended:
-            raise Problem('closing', 'this gateway ends: use another, and repeat this there')
+            raise Problem('closing', 'this gateway is shutting down: retry on another gateway')
         return asyncio.wrap_future(self._thread.submit(self._exchange, question, within_s))
 
     def _exchange(self, question: Optional[Told], within_s: float) -> bytes:
@@ -116,7 +116,7 @@ class SiteWorkers:
         """Return the answer to a question as JSON, which is not parsed here; raise Problem."""
         if self._waiting >= WAITING_MAX:
             raise Problem('too-many-requests', f'{self._waiting} site files are waiting to be '
-                          'checked: repeat this request later', 5.0)
+                          'checked: retry later', 5.0)
         self._waiting += 1
         try:
             async with self._turn:
@@ -134,8 +134,8 @@ class SiteWorkers:
     async def attempt(self, **question: Any) -> AsyncIterator[Told]:
         """Yield answers to a question that takes long; raise Problem if another one does."""
         if self._trying is not None:
-            raise Problem('conflict', 'a hall is tried already: wait until that is over, or end '
-                          'it')
+            raise Problem('conflict', 'a site simulation is already running: wait for it to '
+                          'finish, or stop it')
         worker = self._trying = _Worker(self._memory_mb)
         until_s = time.monotonic() + TRY_S
         try:
@@ -163,8 +163,8 @@ class SiteWorkers:
             raise
         if not reading.result():
             worker.end()
-            raise Problem('fault', 'the worker process for site files has ended unexpectedly: '
-                          'see the log of this gateway')
+            raise Problem('fault', 'the worker process for site files exited unexpectedly: see '
+                          "the gateway's log")
         refusal = refusal_in(reading.result())
         if refusal:
             raise Refused(refusal)
@@ -178,8 +178,8 @@ class SiteWorkers:
         if worker is self._trying and not self._turn.locked() and self._worker is not None:
             self._end()  # it is idle, and starts again when it is needed
         elif worker is self._worker or not self._turn.locked() or max(used_mb) > self._memory_mb:
-            raise Refused(f'this site takes more than the {self._memory_mb} MB of memory that '
-                          'checks and trials share: check it with `swarm map check FILE`, or '
+            raise Refused(f'this site needs more than the {self._memory_mb} MB of memory that '
+                          'checks and simulations share: check it with `swarm map check FILE`, or '
                           "raise the gateway's worker_memory_mb")
 
     def _end(self) -> None:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Content that stays the same while a gateway runs: packed once, and sent once to each client."""
+"""Static content: compressed once, and cached by clients."""
 
 import gzip
 import hashlib

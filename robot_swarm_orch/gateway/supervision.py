@@ -34,7 +34,7 @@ class Trouble:
     def set(self, text: str) -> None:
         """Report a problem, or with '' that it is over."""
         if text != self.text:
-            LOG.warning('%s: %s', self._name, text or 'works again')
+            LOG.warning('%s: %s', self._name, text or 'working again')
         self.text = text
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where robots wait: for how long they stood at each node, on their way and not let on.
+The congestion heat map: how long robots waited for traffic at each node.
 
 It shows where a hall is too narrow. Counted by this gateway from what robots report, in slots of
 five minutes for a day, while it runs and listens.

@@ -1,8 +1,8 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Work on site files that are being drawn, done by a process of its own: `__main__.py`.
+The worker process of the site editor (`__main__.py`): parses, checks and simulates drafts.
 
-A drawing may be anything, and to judge it or to try it takes time and memory. So whoever serves
-people, as a gateway does, leaves it to this process and can end it at any moment.
+A draft is untrusted input, and checking or simulating it takes time and memory. A server such as
+the gateway therefore delegates the work to this process, which it can kill at any time.
 """

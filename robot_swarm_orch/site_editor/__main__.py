@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Answers questions on drawings of sites: a line of JSON each, on standard input and output.
+Serves requests about site drafts, one JSON line each, on standard input and output.
 
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
     {"do": "check", "site"}                      {"flaws", "facts", "hints"}
@@ -101,8 +101,8 @@ def _answer(line: str, memory_mb: int) -> str:
         for answer in ACTS[asked['do']](asked):
             text = json.dumps(answer, allow_nan=False, separators=(',', ':'))
             if len(text) > ANSWER_BYTES_MAX:
-                return (f'written out, this site has more than {ANSWER_BYTES_MAX >> 20} MiB: it '
-                        'is too large for the editor')
+                return (f'this site expands to more than {ANSWER_BYTES_MAX >> 20} MiB, which is '
+                        'too large for the editor')
             print(text, flush=True)
     except ConfigError as error:
         return str(error)
@@ -111,7 +111,7 @@ def _answer(line: str, memory_mb: int) -> str:
                 '`swarm map check FILE`')
     except (ArithmeticError, TypeError, ValueError) as error:
         traceback.print_exc()
-        return f'this site holds a value that cannot be used ({error}): check its numbers'
+        return f'this site contains an invalid value ({error}): check its numbers'
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0.0)
     return ''

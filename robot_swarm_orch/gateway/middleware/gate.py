@@ -83,14 +83,14 @@ class Gate:
                           if one.startswith(BEARER_PROTOCOL)), '')
         try:
             if not token:
-                raise BadToken('send a token in the header Authorization: Bearer')
+                raise BadToken('send a token in the Authorization: Bearer header')
             return self._verifier.caller(token.strip(), self.wall_clock())
         except BadToken as error:
             self._count('gateway_refused.token')
             address = address_of(connection)
             wait_s = self._bad_tokens.wait_s(self._clock(), address)
             if wait_s:
-                raise Problem('too-many-requests', 'too many bad tokens from this address',
+                raise Problem('too-many-requests', 'too many invalid tokens from this address',
                               wait_s) from error
             raise Problem('unauthenticated', str(error), headers=self._challenge(
                 error='invalid_token', error_description=str(error)) if token
@@ -113,13 +113,14 @@ class Gate:
             if not caller.may(role):
                 self._count('gateway_refused.role')
                 self.note(caller, what_of(connection), f'refused: needs the role {role}')
-                raise Problem('forbidden', f'this needs the role {role}; yours is {caller.role}',
+                raise Problem('forbidden', f'this requires the role {role}; your role is '
+                              f'{caller.role}',
                               headers=self._challenge(error='insufficient_scope', scope=role))
         wait_s = self._rate.wait_s(self._clock(), caller.subject)
         if wait_s and is_limited:
             self._count('gateway_refused.rate')
-            raise Problem('too-many-requests', f'{self.config.requests_per_s:g} requests a second '
-                          'are served to one client', wait_s)
+            raise Problem('too-many-requests', 'rate limit exceeded: '
+                          f'{self.config.requests_per_s:g} requests per second per client', wait_s)
         return caller
 
     async def serve(self, request: Request, route: 'GuardedRoute', handler):
@@ -134,7 +135,8 @@ class Gate:
         slots = self._in_flight if is_limited else self._stops
         if not slots.take(caller.subject):
             self._count('gateway_refused.in_flight')
-            raise Problem('too-many-requests', 'too many requests of yours are under way', 1.0)
+            raise Problem('too-many-requests', 'too many concurrent requests from this '
+                          'client', 1.0)
         try:
             return await (self._read_and_handle(strict, route, handler) if is_limited
                           else handler(strict))
@@ -159,8 +161,8 @@ class Gate:
     def use_once(self, caller: Caller) -> None:
         """Use a token for an act for which each token counts once; raise Problem."""
         if not self._one_time.use(caller, self.wall_clock()):
-            raise Problem('token-used', 'acts of this kind need a token of their own each, so '
-                          'that one that was overheard cannot be used again: issue a new one',
+            raise Problem('token-used', 'this command requires an unused token, to prevent replay '
+                          'attacks: issue a new one',
                           headers=self._challenge(error='invalid_token'))
 
     # -- confirmations --------------------------------------------------------------------------
@@ -220,7 +222,7 @@ class GuardedRoute(APIRoute):
     def get_route_handler(self):
         """Return the handler with the gate before it."""
         if 'x-role' not in (self.openapi_extra or {}):
-            raise TypeError(f'the route {self.path} does not say which role it needs')
+            raise TypeError(f'the route {self.path} does not declare its required role')
         inner = super().get_route_handler()
 
         async def handle(request: Request):
@@ -244,18 +246,18 @@ class GuardedRoute(APIRoute):
         many = (self.openapi_extra or {}).get('x-many', ())
         for name in given:
             if name not in known:
-                raise Problem('invalid', f'no such query parameter: {name[:80]!r}; known are '
+                raise Problem('invalid', f'unknown query parameter: {name[:80]!r}; accepted: '
                               f'{", ".join(sorted(known)) or "none"}')
             if len(given.getlist(name)) > 1 and name not in many:
-                raise Problem('invalid', f'the query parameter {name} stands there twice')
+                raise Problem('invalid', f'duplicate query parameter: {name}')
 
     async def check_body(self, request: Request) -> None:
         """Raise Problem for a body that this route does not read: it was meant for something."""
         if self.body_field is not None:
             return
         if await request.body() and await request.json() != {}:
-            raise Problem('invalid', 'this route reads no body: send none, or {}', errors=[
-                {'where': 'body', 'detail': 'nothing of it is read here'}])
+            raise Problem('invalid', 'this route takes no body: send none, or {}', errors=[
+                {'where': 'body', 'detail': 'this route takes no body'}])
 
 
 class _StrictRequest(Request):

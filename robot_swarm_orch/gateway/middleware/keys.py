@@ -47,38 +47,38 @@ def load_keys(path: str) -> Dict[str, object]:
     except OSError as error:
         raise ConfigError(f'keys_file {path}: {error.strerror}') from error
     except (ValueError, KeyError, TypeError) as error:
-        raise ConfigError(f'keys_file {path} is no JSON Web Key Set {{"keys": [...]}}: '
+        raise ConfigError(f'keys_file {path} is not a JSON Web Key Set {{"keys": [...]}}: '
                           f'{error}') from error
     if not isinstance(listed, list) or not listed:
-        raise ConfigError(f'keys_file {path} holds no keys: add one with `swarm token key KID`')
+        raise ConfigError(f'keys_file {path} contains no keys: add one with `swarm token key KID`')
     keys = {}
     for number, entry in enumerate(listed):
         where = f'keys_file {path}, key {number + 1}'
         key = _read_key(entry, where)
         if entry['kid'] in keys:
-            raise ConfigError(f'{where}: kid {entry["kid"]!r} is there twice')
+            raise ConfigError(f'{where}: duplicate kid {entry["kid"]!r}')
         if entry['kty'] == 'oct' and not is_private(file):
-            raise ConfigError(f'{where} is a shared secret that others on this machine can read: '
-                              f'chmod 600 {path}')
+            raise ConfigError(f'{where} is a shared secret that other users can read: chmod 600 '
+                              f'{path}')
         keys[entry['kid']] = key
     return keys
 
 
 def _read_key(entry, where):
     if not isinstance(entry, dict) or not _KID(str(entry.get('kid', ''))):
-        raise ConfigError(f'{where} has no kid of 1 to 64 of A-Z a-z 0-9 _ . -')
+        raise ConfigError(f'{where} needs a kid of 1 to 64 characters from A-Z a-z 0-9 _ . -')
     algorithm = entry.get('alg')
     if algorithm not in ALGORITHMS:
         raise ConfigError(f'{where}: alg {algorithm!r} is not one of {", ".join(ALGORITHMS)}')
     if (entry.get('kty'), entry.get('crv')) != ALGORITHMS[algorithm]:
-        raise ConfigError(f'{where}: kty {entry.get("kty")!r} with crv {entry.get("crv")!r} is no '
-                          f'key for {algorithm}')
+        raise ConfigError(f'{where}: kty {entry.get("kty")!r} with crv {entry.get("crv")!r} is '
+                          f'not a key for {algorithm}')
     if 'd' in entry:
-        raise ConfigError(f'{where} is a private key: the gateway needs the public one only, and '
-                          'whoever reads the private one can give out tokens')
+        raise ConfigError(f'{where} is a private key: the gateway needs only the public key, and '
+                          'anyone who reads the private key can issue tokens')
     if algorithm == 'HS256' and len(_unpad(str(entry.get('k', '')))) < SECRET_BYTES_MIN:
-        raise ConfigError(f'{where}: a secret of less than {SECRET_BYTES_MIN} bytes can be '
-                          'guessed: make one with `swarm token key KID --alg HS256`')
+        raise ConfigError(f'{where}: a secret shorter than {SECRET_BYTES_MIN} bytes can be '
+                          'guessed: create one with `swarm token key KID --alg HS256`')
     jwt = pyjwt()
     try:
         return jwt.PyJWK(entry, algorithm)
@@ -96,7 +96,7 @@ def _unpad(text: str) -> bytes:
 def make_key(kid: str, algorithm: str) -> dict:
     """Return a new private JSON Web Key."""
     if not _KID(kid):
-        raise ConfigError(f'{kid!r} is no kid: 1 to 64 of A-Z a-z 0-9 _ . -')
+        raise ConfigError(f'invalid kid {kid!r}: use 1 to 64 characters from A-Z a-z 0-9 _ . -')
     jwt = pyjwt()
     if algorithm == 'HS256':
         secret = base64.urlsafe_b64encode(secrets.token_bytes(SECRET_BYTES_MIN)).rstrip(b'=')
@@ -119,7 +119,7 @@ def add_to_set(path: Path, key: dict) -> None:
     """Add the public part of a key to a key set, which is made if it is missing."""
     listed = json.loads(path.read_bytes())['keys'] if path.exists() else []
     if any(known['kid'] == key['kid'] for known in listed):
-        raise ConfigError(f'{path} has a key {key["kid"]!r} already: choose another --kid')
+        raise ConfigError(f'{path} already has a key {key["kid"]!r}: choose another --kid')
     write_private(path, {'keys': [*listed, public_part(key)]})
 
 

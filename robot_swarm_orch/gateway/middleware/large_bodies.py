@@ -43,7 +43,7 @@ class Lane:
             await asyncio.wait([turn], timeout=WAIT_S)
             if not turn.done():
                 raise Problem('too-many-requests', 'other large requests are still being '
-                              'processed: repeat this one later', 5.0)
+                              'processed: retry later', 5.0)
             yield
         finally:
             if not turn.cancel():  # it has taken its room
@@ -63,7 +63,7 @@ def json_of(body: bytes) -> Any:
     try:
         return parse(body)
     except BadJson as error:
-        raise Problem('malformed', f'the body is not acceptable JSON: {error}') from error
+        raise Problem('malformed', f'the body is not valid JSON: {error}') from error
 
 
 async def validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> Any:
@@ -96,8 +96,8 @@ def _check_members(value: Any, is_recursive: bool) -> None:
     """Raise Problem for an object with far more members than any schema has."""
     if isinstance(value, dict):
         if len(value) > _MEMBERS_MAX:
-            raise Problem('invalid', f'an object of the body has {len(value)} members; at most '
-                          f'{_MEMBERS_MAX} are read')
+            raise Problem('invalid', f'an object in the body has {len(value)} fields; the limit '
+                          f'is {_MEMBERS_MAX}')
         value = list(value.values())
     if is_recursive and isinstance(value, list):
         for item in value:

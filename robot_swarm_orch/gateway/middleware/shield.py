@@ -96,7 +96,7 @@ class Shield:
     async def _read_and_serve(self, scope, receive, send):
         try:
             if self.closing:
-                raise Problem('closing', 'this gateway ends: use another, and repeat this there')
+                raise Problem('closing', 'this gateway is shutting down: retry on another gateway')
             self._check_address(scope)
             if scope['type'] == 'http':
                 receive = _once(await (self._read_stop if _is_stop(scope) else self._read_body)(
@@ -141,22 +141,23 @@ class Shield:
     def _check_address(scope):
         path = scope.get('raw_path') or scope['path'].encode('utf-8', 'replace')
         if len(path) > PATH_MAX or len(scope['query_string']) > QUERY_MAX:
-            raise Problem('address-too-long', f'a path may have {PATH_MAX} bytes, a query '
-                          f'{QUERY_MAX}')
+            raise Problem('address-too-long', f'the path is limited to {PATH_MAX} bytes and the '
+                          f'query to {QUERY_MAX}')
         if not _PLAIN_PATH(path):
-            raise Problem('malformed', 'the path holds characters that must be escaped (%20, ...)')
+            raise Problem('malformed', 'the path contains characters that must be escaped (%20, '
+                          '...)')
         try:
             names = [unquote_to_bytes(part).decode('utf-8') for part in path.split(b'/')]
         except UnicodeDecodeError as error:
-            raise Problem('malformed', 'the escapes of the path are no UTF-8') from error
+            raise Problem('malformed', 'the escapes in the path are not valid UTF-8') from error
         if not all(map(_PLAIN_NAME, names)):
-            raise Problem('malformed', 'the path escapes a slash, a backslash, % or a control '
-                          'character')
+            raise Problem('malformed', 'the path contains an escaped slash, backslash, % or '
+                          'control character')
         if b'//' in path or any(name in ('.', '..') for name in names):
-            raise Problem('malformed', 'the path holds empty or dot segments')
+            raise Problem('malformed', 'the path contains empty or dot segments')
         if _TOKEN_IN_QUERY.search(scope['query_string']):
-            raise Problem('malformed', 'a token in the address ends up in logs: send it in the '
-                          'header Authorization: Bearer, and give out a new one')
+            raise Problem('malformed', 'a token in the URL ends up in logs: issue a new one and '
+                          'send it in the Authorization: Bearer header')
 
     def _check_origin(self, headers, scope):
         """Let no web page of others, and under no name of others, call through a browser."""
@@ -166,14 +167,14 @@ class Shield:
             bool(self._config.keys_file) or is_loopback(name))
         is_probe = b'host' not in headers and scope['http_version'] == '1.0'  # never a browser
         if not allowed and not is_probe:
-            raise Problem('foreign-origin', f'this gateway is not called by the name '
-                          f'{name[:80]!r}: use its address, or list the name in `hosts`')
+            raise Problem('foreign-origin', f'the host name {name[:80]!r} is not allowed: use the '
+                          "gateway's address, or add the name to `hosts`")
         origin = headers.get(b'origin', b'').decode('latin-1')
         is_own = origin.lower().partition('://')[2] == host  # the page that this gateway serves
         if origin and not is_own and origin not in self._config.origins and (
                 scope['type'] == 'websocket' or scope['method'] not in ('GET', 'HEAD')):
-            raise Problem('foreign-origin', 'web pages of this origin may not call: list it in '
-                          '`origins` if it is yours')
+            raise Problem('foreign-origin', 'this origin is not allowed: add it to `origins` if '
+                          'you trust it')
 
     # -- body -----------------------------------------------------------------------------------
 
@@ -181,8 +182,8 @@ class Shield:
         """Return the whole body of a request; raise Problem if it is not acceptable."""
         headers = dict(scope['headers'])
         if scope['method'] not in ('GET', 'HEAD') and headers.get(b'if-match', b'*') != b'*':
-            raise Problem('no-versions', 'what can be changed has no ETag, so If-Match never '
-                          'holds and nothing was done: leave it out')
+            raise Problem('no-versions', 'If-Match is not supported, because mutable resources '
+                          'have no ETag. Nothing was changed: omit the header')
         self._check_announced(headers, self._config.body_max_bytes)
         if headers.get(b'content-length') in (None, b'0') and b'transfer-encoding' not in headers:
             return b''
@@ -190,22 +191,22 @@ class Shield:
         body = await self._collect(scope, receive, self._config.body_s,
                                    self._config.body_max_bytes)
         if body and scope['method'] in ('GET', 'HEAD'):
-            raise Problem('malformed', f'a {scope["method"]} has no body here')
+            raise Problem('malformed', f'a {scope["method"]} request must not have a body')
         kind, patches = _JSON(headers.get(b'content-type', b'')), scope['method'] == 'PATCH'
         if body and (kind is None or kind[1] and not patches):
             raise Problem('wrong-media-type', 'send Content-Type: application/json', headers={
                 'Accept-Patch' if patches else 'Accept': 'application/json'
                 + ', application/merge-patch+json' * patches})
         if b'content-encoding' in headers:
-            raise Problem('wrong-media-type', 'compressed bodies are not read',
+            raise Problem('wrong-media-type', 'compressed bodies are not supported',
                           headers={'Accept-Encoding': 'identity'})
         return body
 
     def _check_announced(self, headers, size_max):
         """Raise Problem for a body that says of itself that it is not acceptable."""
         if b'transfer-encoding' in headers and b'content-length' in headers:
-            raise Problem('malformed', 'both Content-Length and Transfer-Encoding: where does the '
-                          'body end?', headers={'Connection': 'close'})
+            raise Problem('malformed', 'send either Content-Length or Transfer-Encoding, not '
+                          'both', headers={'Connection': 'close'})
         announced = headers.get(b'content-length')
         if announced is not None and (not announced.isdigit() or int(announced[:20]) > size_max):
             raise self._too_large(size_max)
@@ -242,7 +243,7 @@ class Shield:
             parts.append(part)
             if not message.get('more_body', False):
                 return b''.join(parts)
-        raise Problem('malformed', f'the body came in more than {CHUNKS_MAX} pieces',
+        raise Problem('malformed', f'the body has more than {CHUNKS_MAX} chunks',
                       headers={'Connection': 'close'})
 
     def _count_buffered(self, scope, size):
@@ -250,12 +251,12 @@ class Shield:
         if size <= max(_UNCOUNTED_BYTES, scope['state']['buffered']):
             return
         if not self._buffered.take(_address(scope), size - scope['state']['buffered']):
-            raise Problem('too-many-requests', 'too many large requests are under way: repeat '
-                          'this one later', 1.0)
+            raise Problem('too-many-requests', 'too many large requests are in progress: retry '
+                          'later', 1.0)
         scope['state']['buffered'] = size
 
     def _too_large(self, size_max):
-        return Problem('too-large', f'a body may have {size_max} bytes',
+        return Problem('too-large', f'the body is limited to {size_max} bytes',
                        headers={'Connection': 'close'})
 
     # -- answers --------------------------------------------------------------------------------
@@ -286,14 +287,14 @@ def _checked(headers) -> dict:
     """Return the headers of a request by name; raise Problem for what no decent client sends."""
     if len(headers) > HEADERS_MAX or sum(
             len(name) + len(value) for name, value in headers) > HEAD_BYTES_MAX:
-        raise Problem('head-too-large', f'at most {HEADERS_MAX} headers of {HEAD_BYTES_MAX} '
-                      'bytes in all are read')
+        raise Problem('head-too-large', f'a request is limited to {HEADERS_MAX} headers of '
+                      f'{HEAD_BYTES_MAX} bytes in total')
     seen = {}
     for name, value in headers:
         if name in _ONCE and name in seen:
-            raise Problem('malformed', f'the header {name.decode()} stands there twice')
+            raise Problem('malformed', f'duplicate header: {name.decode()}')
         if any(byte < 32 and byte != 9 or byte == 127 for byte in value):
-            raise Problem('malformed', 'a header holds control characters')
+            raise Problem('malformed', 'a header contains control characters')
         seen[name] = value
     return seen
 

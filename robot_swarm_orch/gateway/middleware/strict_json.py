@@ -55,18 +55,18 @@ def _object(pairs):
     if len(result) < len(pairs):
         counts = Counter(name for name, _ in pairs)
         twice = next(name for name, count in counts.items() if count > 1)
-        raise BadJson(f'{twice[:80]!r} stands twice in one object')
+        raise BadJson(f'duplicate key {twice[:80]!r} in an object')
     return result
 
 
 def _no_constant(word):
-    raise BadJson(f'{word} is no JSON number')
+    raise BadJson(f'{word} is not a JSON number')
 
 
 def _number(text):
     value = float(text)
     if not isfinite(value):
-        raise BadJson(f'{text[:40]} is beyond what a number holds')
+        raise BadJson(f'the number {text[:40]} is out of range')
     # Languages that know one kind of number write 7 as 7.0, and JSON Schema calls that an integer.
     return int(value) if value.is_integer() and abs(value) < _EXACT_BELOW else value
 
@@ -74,5 +74,5 @@ def _number(text):
 def _whole(text):
     digits = len(text.lstrip('-'))
     if digits > DIGITS_MAX:
-        raise BadJson(f'a number of {digits} digits; at most {DIGITS_MAX} are read')
+        raise BadJson(f'a number has {digits} digits; the limit is {DIGITS_MAX}')
     return int(text)

@@ -65,7 +65,7 @@ class Verifier:
         if now_s > caller.until_s + self._leeway_s:
             raise BadToken('the token has expired')
         if now_s < not_before_s - self._leeway_s:
-            raise BadToken('the token is not good yet')
+            raise BadToken('the token is not valid yet')
         return caller
 
     def _check(self, token):
@@ -77,21 +77,21 @@ class Verifier:
             header = jwt.get_unverified_header(token)
             key = self._keys.get(header.get('kid'))
             if key is None:
-                raise BadToken('the token names no key (kid) that is trusted here')
+                raise BadToken('the key (kid) of the token is not trusted')
             if header.get('alg') != key.algorithm_name:
-                raise BadToken("the token's algorithm is not its key's")
+                raise BadToken('the algorithm of the token does not match its key')
             if 'crit' in header:
-                raise BadToken('the token asks for extensions (crit) that are not known here')
+                raise BadToken('the token requires unsupported extensions (crit)')
             claims = jwt.decode(
                 token, key, algorithms=[key.algorithm_name], audience=self._audience,
                 issuer=self._issuer, options={
                     'require': _REQUIRED, 'verify_exp': False, 'verify_nbf': False,
                     'verify_iat': False})
         except jwt.InvalidAudienceError as error:
-            raise BadToken(f'the token is for another audience: aud must be, or name, '
-                           f'{self._audience!r}, the site id') from error
+            raise BadToken('the token is for another audience: aud must be or include the site id '
+                           f'{self._audience!r}') from error
         except (jwt.PyJWTError, ValueError, TypeError) as error:
-            raise BadToken(f'the token is not accepted: {error}') from error
+            raise BadToken(f'the token is invalid: {error}') from error
         return self._read(claims)
 
     def _read(self, claims):
@@ -100,11 +100,12 @@ class Verifier:
             raise BadToken('iat, nbf and exp of the token must be seconds since the epoch')
         issued_s, not_before_s, until_s = times
         if not 0.0 < until_s - min(issued_s, not_before_s) <= self._life_max_s:
-            raise BadToken(f'a token may be good for {self._life_max_s:g} s at most')
+            raise BadToken(f'the lifetime of a token is limited to {self._life_max_s:g} s')
         if not isinstance(claims['sub'], str) or not _NAME(claims['sub']):
-            raise BadToken('sub of the token must be 1 to 64 of A-Z a-z 0-9 _ . @ : -')
+            raise BadToken('sub of the token must be 1 to 64 characters from '
+                           'A-Z a-z 0-9 _ . @ : -')
         if not isinstance(claims['jti'], str) or not 0 < len(claims['jti']) <= 64:
-            raise BadToken('jti of the token must be a text of 1 to 64 characters')
+            raise BadToken('jti of the token must be a string of 1 to 64 characters')
         if claims['role'] not in ROLES:
             raise BadToken(f'role of the token must be one of {", ".join(ROLES)}')
         return (Caller(claims['sub'], claims['role'], claims['jti'], until_s),

@@ -27,7 +27,7 @@ from robot_swarm_orch.gateway.settings import ROLES
 
 Robot = Annotated[str, Path(pattern=ROBOT_ID, description='id of the robot', examples=['r001'])]
 Area = Annotated[str, Path(
-    pattern=NAME, description='area of the site file, if it has any', examples=['packing'])]
+    pattern=NAME, description='name of an area in the site file', examples=['packing'])]
 Place = Annotated[str, Path(
     pattern=NAME, description='storage place', examples=['storage_01_1_01'])]
 _LIVE = tuple(state for state in OrderState
@@ -55,7 +55,7 @@ async def operate(gate, request, act):
     done, reason = await gate.port.operate(act)
     if not done:
         gate.note(request.state.caller, what_of(request), f'refused: {reason}')
-        raise of_reason(reason or 'the leader refuses', 'conflict')
+        raise of_reason(reason or 'rejected by the leader', 'conflict')
     return ToldAct(done=True, text=reason or 'done')
 
 
@@ -83,14 +83,18 @@ def _add_pauses(app, gate, names):
         @_route(app, f'/fleet/{verb}', _OPERATOR, name=f'{verb}_fleet',
                 summary=f'{verb.title()} the fleet')
         async def fleet(request: Request):
-            """Robots get no further nodes, come to rest on what they hold, and go on later."""
+            """
+            Pause or resume the fleet.
+
+            Paused robots get no new reservations and stop within those they have.
+            """
             return await operate(gate, request, Pause('', '', _ends_with(request, 'pause'),
                                                       _who(request)))
 
         @_route(app, f'/areas/{{area}}/{verb}', _OPERATOR, name=f'{verb}_area',
                 summary=f'{verb.title()} the robots in an area')
         async def area(request: Request, area: Area):
-            """As for the fleet, for the robots in an area of the site."""
+            """Pause or resume the robots in one area of the site."""
             names.check_area(area)
             return await operate(gate, request, Pause('', area, _ends_with(request, 'pause'),
                                                       _who(request)))
@@ -98,7 +102,7 @@ def _add_pauses(app, gate, names):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'{verb.title()} a robot')
         async def one(request: Request, robot: Robot):
-            """As for the fleet, for one robot."""
+            """Pause or resume one robot."""
             names.check_robot(robot)
             return await operate(gate, request, Pause(robot, '', _ends_with(request, 'pause'),
                                                       _who(request)))
@@ -114,28 +118,28 @@ def _add_robot_acts(app, gate, names):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'{verb.title()} a robot')
         async def drain(request: Request, robot: Robot):
-            """Let a robot finish what it does and give it no new orders, or give it some again."""
+            """Drain or undrain a robot: a drained one finishes its work and gets no new orders."""
             names.check_robot(robot)
             return await operate(gate, request, Drain(robot, _ends_with(request, 'drain'),
                                                       _who(request)))
-    for verb, summary in (('manual', 'Take a robot over'), ('automatic', 'Give a robot back')):
+    for verb in ('manual', 'automatic'):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
-                summary=summary)
+                summary=f'Switch a robot to {verb} mode')
         async def manual(request: Request, robot: Robot):
-            """Let a person drive a robot by hand, who guards it then, or give it back."""
+            """In manual mode a person drives the robot and is responsible for its safety."""
             names.check_robot(robot)
             return await operate(gate, request, Takeover(robot, _ends_with(request, 'manual'),
                                                          _who(request)))
 
-    @_route(app, '/robots/{robot}/settle', _OPERATOR)
+    @_route(app, '/robots/{robot}/settle', _OPERATOR, summary='Resolve a load in doubt')
     async def settle_robot(request: Request, robot: Robot, given: GivenOutcome):
-        """End the doubt whether a robot's pick or drop took place: a person has looked."""
+        """Confirm whether a pick or drop in doubt happened, after checking on site."""
         names.check_robot(robot)
         return await operate(gate, request, Settlement(robot, given.happened, _who(request)))
 
-    @_route(app, '/robots/{robot}/strand', _OPERATOR)
+    @_route(app, '/robots/{robot}/strand', _OPERATOR, summary='Report a removed load')
     async def strand_load(request: Request, robot: Robot, given: GivenPlace):
-        """Say that the load which a robot had stands at a place; another robot fetches it."""
+        """Report that a robot's load was moved to a place; another robot picks it up."""
         names.check_robot(robot)
         names.check_place(given.place, 'body/place')
         page = await gate.port.ask(ListOrders(states=_LIVE, robot=robot, limit=10))
@@ -145,24 +149,24 @@ def _add_robot_acts(app, gate, names):
 
     @_route(app, '/robots/{robot}/unload', _OPERATOR)
     async def unload(request: Request, robot: Robot, given: GivenPlace):
-        """Let a robot that carries a load of no order bring it to a place."""
+        """Send a robot whose load belongs to no order to a place to unload."""
         names.check_robot(robot)
         names.check_place(given.place, 'body/place')
         return await operate(gate, request, Unloading(robot, given.place, _who(request)))
 
-    @_route(app, '/robots/{robot}/enrol', _ADMIN)
+    @_route(app, '/robots/{robot}/enrol', _ADMIN, summary='Enroll a robot')
     async def enrol_robot(request: Request, robot: Robot, given: GivenPlace):
         """
-        Let a robot stand at a node or place, as after it was cleared: a person has looked.
+        Enroll a robot at a node or place, for example after it was cleared. Check on site first.
 
-        From then on it may drive: it sets out with its first order, or when it is resumed.
+        The robot may then drive. It starts with its first order, or when it is resumed.
         """
         return await operate(gate, request, Enrolment(
             robot, names.node(given.place, 'body/place'), _who(request)))
 
     @_route(app, '/places/{place}/slot', _OPERATOR)
     async def set_slot(request: Request, place: Place, given: GivenSlot):
-        """Say whether a storage place holds a load."""
+        """Mark a storage place as occupied or empty."""
         names.check_slot(place)
         return await operate(gate, request, SlotWord(place, given.is_occupied, given.load_id,
                                                      _who(request)))
@@ -171,17 +175,17 @@ def _add_robot_acts(app, gate, names):
 def _add_clear(app, gate, names):
     @_route(app, '/robots/{robot}/clear', _ADMIN,
             responses={409: {'model': ToldConfirmation, 'description':
-                             'Confirm it by calling again, or the fleet refuses'}})
+                             'Confirmation required, or rejected by the fleet'}})
     async def clear_robot(
             request: Request, robot: Robot,
             given: Annotated[GivenClearance, Body()] = GivenClearance()):  # noqa: B008
         """
-        Free the nodes of a robot that is switched off or gone.
+        Release the nodes reserved by a robot that is switched off or removed.
 
-        The first call changes nothing: it says what is known of the robot and gives a
-        confirmation, which the second call sends back. If the facts have changed, it begins anew.
-        The facts tell how long ago this gateway heard the robot, where it was then, and which
-        nodes it held; null if it did not listen. A robot that is heard now is refused.
+        The first call changes nothing. It returns the known `facts` and a `confirmation` to send
+        with the second call; if the facts change, you must confirm again. The facts include the
+        age of the robot's last report at this gateway, its position and its reserved nodes (null
+        if the gateway has no report). The request is rejected while the robot is online.
         """
         view = names.check_robot(robot)
         caller = request.state.caller
@@ -192,11 +196,11 @@ def _add_clear(app, gate, names):
                  'orders': sorted(one.order_id for one in page.orders),
                  'occupied': sorted(given.occupied)}
         if not gate.is_confirmed(caller, facts, given.confirmation):
-            stale = 'this confirmation is too old, or the facts have changed; ' \
+            stale = 'the confirmation has expired, or the facts have changed; ' \
                 if given.confirmation else ''
-            raise Problem('confirmation-needed', f'{stale}look whether {robot} is switched off or '
-                          'gone, and whether its body is off all nodes but `occupied`, then call '
-                          'again with this confirmation',
+            raise Problem('confirmation-needed', f'{stale}check that {robot} is switched off or '
+                          'removed and occupies no nodes except `occupied`, then call again with '
+                          'this confirmation',
                           confirmation=gate.confirmation(caller, facts), facts={**facts, **seen})
         gate.use_once(caller)
         return await operate(gate, request, Clearance(robot, occupied, caller.subject))
@@ -212,8 +216,8 @@ async def _last_seen(port, names, robot, view):
     if report is None:
         return seen
     if age_s <= HEARD_NOW_S:
-        raise Problem('conflict', f'{robot} is heard now ({age_s:.1f} s ago), so it is neither '
-                      'off nor gone: switch it off first, and look that it stands')
+        raise Problem('conflict', f'{robot} is still online (last report {age_s:.1f} s ago): '
+                      'switch it off first, and check that it has stopped')
     return {**seen, 'heard_ago_s': round(age_s, 1), 'pose': tell_pose(report.pose).model_dump(),
             'nodes': [names.site.node_names[node] for node in report.held
                       if node < len(names.site.node_names)]}
@@ -222,13 +226,17 @@ async def _last_seen(port, names, robot, view):
 def _add_ways(app, gate, names):
     for verb in ('block', 'unblock'):
         @_route(app, f'/ways/{verb}', _OPERATOR, name=f'{verb}_ways',
-                summary=f'{verb.title()} nodes and streets')
+                summary=f'{verb.title()} nodes and lanes')
         async def ways(request: Request, given: GivenWays):
-            """Robots plan around what is blocked; who is on it goes on to its end."""
+            """
+            Block or unblock nodes and lanes.
+
+            Routes avoid them; a robot already on a blocked lane drives on to its end.
+            """
             nodes = names.nodes(given.nodes, 'body/nodes')
             edges = tuple(names.nodes(ends, f'body/streets/{number}')
                           for number, ends in enumerate(given.streets))
             if not nodes and not edges:
-                raise Problem('invalid', 'name nodes or streets')
+                raise Problem('invalid', 'specify `nodes` or `streets`')
             return await operate(gate, request, Blockage(
                 nodes, edges, _ends_with(request, 'block'), _who(request)))

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes of alarms: anybody who may stop robots raises one, an admin ends it."""
+"""Alarm routes: an operator can raise an alarm, and an admin can end it."""
 
 from typing import Any
 
@@ -24,9 +24,9 @@ def add_alarm_routes(app: FastAPI, gate: Gate) -> None:
     @route('/alarm', _OPERATOR)
     async def raise_alarm(request: Request, given: GivenAlarm) -> ToldAct:
         """
-        Let every robot leave escape routes, go to a refuge and stand there.
+        Make all robots leave the escape routes, drive to a refuge and stop.
 
-        Orders and loads are kept. `GET /fleet` says who is still in an escape route.
+        Orders and loads are kept. `GET /fleet` lists the robots still in an escape route.
         """
         return await operate(gate, request, Alarm(given.text, given.why, '',
                                                   request.state.caller.subject))
@@ -34,5 +34,5 @@ def add_alarm_routes(app: FastAPI, gate: Gate) -> None:
     @route('/alarm/end', _ADMIN)
     async def end_alarm(request: Request,
                         given: GivenAlarmEnd = Body(GivenAlarmEnd())) -> ToldAct:  # noqa: B008
-        """End all alarms: a person has looked, and work goes on. Refused while a panel is loud."""
+        """End all alarms, after checking on site. Rejected while a fire panel signals an alarm."""
         return await operate(gate, request, AlarmEnd(given.why, request.state.caller.subject))

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes of parts of the floor: which there are, and one for all acts on them and robots."""
+"""Routes that list areas and apply one operator command to an area or several robots."""
 
 from dataclasses import asdict
 from typing import List
@@ -20,46 +20,46 @@ class ToldArea(BaseModel):
     """An area of the site file, or an aisle."""
 
     area: str
-    places: int = Field(description='how many there are in it')
+    places: int = Field(description='number of robots in it')
     is_closed: bool
     is_paused: bool
 
 
 class ToldAreas(BaseModel):
-    """All parts of the floor that have a name."""
+    """All named areas and aisles."""
 
     areas: List[ToldArea]
 
 
 class ToldAtOnce(BaseModel):
-    """What came of an act on a part of the floor, or on several robots."""
+    """The result of a command for an area or several robots."""
 
     done: bool
-    text: str = Field(description='what it means now, for people')
-    places: List[str] = Field(description='the places in that part')
-    robots: List[str] = Field(description='the robots that are there now, or that are meant')
+    text: str = Field(description='human-readable result')
+    places: List[str] = Field(description='the places in the affected area')
+    robots: List[str] = Field(description='the robots now in the area, or the selected robots')
 
 
 def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     @app.get('/areas', tags=['sights'], response_model=ToldAreas, openapi_extra=needs('viewer'))
     async def list_areas() -> Response:
-        """Tell the areas and aisles of the site, and which of them are closed or paused."""
+        """List the areas and aisles of the site, and whether they are closed or paused."""
         view = names.last_view()
         if view is None:
-            raise Problem('no-consensus', 'no leader was heard lately', 1.0,
+            raise Problem('no-consensus', 'no leader: no recent fleet status was received', 1.0,
                           leader=gate.port.leader())
         return answer(ToldAreas(areas=[ToldArea(**asdict(part))
                                        for part in parts_now(names.site, view)]))
 
-    @app.post('/acts', tags=['acts'], response_model=ToldAtOnce,
+    @app.post('/acts', tags=['acts'], response_model=ToldAtOnce, summary='Send a bulk command',
               openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def act_at_once(request: Request, given: GivenAct) -> Response:
         """
-        Close or open a part of the floor; pause, drain or take over several robots.
+        Close or open part of the site; pause, drain or switch the mode of several robots.
 
-        A part is an area, an aisle, or all between two places. It is one act of the log: done for
-        all that is named, or for none of it.
+        The part is an area, an aisle, or everything between two places. The command is atomic: it
+        applies to all targets or to none.
         """
         names.check_robots(given.robots, 'body/robots')
         try:
@@ -69,6 +69,6 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
             raise invalid(str(error), 'body/' + error.where.replace('is_all', 'all')) from error
         if not outcome.done:
             gate.note(request.state.caller, what_of(request), f'refused: {outcome.text}')
-            raise of_reason(outcome.text or 'the leader refuses', 'conflict')
+            raise of_reason(outcome.text or 'rejected by the leader', 'conflict')
         return answer(ToldAtOnce(done=True, text=outcome.text, places=list(outcome.places),
                                  robots=list(outcome.robots)))

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes by which people harm the fleet of `swarm demo`, to see that it bears it."""
+"""Fault injection routes for the fleet of `swarm demo`."""
 
 from typing import Dict
 
@@ -25,29 +25,27 @@ def add_demo_routes(app: FastAPI, folder: str) -> None:
     def offered() -> Dict[str, str]:
         """Return what can be done now; raise Problem for a fleet that is no demo."""
         if not folder:
-            raise Problem('not-found', 'this fleet is no demo: only `swarm demo` lets itself be '
-                          'harmed')
+            raise Problem('not-found', 'fault injection is available only in `swarm demo`')
         return wishes.offered()
 
     @app.get(PATH, tags=['demo'], response_model=ToldFaults,
              openapi_extra=needs(_VIEWER, **_REFUSES))
     async def list_faults() -> Response:
-        """Tell what can be done to the fleet of a demo now; nothing before its first order."""
+        """List the faults that can be injected now; none before the demo's first order."""
         return answer(ToldFaults(faults=[
             ToldFault(fault=kind, text=text) for kind, text in offered().items()]))
 
-    @app.post(PATH, tags=['demo'], response_model=ToldAct,
+    @app.post(PATH, tags=['demo'], response_model=ToldAct, summary='Inject a fault',
               openapi_extra=needs(_ADMIN, **_REFUSES))
     async def cause_fault(given: GivenFault) -> Response:
         """
-        Harm the fleet of a demo: real processes are killed or frozen, and started again.
+        Inject a fault into the demo fleet: real processes are killed or frozen, then restarted.
 
-        The demo does it as soon as the fault before it is over, and judges what the fleet makes of
-        it.
+        The demo injects it as soon as the previous fault is over, and checks the fleet's recovery.
         """
         known = offered()
         if given.fault not in known:
-            raise Problem('conflict', f'{given.fault!r} cannot be done now; what can is: '
-                          + (', '.join(known) or 'nothing, since no orders are under way'))
+            raise Problem('conflict', f'{given.fault!r} is not available now; available faults: '
+                          + (', '.join(known) or 'none, because no orders are in progress'))
         wishes.add(given.fault)
-        return answer(ToldAct(done=True, text=f'Asked for: {known[given.fault]}'))
+        return answer(ToldAct(done=True, text=f'Requested: {known[given.fault]}'))

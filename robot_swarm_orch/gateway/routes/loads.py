@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The routes of loads: where each is, where it was, and what storage places hold.
+Routes for load locations, load history and the contents of storage places.
 
 Coordinators that do not lead answer. What the places hold is asked for once a second at most,
 however many look.
@@ -62,16 +62,16 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
 
     @app.get('/places', tags=['sights'], response_model=ToldPlaces, openapi_extra=needs('viewer'))
     async def list_places() -> Response:
-        """Tell the places of the site, which orders name, and what stands there."""
+        """List the places of the site, which orders refer to, and their loads."""
         return answer(tell_places(names.site, await shelf.held()))
 
     @app.get('/loads', tags=['loads'], response_model=ToldLoads, openapi_extra=needs('viewer'))
     async def list_loads(
             after: Annotated[Optional[str], Query(
-                pattern=NAME, description='`next` of the page before',
+                pattern=NAME, description='`next` of the previous page',
                 examples=['pallet 4711'])] = None,
             limit: Annotated[int, Query(ge=1, le=500)] = 100) -> Response:
-        """List the loads that stand in storage, are on robots, or are to be moved, by name."""
+        """List the loads that are in storage, on robots or waiting to be moved, by name."""
         page = await port.ask(LoadSearch(after=after or '', limit=limit))
         return answer(ToldLoads(loads=[tell_load(one, names.site) for one in page.loads],
                                 next=page.next or None))
@@ -80,21 +80,21 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
              openapi_extra=needs('viewer'))
     async def get_load(load_id: Annotated[str, Path(
             pattern=NAME, examples=['pallet 4711'])]) -> Response:
-        """Tell where a load is, and where it was."""
+        """Get the location and history of a load."""
         page = await port.ask(LoadSearch(composed(load_id)))
         if not page.loads:
-            raise Problem('not-found', f'no load {load_id!r} is known'
+            raise Problem('not-found', f'unknown load {load_id!r}'
                           + did_you_mean(load_id, page.near))
         return answer(tell_load_page(page.loads[0], page.history, names.site))
 
-    @app.post('/places/slots', tags=['acts'], response_model=ToldSlots,
+    @app.post('/places/slots', tags=['acts'], response_model=ToldSlots, summary='Update stock',
               openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def take_stock(request: Request, given: GivenSlots) -> Response:
         """
-        Say of many storage places whether they hold a load, as after a stock-taking.
+        Set the contents of many storage places, for example after a stock count.
 
-        All names are checked first. Each place is an entry of its own in the log: `missed` names
-        those that nobody took in, and may be sent again.
+        All names are validated first. Each place is a separate log entry: `missed` lists those
+        that were not recorded, which you can send again.
         """
         for number, slot in enumerate(given.slots):
             names.check_slot_in(slot.place, f'body/slots/{number}/place')

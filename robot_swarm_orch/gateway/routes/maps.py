@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes that a map lives on: the site, robots now and as they were, and where they wait."""
+"""Routes for drawing a map: the site, current and past robot positions, and the heat map."""
 
 import json
 import math
@@ -32,31 +32,31 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
 
     @app.get('/me', tags=['sights'], response_model=ToldCaller, openapi_extra=needs('viewer'))
     async def get_me(request: Request) -> Response:
-        """Tell who calls, and in which role."""
+        """Get the caller's identity and role."""
         caller = request.state.caller
         return answer(ToldCaller(name=caller.subject, role=caller.role, demo=is_demo))
 
     @app.get('/site', tags=['sights'], openapi_extra=needs('viewer'))
     async def get_site(request: Request) -> Response:
         """
-        Tell the site as a map draws it: nodes, streets, places, racks, areas and free zones.
+        Get the site for drawing a map: nodes, lanes, places, racks, areas and free zones.
 
-        Nodes are named by their number everywhere else on a map. The answer stays the same while
-        the gateway runs: ask with If-None-Match.
+        Other map data refers to nodes by their index. The response does not change while the
+        gateway runs: use If-None-Match.
         """
         return plan.answer(request)
 
     @app.get('/frames', tags=['sights'], openapi_extra=needs('viewer'))
     async def get_frames(
             since: Annotated[Optional[float], Query(
-                ge=0.0, description="fleet's time [s]; left out: now")] = None,
+                ge=0.0, description='fleet time [s]; default: now')] = None,
             until: Annotated[Optional[float], Query(
                 ge=0.0, description='at most a minute later')] = None) -> Response:
         """
-        Tell where all robots are, or how they moved, as the topic `frames` of /ws does.
+        Get current or recent robot positions, in the format of the `frames` topic of /ws.
 
-        The first frame is a full one, the others say what has changed. `oldest` is the time of the
-        oldest frame that is kept, null if none is.
+        The first frame is complete; the others contain changes. `oldest` is the time of the oldest
+        stored frame, or null if there is none.
         """
         await film.catch_up()
         frames = [film.frames.full()] if since is None else film.frames.since(
@@ -69,27 +69,27 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
     @app.get('/moment', tags=['sights'], response_model=ToldMoment,
              openapi_extra=needs('viewer', **{'x-may-be-gone': True}))
     async def get_moment(time: Annotated[float, Query(
-            ge=0.0, description="fleet's time [s]", examples=[1777900811.0])]) -> Response:
+            ge=0.0, description='fleet time [s]', examples=[1777900811.0])]) -> Response:
         """
-        Tell where robots were at any moment that the event log keeps, a day by default.
+        Get robot positions at any time covered by the event log, one day by default.
 
-        The log knows what robots were told and what they answered, not how they drove: each stands
-        where it was when it answered last, and `goal` is where it was told to go. For the last
-        minutes /frames knows more.
+        The log records commands and replies, not trajectories: each robot is shown at the position
+        of its last reply, and `goal` is its commanded destination. For the last few minutes,
+        /frames has more detail.
         """
         then = await recall(port, site, time)
         if not then.entry:
-            raise Problem('not-found', 'the event log keeps nothing of that moment; its oldest '
-                          f'line is of {moment(then.time_s) or "no known time"}')
+            raise Problem('not-found', 'the event log does not cover that time; its oldest entry '
+                          f'is from {moment(then.time_s) or "an unknown time"}')
         return answer(ToldMoment(index=then.entry, time=moment(then.time_s), frame=then.frame))
 
     @app.get('/heat', tags=['sights'], response_model=ToldHeat, openapi_extra=needs('viewer'))
     async def get_heat(
             minutes: Annotated[float, Query(ge=5.0, le=1440.0)] = 60.0) -> Response:
         """
-        Tell at which nodes robots had to wait on their way, and for how long in all.
+        Get the congestion heat map: the total time that robots waited at each node.
 
-        This gateway counts it while it records: `covers_s` says how much of the time that is.
+        The gateway counts only while it records: `covers_s` is the time covered.
         """
         film.watch()
         return answer(ToldHeat(covers_s=round(heat.covers_s(60.0 * minutes)), nodes=[

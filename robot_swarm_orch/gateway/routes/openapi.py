@@ -16,17 +16,17 @@ from robot_swarm_orch.gateway.schemas.told import Problem
 
 TITLE = 'robot_swarm_orch gateway'
 _ABOUT = """\
-Orders, robots and acts of one site's fleet. Errors are problem documents (RFC 9457). A request
-that got no answer, 503, or 429 may be repeated; an order is carried out once however often it is
-handed in under one Idempotency-Key, for as long as the fleet remembers the key: four weeks after
-the order has ended, unless order_memory_s says otherwise. Send created_at with what may be older,
-as when you replay an outbox: then it is refused (too-old) if it may have been carried out before.
-A 409 key-reused stays one.
+The HTTP API for the orders, robots and operator commands of one site's fleet. Errors are problem
+documents (RFC 9457). You may retry a request after a timeout, 503 or 429. An order runs once,
+however often it is submitted with the same Idempotency-Key, as long as the fleet remembers the
+key: by default four weeks after the order has ended (order_memory_s). Send created_at with orders
+that may be older, for example when you replay an outbox: such an order is rejected (too-old) if it
+may already have been executed. Retrying does not resolve a 409 key-reused.
 
-All paths are there with /v1 before them. Within v1 answers get further members and enumerations
-further values, so pass over what you do not know; nothing is taken away."""
+All paths are also served under /v1. Within v1, responses may gain fields and enumerations may gain
+values, so ignore those that you do not know; nothing is removed."""
 _SERVERS = [{'url': VERSION, 'description': 'Version 1'},
-            {'url': '/', 'description': 'The same, for clients that name no version'}]
+            {'url': '/', 'description': 'Unversioned alias'}]
 _ALWAYS = (400, 403, 414, 422, 429, 431, 503)
 _STYLE = """\
 body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}
@@ -122,16 +122,16 @@ def render(document: dict) -> str:
     lines = ['<!doctype html><html lang="en"><meta charset="utf-8">',
              f'<title>{TITLE}</title><style>{_STYLE}</style><h1>{TITLE}</h1>',
              f'<p>{escape(document["info"]["description"])}</p>',
-             '<p>For programs: <a href="/openapi.json">/openapi.json</a></p>']
+             '<p>OpenAPI document: <a href="/openapi.json">/openapi.json</a></p>']
     for path, methods in document['paths'].items():
         for method, operation in methods.items():
             lines += _operation(path, method, operation, schemas)
-    lines.append('<h2>WebSocket /ws</h2><p>Orders, robots and fleet (and, if asked for, frames '
-                 'of all robots) as JSON messages: '
+    lines.append('<h2>WebSocket /ws</h2><p>Streams orders, robots, fleet status and, on request, '
+                 'frames of all robots as JSON messages: '
                  '<code>?topics=orders,robots,fleet&amp;after=&lt;event id&gt;</code>. A browser '
-                 'brings its token as the subprotocol <code>bearer.&lt;token&gt;</code>, beside '
-                 '<code>swarm.v1</code>. Closed with 4008: too slow, the reason says where to go '
-                 'on; 4001: the token has expired.</p>')
+                 'sends its token as the subprotocol <code>bearer.&lt;token&gt;</code>, together '
+                 'with <code>swarm.v1</code>. Close codes: 4008, the client is too slow (the '
+                 'reason gives the position to resume from); 4001, the token has expired.</p>')
     lines.append('<h2>Problems</h2><table><tr><th>type<th>status<th>title')
     lines += [f'<tr id="{kind}"><td><code>/docs#{kind}</code><td>{status}<td>{escape(title)}'
               for kind, (status, title) in KINDS.items()]
@@ -150,7 +150,7 @@ def _operation(path, method, operation, schemas):
     body = operation.get('requestBody', {}).get('content', {}).get('application/json')
     for example in _examples(body, schemas):
         yield f'<pre>{escape(json.dumps(example))}</pre>'
-    yield f'<p>Answers: {", ".join(sorted(operation["responses"]))}</p>'
+    yield f'<p>Responses: {", ".join(sorted(operation["responses"]))}</p>'
 
 
 def _examples(body, schemas):

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes of groups of orders, such as waves: look at all, change all, cancel all."""
+"""Routes that get, change and cancel groups of orders, such as waves."""
 
 from typing import Annotated, Any
 
@@ -23,13 +23,13 @@ def add_group_routes(app: FastAPI, gate: Gate) -> None:
     @app.get('/groups/{group}', tags=['orders'], response_model=ToldGroup,
              openapi_extra=needs('viewer'))
     async def get_group(group: GroupName) -> Response:
-        """Look how many orders of a group are in which state."""
+        """Count the orders of a group by state."""
         return answer(tell_group(await _known(gate, group)))
 
     @app.patch('/groups/{group}', tags=['orders'], response_model=ToldAct,
                openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def change_group(request: Request, group: GroupName, given: GivenChange) -> ToldAct:
-        """Change priority or deadline of all orders of a group that have not ended."""
+        """Change the priority or deadline of all open orders of a group."""
         priority, deadline_s = what_changes(gate.port, given)
         return await _act(gate, request, GroupAmendment(
             group, priority, deadline_s, request.state.caller.subject))
@@ -37,7 +37,7 @@ def add_group_routes(app: FastAPI, gate: Gate) -> None:
     @app.delete('/groups/{group}', tags=['orders'], response_model=ToldAct,
                 openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def cancel_group(request: Request, group: GroupName) -> ToldAct:
-        """End all orders of a group; loads that were picked are set down again."""
+        """Cancel all orders of a group; loads already picked up are set down."""
         return await _act(gate, request, GroupCancellation(group, request.state.caller.subject))
 
 

@@ -27,7 +27,7 @@ OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order
                               examples=['wms-4711'])]
 KeyHeader = Annotated[Optional[str], Header(
     pattern=f'{ORDER_ID[:-1]}$|^"{ORDER_ID[1:-1]}"$', examples=['wms-4711'],
-    description='id of the order; the same again is the same order')]
+    description='id of the order; a retry with the same id creates no second order')]
 _LOG_PAGE, _LOG_PAGES_MAX = 500, 10  # of the lines about one order
 
 
@@ -42,23 +42,24 @@ def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
 
 def _add_hand_in(app, gate):
     @app.post('/orders', tags=['orders'], status_code=201, response_model=ToldStatus,
-              responses={200: {'model': ToldStatus, 'description': 'It was accepted before'},
-                         201: {'description': 'Accepted: on disk on a majority', 'headers': {
-                             'Location': {'schema': {'type': 'string'}}}},
+              summary='Submit orders',
+              responses={200: {'model': ToldStatus, 'description': 'Already accepted'},
+                         201: {'description': 'Accepted: stored on a quorum of coordinators',
+                               'headers': {'Location': {'schema': {'type': 'string'}}}},
                          207: {'model': ToldAnswers,
-                               'description': 'Many orders: the answer to each'}},
+                               'description': 'Batch: one result per order'}},
               openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def hand_in_order(request: Request, given: Annotated[OneOrMany, Body()],
                             idempotency_key: KeyHeader = None):
         """
-        Hand an order in, or many. Call again with the same Idempotency-Key until it is answered.
+        Submit one order or a batch. Retry with the same Idempotency-Key until you get a response.
 
-        Of many each has its order_id instead, and an answer of its own.
+        In a batch, each order has its own order_id instead, and gets its own result.
         """
         if isinstance(given, GivenOrders):
             if idempotency_key:
-                raise Problem('malformed', 'leave the header Idempotency-Key out: each of many '
-                              'orders has its order_id')
+                raise Problem('malformed', 'omit the Idempotency-Key header: each order of a '
+                              'batch has its own order_id')
             return answer(await hand_in_many(gate, request, given), 207)
         order = given.value(_order_id(given, idempotency_key), request.state.request_id,
                             request.state.caller.subject)
@@ -75,30 +76,31 @@ def _add_list(app, port, names):
              openapi_extra=needs('viewer', **{'x-many': ['state']}))
     async def list_orders(
             state: Annotated[List[Literal[STATES]], Query(
-                max_length=len(STATES), description='only in one of these states')] = [],  # noqa: B006,E501
+                max_length=len(STATES), description='only orders in these '
+                'states')] = [],  # noqa: B006,E501
             robot: Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])] = None,
             client: Annotated[Optional[str], Query(pattern=NAME, examples=['wms'])] = None,
             load: Annotated[Optional[str], Query(
-                pattern=NAME, description='only those that move this load',
+                pattern=NAME, description='only orders that move this load',
                 examples=['pallet 4711'])] = None,
             place: Annotated[Optional[str], Query(
-                pattern=NAME, description='only those that name this place',
+                pattern=NAME, description='only orders that refer to this place',
                 examples=['station_03'])] = None,
             group: Annotated[Optional[str], Query(pattern=NAME, examples=['wave 7'])] = None,
             since: Annotated[Moment, Query(
-                description='only those that had not ended then')] = None,
+                description='only orders that had not ended by this time')] = None,
             until: Annotated[Moment, Query(
-                description='only those that were accepted by then')] = None,
+                description='only orders accepted by this time')] = None,
             order: Annotated[Literal['id', 'newest'], Query(
-                description='by id, or the last that was accepted first')] = 'id',
+                description='by id, or most recently accepted first')] = 'id',
             fields: Annotated[Optional[str], Query(
                 pattern=r'^[a-z_]+(,[a-z_]+)*$', examples=['state,robot'],
-                description='tell only these members of each order, and `order_id`')] = None,
+                description='return only these fields of each order, plus `order_id`')] = None,
             after: Annotated[Optional[str], Query(
-                pattern=ANY_ORDER_ID, description='`next` of the page before',
+                pattern=ANY_ORDER_ID, description='`next` of the previous page',
                 examples=['wms-4711'])] = None,
             limit: Annotated[int, Query(ge=1, le=500)] = 100):
-        """List orders, live ones and those that ended lately."""
+        """List open and recently ended orders."""
         wanted = _fields(fields)
         if place:
             names.check_place(place, 'query/place')
@@ -117,7 +119,7 @@ def _fields(text):
         return None
     fields = {'order_id', *text.split(',')}
     for name in sorted(fields.difference(ORDER_FIELDS)):
-        raise Problem('invalid', f'query/fields: orders have no member {name!r}'
+        raise Problem('invalid', f'query/fields: orders have no field {name!r}'
                       + did_you_mean(name, ORDER_FIELDS))
     return {'orders': {'__all__': fields}, 'next': True, 'live': True}
 
@@ -126,7 +128,7 @@ def _add_look(app, port):
     @app.get('/orders/{order_id}', tags=['orders'], response_model=ToldOrderPage,
              openapi_extra=needs('viewer'))
     async def get_order(order_id: OrderId):
-        """Look at one order, with all that happened to it."""
+        """Get one order and its history."""
         page = await with_order_terms(port, await _known(port, order_id))
         return answer(tell_page(page, await _lines_of(port, order_id, page.history),
                                 port.time_s()))
@@ -148,7 +150,7 @@ def _add_change(app, gate):
     @app.patch('/orders/{order_id}', tags=['orders'], response_model=ToldAct,
                openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def change_order(request: Request, order_id: OrderId, given: GivenChange):
-        """Change priority or deadline of an order that has not ended."""
+        """Change the priority or deadline of an open order."""
         priority, deadline_s = what_changes(gate.port, given)
         return await _act(gate, request, Amendment(
             order_id, priority, deadline_s, request.state.caller.subject))
@@ -159,9 +161,9 @@ def _add_cancel(app, gate):
                 openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def cancel_order(request: Request, order_id: OrderId):
         """
-        End an order; a load that was picked is set down again.
+        Cancel an order; a load already picked up is set down.
 
-        One that is cancelled already is answered alike, with its state.
+        Cancelling it again also succeeds, and returns its state.
         """
         told = await _act(gate, request, Cancellation(order_id, request.state.caller.subject))
         told.order = tell_status((await _known(gate.port, order_id)).status)
@@ -187,8 +189,8 @@ def _order_id(given, header):
         raise Problem('malformed', 'Idempotency-Key and order_id differ: send one of them')
     order_id = key or given.order_id
     if not order_id:
-        raise Problem('no-idempotency-key', 'send the header Idempotency-Key, or order_id in the '
-                      'body: without it a repetition would be a second order')
+        raise Problem('no-idempotency-key', 'send the Idempotency-Key header, or order_id in the '
+                      'body: without one, a retry would create a second order')
     return order_id
 
 

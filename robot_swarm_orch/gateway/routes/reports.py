@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The route of reports: what the fleet did, over any hours of the last year."""
+"""The route for reports on fleet activity over the last year."""
 
 from datetime import datetime, timezone, tzinfo
 import re
@@ -28,12 +28,12 @@ def _escaped(value: Any) -> Any:
 
 QueryMoment = Annotated[Moment, BeforeValidator(_escaped)]
 ToldFigures: Any = create_model(
-    'ToldFigures', __doc__='What the fleet did; null: of no meaning there.', **{
+    'ToldFigures', __doc__='Fleet metrics; null where a metric does not apply.', **{
         name: (Optional[float], Field(None, description=words)) for name, words in WORDS.items()})
 
 
 class ToldRow(BaseModel):
-    """One span of time, of the fleet or of what `name` names."""
+    """One time span, for the whole fleet or for `name`."""
 
     since: str
     until: str
@@ -42,12 +42,12 @@ class ToldRow(BaseModel):
 
 
 class ToldReport(BaseModel):
-    """A report; times are of its zone."""
+    """A report; times are in its time zone."""
 
     zone: str
-    since: str = Field(description='whole hours count: it begins with the one of `since`')
+    since: str = Field(description='start of the hour that contains `since`')
     until: str
-    newest: str = Field(description='events up to then are counted')
+    newest: str = Field(description='events up to this time are included')
     rows: List[ToldRow]
 
 
@@ -57,19 +57,19 @@ def add_report_routes(app: FastAPI, port: FleetPort) -> None:
              openapi_extra=needs('viewer', **{'x-many': ['by']}))
     async def get_report(
             since: Annotated[QueryMoment, Query(
-                description='left out: since midnight', examples=['2026-05-04T00:00:00Z'])] = None,
+                description='default: midnight', examples=['2026-05-04T00:00:00Z'])] = None,
             until: Annotated[QueryMoment, Query(
-                description='left out: up to now', examples=['2026-05-05T00:00:00Z'])] = None,
+                description='default: now', examples=['2026-05-05T00:00:00Z'])] = None,
             by: Annotated[List[Literal['station', 'robot', 'kind', 'hour', 'day']], Query(
-                max_length=2, description='a row for each of these; one of station, robot and '
-                'kind, and one of hour and day, may be named together')] = [],  # noqa: B006
+                max_length=2, description='group rows by these; one of station, robot and kind '
+                'can be combined with one of hour and day')] = [],  # noqa: B006
             zone: Annotated[str, Query(
-                pattern=_ZONE, description='whose days and times these are',
+                pattern=_ZONE, description='time zone of the days and times',
                 examples=['Europe/Berlin'])] = 'UTC') -> Response:
         """
-        Tell what the fleet did: orders, waiting, lateness, and how robots spent their time.
+        Get a report on orders, waiting times, lateness and robot utilization.
 
-        Hours of the last 400 days are kept. What each figure means stands at its name.
+        Hourly data is kept for 400 days. The response schema describes each metric.
         """
         place = _zone(zone)
         period, group = _one_of(PERIODS, by), _one_of(GROUPS, by)
@@ -77,11 +77,11 @@ def add_report_routes(app: FastAPI, port: FleetPort) -> None:
         until_s = now_s if until is None else min(until, now_s)
         since_s = _midnight_s(until_s, place) if since is None else since
         if since_s >= until_s:
-            raise Problem('invalid', 'since must lie before until, and before now')
+            raise Problem('invalid', 'since must be before until, and in the past')
         spans = bounds(since_s, until_s, period, place)
         if len(spans) > SPANS_MAX:
-            raise Problem('invalid', f'a report has at most {SPANS_MAX} rows of time: ask for '
-                          'days, or for a shorter time')
+            raise Problem('invalid', f'a report is limited to {SPANS_MAX} time rows: group by '
+                          'day, or choose a shorter range')
         report = await port.ask(GetReport(tuple(spans), group))
         if report.reason:
             raise Problem('invalid', report.reason)
@@ -107,7 +107,7 @@ def _zone(name: str) -> tzinfo:
     try:
         return ZoneInfo(name)
     except (OSError, ValueError, KeyError):
-        text = f'{name!r} is no time zone known here: write one such as Europe/Berlin, or UTC'
+        text = f'unknown time zone {name!r}: use a name such as Europe/Berlin, or UTC'
         raise Problem('invalid', text, errors=[{'where': 'query/zone', 'detail': text}]) from None
 
 
@@ -115,7 +115,7 @@ def _one_of(known: Sequence[str], words: Sequence[str]) -> str:
     """Return the one word that is among the known ones, '' if none is; raise Problem for two."""
     found = [word for word in dict.fromkeys(words) if word in known]
     if len(found) > 1:
-        raise Problem('invalid', f'by: name one of {" and ".join(found)}')
+        raise Problem('invalid', f'by: choose only one of {" and ".join(found)}')
     return found[0] if found else ''
 
 

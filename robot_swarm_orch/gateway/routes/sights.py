@@ -25,16 +25,17 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """Return the fleet at a glance; raise Problem without a leader."""
         view = names.view()
         if view is None:
-            raise Problem('no-consensus', 'no leader was heard lately', 1.0, leader=port.leader())
+            raise Problem('no-consensus', 'no leader: no recent fleet status was '
+                          'received', 1.0, leader=port.leader())
         return view
 
     @app.get('/robots', tags=['sights'], response_model=ToldRobots,
              openapi_extra=needs('viewer'))
     async def list_robots():
         """
-        Tell all robots that are enrolled, with what they report themselves.
+        List all enrolled robots with their reported state.
 
-        Without a leader they are those that the last one named; `is_stale` says so.
+        Without a leader, the list comes from the last leader and `is_stale` is true.
         """
         reports = await port.reports()
         view = names.last_view() or seen()
@@ -46,7 +47,7 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     @app.get('/robots/{robot}', tags=['sights'], response_model=ToldRobot,
              openapi_extra=needs('viewer'))
     async def get_robot(robot: Annotated[str, Path(pattern=ROBOT_ID, examples=['r001'])]):
-        """Tell one robot."""
+        """Get one robot."""
         view = names.check_robot(robot)
         return answer(tell_robot(
             robot, view, *(await port.reports()).get(robot, (None, 0.0)), names.site))
@@ -54,33 +55,33 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     @app.get('/robots/{robot}/why', tags=['sights'], response_model=ToldWhy,
              openapi_extra=needs('viewer'))
     async def explain_robot(robot: Annotated[str, Path(pattern=ROBOT_ID, examples=['r001'])]):
-        """Tell why a robot stands, or what it does: a sentence, and the chain of its causes."""
+        """Explain why a robot is stopped, or what it is doing, with the chain of causes."""
         return answer(ToldWhy(**await port.explain(robot=robot)))
 
     @app.get('/orders/{order_id}/why', tags=['sights'], response_model=ToldWhy,
              openapi_extra=needs('viewer'))
     async def explain_order(order_id: Annotated[str, Path(
             pattern=ANY_ORDER_ID, examples=['wms-4711'])]):
-        """Tell what keeps an order, as for a robot."""
+        """Explain why an order is waiting, with the chain of causes."""
         return answer(ToldWhy(**await port.explain(order_id=order_id)))
 
     @app.get('/fleet', tags=['sights'], response_model=ToldFleet, openapi_extra=needs('viewer'))
     async def get_fleet():
-        """Tell the fleet at a glance."""
+        """Get the fleet status."""
         return answer(tell_fleet(seen(), names.site))
 
     @app.get('/audit', tags=['sights'], response_model=ToldLog, openapi_extra=needs('viewer'))
     async def read_audit(
             after: Annotated[int, Query(
-                ge=0, le=_INDEX_MAX, description='`next` of the page before')] = 0,
+                ge=0, le=_INDEX_MAX, description='`next` of the previous page')] = 0,
             limit: Annotated[int, Query(ge=1, le=500)] = 100,
             order_id: Annotated[Optional[str], Query(
                 pattern=ANY_ORDER_ID, examples=['wms-4711'])] = None,
             robot: Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])] = None):
         """
-        Tell what the fleet's log holds, oldest first: who did what to what, and when.
+        Read the audit log, oldest first: who did what, and when.
 
-        To begin near the newest, take `after` from `commit_index` of /fleet less some entries.
+        To start near the end, set `after` a little below `commit_index` of /fleet.
         """
         return answer(tell_log(await port.ask(GetLog(after, limit, order_id or '', robot or ''))))
 
@@ -92,12 +93,12 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     @app.get('/health/live', tags=['health'], response_model=ToldHealth,
              openapi_extra=needs(ANYBODY))
     async def is_live():
-        """Answer while this process works at all."""
+        """Liveness probe: returns 200 while the process runs."""
         return answer(health(names.view() is not None))
 
     @app.get('/health/ready', tags=['health'], response_model=ToldHealth,
              openapi_extra=needs(ANYBODY))
     async def is_ready():
-        """Answer 200 while a leader is heard, so that orders can be taken; else 503."""
+        """Readiness probe: returns 200 while there is a leader to accept orders, else 503."""
         seen()
         return answer(health(True))

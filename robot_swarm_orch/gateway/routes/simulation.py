@@ -69,7 +69,7 @@ def add_simulation_routes(app: FastAPI, gate: Gate) -> None:
     async def control_simulation(given: GivenSimulationCommand) -> Response:
         """Pause or resume the simulation, or set its speed; the simulator confirms it."""
         if (given.command == 'speed') != (given.speed is not None):
-            detail = 'the command `speed` needs it, and no other command takes it'
+            detail = 'required for the command `speed`, and not allowed for other commands'
             raise Problem('invalid', f'body/speed: {detail}',
                           errors=[{'where': 'body/speed', 'detail': detail}])
         current()
@@ -77,5 +77,5 @@ def add_simulation_routes(app: FastAPI, gate: Gate) -> None:
         state = await port.control_simulation(Command[given.command.upper()], speed)
         if state is None:
             raise Problem('no-simulator', 'the simulator has not confirmed the command: check '
-                          'that it runs. Repeating the command does no harm', 1.0)
+                          'that it is running. It is safe to retry', 1.0)
         return answer(tell_simulation(state, port.time_s()))

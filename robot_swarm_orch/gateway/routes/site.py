@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes of a site that changes while its fleet drives: which it is, and what comes next."""
+"""Routes that read and change the site of a running fleet."""
 
 from typing import Callable, List, Optional
 
@@ -22,36 +22,37 @@ from starlette.concurrency import run_in_threadpool
 
 
 class ToldVersion(BaseModel):
-    """A line of a site's history."""
+    """One entry of the site's version history."""
 
     version: int
-    time: Optional[str] = Field(description='when the change was asked for')
+    time: Optional[str] = Field(description='when the change was requested')
     operator: str
     note: str
 
 
 class ToldVersions(BaseModel):
-    """Which version of the site is in force, and how a change does."""
+    """The active site version and the progress of a change."""
 
     version: int
     is_changing: bool
-    in_the_way: List[str] = Field(description='what the change waits for, for people')
+    in_the_way: List[str] = Field(description='what the change is waiting for, human-readable')
     history: List[ToldVersion]
 
 
 class ToldFile(BaseModel):
-    """The site file that the fleet has."""
+    """The fleet's current site file."""
 
     version: int
-    site: str = Field(description='as it was handed in')
+    site: str = Field(description='the file as it was submitted')
 
 
 class ToldPlan(BaseModel):
     """What a site file would change."""
 
-    version: int = Field(description='that it would be')
-    changes: List[str] = Field(description='a line each, for people; none: robots drive as before')
-    places: List[str] = Field(description='those that go, or come to lie elsewhere')
+    version: int = Field(description='the version that it would get')
+    changes: List[str] = Field(description='one human-readable line per change; empty: no change '
+                               'affects the robots')
+    places: List[str] = Field(description='those that are removed or moved')
 
 
 def add_site_routes(app: FastAPI, gate: Gate, site: Site,
@@ -71,7 +72,7 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
     @app.get('/site/versions', tags=['sights'], response_model=ToldVersions,
              openapi_extra=needs('viewer'))
     async def get_site_versions() -> Response:
-        """Tell which version of the site is in force, what a change waits for, and the history."""
+        """Get the active site version, what a change is waiting for, and the history."""
         told = word()
         return answer(ToldVersions(
             version=told.number, is_changing=told.is_changing, in_the_way=list(told.in_the_way),
@@ -81,7 +82,7 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
     @app.get('/site/file', tags=['sights'], response_model=ToldFile,
              openapi_extra=needs('viewer'))
     async def get_site_file() -> Response:
-        """Give out the site file that the fleet has."""
+        """Get the fleet's current site file."""
         told = word()
         return answer(ToldFile(version=told.number,
                                site=await run_in_threadpool(unpacked, told.now.text)))
@@ -89,7 +90,7 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
     @app.post('/site/plan', tags=['acts'], response_model=ToldPlan,
               openapi_extra=needs('operator'))
     async def plan_site(given: GivenSite) -> Response:
-        """Tell what a changed site file would change; nothing happens yet."""
+        """Preview what a site file would change, without applying it."""
         told = word()
         try:
             plan = await workers.ask(**plan_question(told.now, given.site))
@@ -101,9 +102,9 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
               openapi_extra=needs('admin', **{'x-conflicts': True}))
     async def apply_site(request: Request, given: GivenSite) -> Response:
         """
-        Let the fleet go over to a changed site while it drives.
+        Apply a changed site to the running fleet.
 
-        It is done once the change is in the log; `GET /site/versions` tells how it goes on.
+        Returns once the change is committed; `GET /site/versions` shows its progress.
         """
         caller = request.state.caller
         try:  # this gateway will have to load the site too
@@ -115,5 +116,6 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
                 SiteChange(given.site, given.note, caller.subject))
         if not done:
             gate.note(caller, what_of(request), f'refused: {reason}')
-            raise of_reason(reason or 'the leader refuses', 'conflict')
-        return answer(ToldAct(done=True, text=reason or 'the fleet goes over to it'))
+            raise of_reason(reason or 'rejected by the leader', 'conflict')
+        return answer(ToldAct(done=True, text=reason or 'the fleet is switching to the new '
+                              'version'))

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The routes on which the editor lives (docs/how_to/sites.md): site files that are being drawn.
+Routes of the site editor (docs/how_to/sites.md): read, check, write and simulate drafts.
 
 They keep nothing: a page sends its whole drawing. They belong to that page and may change with it,
 so the description of the interface leaves them out.
@@ -24,7 +24,7 @@ _VIEWER, _OPERATOR = needs('viewer'), needs('operator')
 
 
 class SiteFile(NamedTuple):
-    """What the editor begins with; before a fleet, the site that it has."""
+    """The file that the editor opens first; on a gateway, the fleet's site."""
 
     name: str = 'site.yaml'
     text: str = ''
@@ -38,20 +38,20 @@ class GivenText(Given):
 
 
 class GivenDraft(Given):
-    """A drawing, in the form of a site file."""
+    """A draft, in the structure of a site file."""
 
     site: Dict[str, Any]
 
 
 class GivenFile(GivenDraft):
-    """A drawing and the text it goes into; `renamed`: names now -> names in the text."""
+    """A draft and the text to merge it into; `renamed` maps new names to those in the text."""
 
     text: str = ''
     renamed: Dict[str, str] = {}
 
 
 class GivenTrial(GivenDraft):
-    """A drawing on which so many robots shall drive."""
+    """A draft and the number of robots to simulate on it."""
 
     robots: Annotated[int, Field(ge=1, le=ROBOTS_MAX)]
 
@@ -61,28 +61,28 @@ def add_draft_routes(app: FastAPI, studio: SiteWorkers,
     """Add the routes to an application; begin() returns the file that the editor opens."""
     @app.get(PATH, include_in_schema=False, openapi_extra=_VIEWER)
     async def begin_draft() -> Response:
-        """Tell the site file to begin with."""
+        """Get the site file that the editor opens first."""
         studio.prepare()
         return JSONResponse(begin()._asdict())
 
     @app.post(f'{PATH}/read', include_in_schema=False, openapi_extra=_VIEWER)
     async def read_draft(given: GivenText) -> Response:
-        """Return the drawing in a site file's text; a parametric warehouse is written out."""
+        """Parse a site file into a draft; a parametric warehouse is expanded."""
         return await _relay(studio, do='read', text=given.text)
 
     @app.post(f'{PATH}/check', include_in_schema=False, openapi_extra=_VIEWER)
     async def check_draft(given: GivenDraft) -> Response:
-        """Say what is wrong with a drawing, with the nodes named, or what is on it."""
+        """Validate a draft: return its errors with the affected nodes, or a summary."""
         return await _relay(studio, do='check', site=given.site)
 
     @app.post(f'{PATH}/write', include_in_schema=False, openapi_extra=_VIEWER)
     async def write_draft(given: GivenFile) -> Response:
-        """Return a site file's text with a drawing in it; comments stay."""
+        """Merge a draft into the text of a site file, preserving comments."""
         return await _relay(studio, do='write', **dict(given))
 
     @app.post(f'{PATH}/try', include_in_schema=False, openapi_extra=_OPERATOR)
     async def try_draft(given: GivenTrial) -> Response:
-        """Let robots drive on a drawing, and tell line by line how they get on."""
+        """Simulate robots on a draft and stream the progress line by line."""
         return StreamingResponse(
             _lines(studio.attempt(do='try', site=given.site, robots=given.robots)),
             media_type='application/x-ndjson', headers={'X-Accel-Buffering': 'no'})

@@ -49,36 +49,37 @@ def read_stop(body: bytes) -> Asked:
     try:
         value = parse(body)
     except BadJson as error:
-        return Asked(trouble=f'the body is not acceptable JSON ({error})')
+        return Asked(trouble=f'the body is not valid JSON ({error})')
     if not isinstance(value, dict):
-        return Asked(trouble='the body is no JSON object')
+        return Asked(trouble='the body is not a JSON object')
     robot, reason = value.get('robot') or '', value.get('reason') or ''
     reason = _CONTROL.sub(' ', reason)[:_REASON_MAX] if isinstance(reason, str) else ''
     if not isinstance(robot, str) or robot and not re.fullmatch(ROBOT_ID, robot):
-        return Asked('', reason, f'robot {robot!r:.80} is no robot id')
+        return Asked('', reason, f'robot {robot!r:.80} is not a valid robot id')
     unknown = ', '.join(repr(name)[:40] for name in value if name not in ('robot', 'reason'))
-    return Asked(robot, reason, f'not read was {unknown[:200]}' if unknown else '')
+    return Asked(robot, reason, f'ignored fields: {unknown[:200]}' if unknown else '')
 
 
 def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     about = {'response_model': ToldStop, 'tags': ['acts'], 'responses': {503: {
-        'model': ToldNotObeyed, 'description': 'Not all robots obey, or none is heard'}}}
+        'model': ToldNotObeyed, 'description': 'Not all robots confirmed, or none responded'}}}
 
     @app.get(STOP_PATH, response_model=ToldActiveStops, tags=['acts'],
              openapi_extra=needs(_VIEWER))
     async def list_emergency_stops():
-        """List the stops in force, as robots and coordinators publish them; it needs no leader."""
+        """List the active stops, as published by robots and coordinators. Needs no leader."""
         return answer(ToldActiveStops(stops=_told(gate.port.last_stops())))
 
     @app.post(STOP_PATH, **about, openapi_extra=needs(
         _OPERATOR, **{'x-unlimited': True}, **_BODY))
     async def emergency_stop(request: Request):
         """
-        Stop a robot, or all, at once; it needs no leader.
+        Stop one robot or all robots immediately. Needs no leader.
 
-        A body that cannot be read stops all. Answered with 200 once all obey; else with 503 and
-        those that are `missing`. It is said all the same, and each robot that heard it stands.
+        An unreadable body stops all robots. Returns 200 once all have confirmed, else 503 with
+        those that are `missing`. The stop is sent either way, and every robot that receives it
+        stops.
         """
         unread = getattr(request.state, 'unread_body', None)
         asked = Asked(trouble=unread.detail) if unread else read_stop(await request.body())
@@ -89,9 +90,9 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     async def release_emergency_stop(request: Request,
                                      given: Annotated[Optional[GivenStop], Body()] = None):
         """
-        End stops of a robot, or of the fleet, after a person has checked that nobody is in danger.
+        Release stops of a robot or of the fleet, after checking that nobody is in danger.
 
-        Stops of the other scope, and those that are not named, remain: the answer lists them.
+        Stops of the other scope, and those not listed, stay active: the response lists them.
         """
         given = given or GivenStop()
         robot, ends = given.robot or '', None if given.stops is None else tuple(given.stops)
@@ -99,7 +100,7 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
             if is_fleet_id(name) == bool(robot):
                 raise Problem('invalid', f'{name} is a stop of ' + (
                     'the fleet: release it without `robot`' if robot
-                    else 'one robot: name that in `robot`'))
+                    else 'one robot: specify it in `robot`'))
         gate.use_once(request.state.caller)
         return answer(await _say(gate, names, request.state.caller, Asked(robot, given.reason),
                                  False, ends))
@@ -116,36 +117,38 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
     before = affecting(gate.port.last_stops(), [asked.robot])
     obeys = await gate.port.stop(EmergencyStop(
         caller.subject, int(gate.wall_clock() * 1e9), is_active,
-        asked.reason or 'over the gateway', ends), asked.robot)
+        asked.reason or 'via the gateway', ends), asked.robot)
     obey = sorted(robot for robot, does in obeys.items() if does)
     missing = sorted(set(obeys) - set(obey))
     whom = asked.robot or 'all robots'
     what = f'{"" if is_active else "release of the "}emergency stop of {whom}'
-    result = f'{len(obey)} of {len(obeys)} robots obey'
+    result = f'{len(obey)} of {len(obeys)} robots confirmed'
     gate.keep_note(caller, f'{what}: {asked.reason}' if asked.reason else what,
                    f'{result}, {moment(gate.wall_clock())}'
-                   + (f'; not {_listed(missing)}' if missing else ''))
+                   + (f'; not confirmed: {_listed(missing)}' if missing else ''))
     about = f'{what}: {result}' + (f'. {asked.trouble}' if asked.trouble else '')
     if (missing or not obeys) and is_paused(gate.port.simulation()):
         raise Problem('not-heard', f'{about}. It was sent, but robots cannot confirm it now. '
                       f'{PAUSED}', 1.0, obey=obey, missing=missing)
     if not any(does is not None for does in obeys.values()):
-        raise Problem('not-heard', f'{about}. It was sent for a while, but '
-                      + (f'{asked.robot} is not heard: ' if asked.robot else 'no robot is heard: ')
-                      + ('stop them by their own buttons' if is_active else 'release again when '
-                         'that has changed'), 1.0, obey=obey, missing=missing)
+        raise Problem('not-heard', f'{about}. It was sent repeatedly, but '
+                      + (f'{asked.robot} did not respond: ' if asked.robot
+                         else 'no robot responded: ')
+                      + ('use the stop buttons on the '
+                         'robots' if is_active else 'release again when '
+                         'the robots are online'), 1.0, obey=obey, missing=missing)
     if missing:
         silent = [robot for robot in missing if obeys[robot] is None]
         heard = [robot for robot in missing if robot not in silent]
         raise Problem('not-obeyed', f'{about}. ' + '; '.join(
             f'{_listed(some)} {verb}' for some, verb in (
-                (silent, 'not heard'), (heard, 'heard, but not obeying')) if some)
-            + ': go and look, and ask again', 1.0, obey=obey, missing=missing)
+                (silent, 'did not respond'), (heard, 'responded but did not confirm')) if some)
+            + ': check on site, then retry', 1.0, obey=obey, missing=missing)
     held = affecting(gate.port.last_stops(), [asked.robot])
     if held and not is_active:
         if {one.stop_id for one in before} <= {one.stop_id for one in held}:
             about += '. Nothing was released'
-        about += f'. Still in force: {_listed(summary(held))}'
+        about += f'. Still active: {_listed(summary(held))}'
     return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about)
 
 

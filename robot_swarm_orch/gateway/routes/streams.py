@@ -42,10 +42,10 @@ def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProdu
             request: Request,
             last_event_id: Annotated[Optional[str], Header(
                 pattern=EVENT_ID, examples=['3f2a9c01-4711'])] = None):
-        """Tell what happens to orders, from now on or after the event with Last-Event-ID."""
+        """Stream order events, starting now or after the event in Last-Event-ID."""
         caller = request.state.caller
         if hub.closing:
-            raise Problem('closing', 'this gateway is about to end: use another', 1.0)
+            raise Problem('closing', 'this gateway is shutting down: use another', 1.0)
         if request.method == 'HEAD':
             return StreamingResponse(iter(()), media_type=EVENTS_TYPE)
         if not gate.streams.take(caller.subject):
@@ -62,7 +62,7 @@ def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProdu
             caller = gate.admit(websocket, 'viewer')
             wanted = _wanted(websocket)
             if hub.closing:
-                raise Problem('closing', 'this gateway is about to end: use another', 1.0)
+                raise Problem('closing', 'this gateway is shutting down: use another', 1.0)
             if not gate.streams.take(caller.subject):
                 raise Problem('too-many-requests', 'too many streams are open', 5.0)
         except Problem as problem:
@@ -109,7 +109,8 @@ def _wanted(websocket) -> tuple:
     unknown = sorted(set(query) - {'topics', 'after'})
     topics = query.get('topics', ','.join(USUAL_TOPICS)).split(',')
     if unknown or not set(topics) <= set(TOPICS):
-        raise Problem('invalid', f'known are topics={",".join(TOPICS)} and after=<event id>')
+        raise Problem('invalid', f'accepted parameters: topics={",".join(TOPICS)} and '
+                      'after=<event id>')
     return frozenset(topics), query.get('after')
 
 
@@ -163,7 +164,7 @@ class _Socket:
         message = await self._socket.receive()
         if message['type'] == 'websocket.disconnect':
             return 0, ''
-        return ONLY_LISTENS, 'this socket only speaks'
+        return ONLY_LISTENS, 'this socket accepts no messages'
 
     async def _speak(self):
         """Send what is new; return how to close."""
@@ -181,7 +182,7 @@ class _Socket:
                 return self._slow()
             if not sent:
                 await self._rest()
-        return CLOSING, 'this gateway is about to end'
+        return CLOSING, 'this gateway is shutting down'
 
     def _slow(self):
         reader = self._reader  # an unknown id for who was not told yet that it missed events

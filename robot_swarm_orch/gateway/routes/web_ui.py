@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Serves the desk, the page from which people see and run the fleet, and the editor beside it.
+Serves the files of the web UI and the site editor.
 
 Its files come with the package, are read once, and are the same for everybody; what they show
 comes from the routes that all clients use, by the viewer's own role.
@@ -54,7 +54,7 @@ def add_page(app: FastAPI) -> None:
         if name.endswith('/'):
             name += 'index.html'
         if name not in files:
-            raise Problem('not-found', f'the page has no file {name[:80]!r}')
+            raise Problem('not-found', f'the web UI has no file {name[:80]!r}')
         return files[name].answer(request, {'Content-Security-Policy': _POLICY})
 
     @app.get(PAGE_PATH.rstrip('/'), include_in_schema=False, openapi_extra=needs(ANYBODY))

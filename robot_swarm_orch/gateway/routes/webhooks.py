@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The route that tells how receivers of events do; who they are, only the configuration says."""
+"""The route that shows the delivery status of the configured webhook receivers."""
 
 from fastapi import FastAPI
 from fastapi.responses import Response
@@ -14,7 +14,7 @@ def add_webhook_routes(app: FastAPI, couriers: Deliveries) -> None:
     @app.get('/webhooks', tags=['sights'], response_model=ToldWebhooks,
              openapi_extra=needs('viewer'))
     async def list_webhooks() -> Response:
-        """Tell how far each receiver of events is, and what is in the way."""
+        """List the webhook receivers with their delivery position and last error."""
         return answer(ToldWebhooks(webhooks=[ToldWebhook(
             name=one.receiver.name, events=sorted(one.receiver.events), taken_upto=one.taken_upto,
             trouble=one.trouble, tries=one.tries, again_in_s=round(one.again_in_s, 1))

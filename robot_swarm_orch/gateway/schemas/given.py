@@ -22,15 +22,17 @@ TEXT = r'^[^\x00-\x1f\x7f]{0,128}$'
 EVENT_ID = r'^[0-9A-Za-z-]{1,40}$'
 STOP_ID = f'^{ID_PATTERN}$'
 IN_WORDS = {
-    STOP_ID: 'must be the id of a stop, as GET /emergency-stop lists them',
-    ORDER_ID: 'must be at most 56 of A-Z a-z 0-9 _ . -, beginning with a letter or digit',
-    ANY_ORDER_ID: 'must be at most 64 of A-Z a-z 0-9 _ . -, beginning with a letter or digit',
-    ROBOT_ID: 'must be the id of a robot: at most 64 of A-Z a-z 0-9 and single _, beginning with '
-              'a letter',
-    ACTION: 'must be 1 to 64 of A-Z a-z 0-9 _ . -, beginning with a letter or _',
+    STOP_ID: 'must be a stop id from GET /emergency-stop',
+    ORDER_ID: 'must be at most 56 characters from A-Z a-z 0-9 _ . -, starting with a letter or '
+    'digit',
+    ANY_ORDER_ID: 'must be at most 64 characters from A-Z a-z 0-9 _ . -, starting with a letter '
+    'or digit',
+    ROBOT_ID: 'must be a robot id: at most 64 characters from A-Z a-z 0-9 and single _, starting '
+    'with a letter',
+    ACTION: 'must be 1 to 64 characters from A-Z a-z 0-9 _ . -, starting with a letter or _',
     GROUP: 'must be a name of 1 to 64 characters, without /, \\, % and control characters',
-    NAME: 'must be a text of 1 to 128 characters, without control characters',
-    TEXT: 'must be a text of at most 128 characters, without control characters'}
+    NAME: 'must be a string of 1 to 128 characters, without control characters',
+    TEXT: 'must be a string of at most 128 characters, without control characters'}
 """What the patterns ask for, to people."""
 MANY_MAX = 1000
 """Orders in one request."""
@@ -47,16 +49,16 @@ def _moment(value):
         return None
     found = _DATE_TIME(value) if isinstance(value, str) else None
     if found is None:
-        raise ValueError('must be a moment as RFC 3339 writes it, such as 2026-01-31T18:00:00Z')
+        raise ValueError('must be an RFC 3339 timestamp, such as 2026-01-31T18:00:00Z')
     fraction, zone = found[1] or '', found[2].upper()
     whole = value[:19].upper() + ('+00:00' if zone == 'Z' else zone)
     try:
         moment = datetime.fromisoformat(whole)
         seconds = (moment - datetime(1970, 1, 1, tzinfo=timezone.utc)).total_seconds()
     except (ValueError, OverflowError) as error:
-        raise ValueError(f'is no moment: {error}') from error
+        raise ValueError(f'is not a valid timestamp: {error}') from error
     if not 0 <= seconds < 2 ** 31:
-        raise ValueError('must lie in 1970 to 2038, as ROS times do')
+        raise ValueError('must be between 1970 and 2038, the range of ROS time')
     # ROS carries nanoseconds and the digest of an order is made of what it carries.
     return seconds + round(float(f'0{fraction}'), 3)
 
@@ -103,7 +105,7 @@ class Given(BaseModel):
 
 
 class GivenChange(Given):
-    """A change of an order; what is left out stays, a deadline of null is taken away."""
+    """A change to an order. Omitted fields are kept; a null deadline removes the deadline."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         # Not null, which examples of OpenAPI documents lose here.
@@ -115,7 +117,7 @@ class GivenChange(Given):
 
 
 class GivenPlace(Given):
-    """Where something stands."""
+    """The location of a robot or load."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         'examples': [{'place': 'storage_01_1_01'}]})
@@ -133,18 +135,18 @@ class GivenOutcome(Given):
 
 
 class GivenClearance(Given):
-    """A robot that is off or gone. `occupied`: nodes or places where its body still is."""
+    """A robot that is off or removed. `occupied`: nodes or places that it still blocks."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         'examples': [{'occupied': []}, {'occupied': [], 'confirmation': '3a5f...'}]})
 
     occupied: Annotated[List[Name], Field(max_length=64)] = []
     confirmation: Annotated[Optional[str], Field(
-        max_length=100, description='what the first call answered with')] = None
+        max_length=100, description='the confirmation returned by the first call')] = None
 
 
 class GivenWays(Given):
-    """Nodes (or places), and streets from a node to the next."""
+    """Nodes (or places), and lanes given as pairs of adjacent nodes."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         'examples': [{'nodes': ['storage_01_1_01'], 'streets': []}], 'minProperties': 1})
@@ -156,9 +158,9 @@ class GivenWays(Given):
 
 class GivenAct(Given):
     """
-    An act on a part of the floor, or on several robots: exactly one of the members says on whom.
+    A command for part of the site or several robots; exactly one field selects the target.
 
-    `close` and `open` are for `area` and `between`, `manual` and `automatic` for `robots`.
+    `close` and `open` apply to `area` and `between`; `manual` and `automatic` apply to `robots`.
     """
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
@@ -167,9 +169,9 @@ class GivenAct(Given):
         {'verb': 'drain', 'robots': ['r001', 'r002']}, {'verb': 'pause', 'all': True}]})
 
     verb: Literal[VERBS]
-    area: Annotated[Name, Field(description='an area or aisle that GET /areas names')] = ''
+    area: Annotated[Name, Field(description='an area or aisle from GET /areas')] = ''
     between: Annotated[List[Name], Field(
-        max_length=2, description='two places: both, and all from one to the other')] = []
+        max_length=2, description='two places: selects both and everything between them')] = []
     robots: Annotated[List[RobotId], Field(max_length=MANY_MAX)] = []
     all: Annotated[bool, Field(description='the whole fleet')] = False
 
@@ -179,16 +181,16 @@ class GivenAct(Given):
 
 
 class GivenStop(Given):
-    """An emergency stop, or its release, of one robot or (without one) of all."""
+    """An emergency stop or its release, for one robot or, without `robot`, for all."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'reason': 'spilt oil in aisle 4'}, {'robot': 'r001'}]})
+        'examples': [{'reason': 'oil spill in aisle 4'}, {'robot': 'r001'}]})
 
     robot: Optional[RobotId] = None
     reason: Text = ''
     stops: Optional[List[Annotated[str, Field(pattern=STOP_ID)]]] = Field(
-        None, max_length=2 * STOPS_MAX, description='for a release: the ids of the stops to end, '
-        'from `GET /emergency-stop`; without it, all of its scope that are in force now')
+        None, max_length=2 * STOPS_MAX, description='release only: ids of the stops to release, '
+        'from `GET /emergency-stop`; default: all active stops of this scope')
 
 
 class GivenAlarmEnd(Given):
@@ -201,7 +203,7 @@ class GivenAlarmEnd(Given):
 
 
 class GivenAlarm(GivenAlarmEnd):
-    """An alarm: where, or what it is, and why."""
+    """An alarm: its location or cause, and the reason for raising it."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         'examples': [{'text': 'hall B', 'why': 'smoke'}]})
@@ -210,12 +212,12 @@ class GivenAlarm(GivenAlarmEnd):
 
 
 class GivenFault(Given):
-    """A way to harm the fleet of a demo."""
+    """A fault to inject into the demo fleet."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
         'examples': [{'fault': 'leader'}]})
 
-    fault: Annotated[str, Field(max_length=64, description='one of those that GET tells')]
+    fault: Annotated[str, Field(max_length=64, description='a fault from GET /demo/faults')]
 
 
 class GivenSlot(Given):
@@ -250,7 +252,7 @@ def words_of(error: dict) -> str:
     """Return in words what is wrong at one place of a request, for an error of pydantic's."""
     if error['type'] == 'extra_forbidden':
         name = str(error['loc'][-1])[:80]
-        return f'unknown member {name!r}' + did_you_mean(name, _members(error['loc']))
+        return f'unknown field {name!r}' + did_you_mean(name, _members(error['loc']))
     pattern = error.get('ctx', {}).get('pattern', '')
     key = pattern.startswith(ORDER_ID[:-1])  # the header takes it in quotation marks, too
     return IN_WORDS[ORDER_ID] if key else IN_WORDS.get(
@@ -272,11 +274,11 @@ def _below(model):
 
 
 class GivenSite(Given):
-    """A changed site file, for a fleet that drives on the one before."""
+    """A changed site file for a running fleet."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
         {'site': 'nodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n', 'note': 'a second dock'}]})
 
     site: Annotated[str, Field(min_length=1, max_length=SITE_FILE_MAX)] = Field(
         description='the whole site file, as YAML or JSON')
-    note: Text = Field('', description='why, for the history')
+    note: Text = Field('', description='reason, recorded in the history')

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where loads are, as clients get it."""
+"""Response models for loads."""
 
 from typing import Annotated, Iterable, List, Optional
 
@@ -13,19 +13,21 @@ LOAD_STATES = tuple(state.name.lower() for state in LoadState)
 
 
 class ToldLoad(BaseModel):
-    """Where a load is, or was from a moment on."""
+    """The location of a load, now or from a given time."""
 
     load_id: str
     state: Annotated[str, Field(json_schema_extra={'enum': list(LOAD_STATES)})]
-    place: Optional[str] = Field(description='where it stands, or goes to if it is carried')
-    robot: Optional[str] = Field(description='who has it or fetches it; in a history: had it')
-    order_id: Optional[str] = Field(description='what moves it; in a history: what moved it')
-    who: Optional[str] = Field(description='who said so; null: the fleet itself')
+    place: Optional[str] = Field(description='its location, or its destination while carried')
+    robot: Optional[str] = Field(description='the robot that carries or fetches it; in a history: '
+                                 'that carried it')
+    order_id: Optional[str] = Field(description='the order that moves it; in a history: that '
+                                    'moved it')
+    who: Optional[str] = Field(description='who reported it; null: the fleet itself')
     since: Optional[str]
-    kind: Optional[str] = Field(None, description='of load, as the site file names them')
-    mass_kg: Optional[float] = Field(None, description='of that kind')
+    kind: Optional[str] = Field(None, description='load kind, as defined in the site file')
+    mass_kg: Optional[float] = Field(None, description='of that load kind')
     size_m: Optional[List[float]] = Field(
-        None, description='of that kind: length, width, height')
+        None, description='of that load kind: length, width, height')
 
 
 class ToldLoads(BaseModel):
@@ -36,16 +38,16 @@ class ToldLoads(BaseModel):
 
 
 class ToldSlots(BaseModel):
-    """What came of a stock-taking."""
+    """The result of a stock update."""
 
-    done: int = Field(description='places of which it is in the log')
-    missed: List[str] = Field(description='places of which it is not, each with the reason')
+    done: int = Field(description='places that were recorded')
+    missed: List[str] = Field(description='places that were not recorded, each with the reason')
 
 
 class ToldLoadPage(ToldLoad):
-    """Where a load is, and where it was, the newest first."""
+    """The location of a load and its history, newest first."""
 
-    text: str = Field(description='where it is, in words')
+    text: str = Field(description='human-readable location')
     history: List[ToldLoad]
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Orders as clients send them, as pydantic models."""
+"""Request models for orders."""
 
 import struct
 from typing import Annotated, Any, Dict, List, Literal, Optional, Union
@@ -33,26 +33,27 @@ Parameters = Annotated[Dict[Action, Annotated[Any, PlainValidator(
 
 
 class GivenWork(Given):
-    """How the steps of an order or leg are done."""
+    """Action and device parameters of an order or leg."""
 
     kind: str
-    place: Annotated[Text, Field(description='act: where; `drop` means the same')] = ''
+    place: Annotated[Text, Field(description='act: the location; synonym of `drop`')] = ''
     action: Annotated[Optional[Action], Field(
-        description='act: what is done there, by a robot that has it among its tools')] = None
+        description='act: the custom action; the robot must have it among its tools')] = None
     repeatable: Annotated[bool, Field(
-        description='act: doing it twice does no harm, so that it is never in doubt')] = False
+        description='act: the action is safe to repeat, so it is never in doubt')] = False
     parameters: Annotated[Parameters, Field(
-        description='act, inspect: for the payload device', examples=[{'code': 'ean13'}])] = {}
+        description='act, inspect: parameters for the payload '
+        'device', examples=[{'code': 'ean13'}])] = {}
     pick_parameters: Annotated[Parameters, Field(
-        description='move: of the pick', examples=[{'height_m': 1.2}])] = {}
+        description='move: parameters of the pick', examples=[{'height_m': 1.2}])] = {}
     drop_parameters: Annotated[Parameters, Field(
-        description='move: of the drop', examples=[{'lane': 3}])] = {}
+        description='move: parameters of the drop', examples=[{'lane': 3}])] = {}
 
     @model_validator(mode='after')
     def _name_one_place(self) -> 'GivenWork':
         """Refuse two names for the place of one act."""
         if self.place and (self.kind != 'act' or self.drop):
-            raise ValueError('place is for an act that has no drop')
+            raise ValueError('place is allowed only for an act order without drop')
         return self
 
     def work(self) -> Work:
@@ -62,7 +63,7 @@ class GivenWork(Given):
 
 
 class GivenLeg(GivenWork):
-    """One part of a sequence."""
+    """One leg of a sequence."""
 
     kind: LEG_KINDS
     pick: Text = ''
@@ -78,7 +79,7 @@ class GivenLeg(GivenWork):
 
 
 class GivenOrder(GivenWork):
-    """An order to hand in. Which fields a kind needs is for the site's door to say."""
+    """An order to submit. The required fields depend on its kind."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
         {'kind': 'move', 'pick': 'storage_01_1_01', 'drop': 'station_03', 'load_id': 'pallet 4711',
@@ -93,34 +94,36 @@ class GivenOrder(GivenWork):
             {'kind': 'park', 'drop': 'parking_001'}]}]})
 
     order_id: Annotated[Optional[str], Field(
-        pattern=ORDER_ID, description='instead of the header Idempotency-Key')] = None
+        pattern=ORDER_ID, description='alternative to the Idempotency-Key header')] = None
     kind: KINDS
-    pick: Annotated[Text, Field(description='move: where the load stands')] = ''
-    drop: Annotated[Text, Field(description='where the load, or the robot, is to go')] = ''
+    pick: Annotated[Text, Field(description='move: the pickup place')] = ''
+    drop: Annotated[Text, Field(description='destination of the load or robot')] = ''
     alternates: Annotated[Choices, Field(
-        description='move: where else it may go if drop is blocked or taken, best first')] = []
-    places: Annotated[Places, Field(description='inspect: what to look at')] = []
+        description='move: alternative destinations if drop is blocked or occupied, best '
+        'first')] = []
+    places: Annotated[Places, Field(description='inspect: the places to inspect')] = []
     legs: Annotated[List[GivenLeg], Field(
-        max_length=LEGS_MAX, description='sequence: its parts, done by one robot')] = []
+        max_length=LEGS_MAX, description='sequence: its legs, all executed by one robot')] = []
     robot: Annotated[Optional[RobotId], Field(
-        description='the only robot that may do it')] = None
+        description='the only robot that may execute the order')] = None
     load_id: Text = ''
     load_mass_kg: Annotated[float, Field(ge=0.0, le=1e5, description='0: unknown')] = 0.0
-    tools: Annotated[Choices, Field(description='what the robot must have')] = []
-    priority: Annotated[Priority, Field(description='higher goes first; 100 if not given')] = 100
-    deadline: Annotated[Moment, Field(description='by when it should be done')] = None
+    tools: Annotated[Choices, Field(description='tools that the robot must have')] = []
+    priority: Annotated[Priority, Field(description='higher goes first; default: 100')] = 100
+    deadline: Annotated[Moment, Field(description='when the order should be complete')] = None
     created_at: Annotated[Moment, Field(
-        description='when you made it up: if the fleet may have forgotten its id since, it is '
-        'refused (too-old) instead of done a second time')] = None
+        description='when the client created the order; if the fleet may have forgotten its id '
+        'since then, it is rejected (too-old) instead of executed twice')] = None
     group: Annotated[Optional[Group], Field(
         description='name of its group, such as a wave: see /groups')] = None
     after: Annotated[List[AnyOrderId], Field(
-        max_length=AFTER_MAX, description='orders that must be done before it begins')] = []
-    not_before: Annotated[Moment, Field(description='when it may begin at the earliest')] = None
+        max_length=AFTER_MAX, description='orders that must be complete before this one '
+        'starts')] = []
+    not_before: Annotated[Moment, Field(description='earliest start time')] = None
     appointment: Annotated[Moment, Field(
-        description='when it is to be at its last place: it begins as late as is safe')] = None
+        description='arrival time at the last place; the order starts as late as is safe')] = None
     repeat: Annotated[Text, Field(
-        description='when it is to be done, again and again: days, times and a time zone',
+        description='recurring schedule: days, times and a time zone',
         examples=['mon-fri 06:00 Europe/Berlin'])] = ''
 
     def value(self, order_id: str, trace_id: str, client: str) -> Order:
@@ -135,7 +138,7 @@ class GivenOrder(GivenWork):
 
 
 class GivenOrders(Given):
-    """Many orders, each with its `order_id`."""
+    """A batch of orders, each with its `order_id`."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
         {'orders': [
@@ -146,7 +149,7 @@ class GivenOrders(Given):
 
     orders: Annotated[List[GivenOrder], Field(min_length=1, max_length=MANY_MAX)]
     all_or_none: Annotated[bool, Field(
-        description=f'if one is refused, all are; for {BATCH_MAX} orders at most')] = False
+        description=f'reject all orders if one is rejected; at most {BATCH_MAX} orders')] = False
 
 
 def _which(body: Any) -> str:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What clients get of orders, as pydantic models."""
+"""Response models for orders."""
 
 from collections import Counter
 from dataclasses import replace
@@ -16,53 +16,53 @@ from robot_swarm_orch.types import LogLine
 
 
 class ToldGroup(BaseModel):
-    """How the orders of a group do."""
+    """The progress of a group of orders."""
 
     group: str
-    orders: Dict[str, int] = Field(description='how many are in which state')
-    live: int = Field(description='how many have not ended')
+    orders: Dict[str, int] = Field(description='number of orders in each state')
+    live: int = Field(description='number of open orders')
 
 
 class ToldRefusal(Problem):
-    """Why one of many orders was refused."""
+    """Why an order of a batch was rejected."""
 
     errors: List[Dict[str, str]] = Field(
-        [], description='what is wrong with the order: `where` and `detail`')
+        [], description='validation errors of the order: `where` and `detail`')
 
 
 class ToldAnswer(BaseModel):
-    """What came of one of many orders; `status` as if it had been handed in alone."""
+    """The result for one order of a batch; `status` is as for a single submission."""
 
     order_id: str
-    status: int = Field(description='201: accepted; 200: was accepted before; else: see problem')
+    status: int = Field(description='201: accepted; 200: already accepted; otherwise see problem')
     order: Optional[ToldStatus]
     problem: Optional[ToldRefusal]
 
 
 class ToldAnswers(BaseModel):
-    """What came of many orders, each in its turn."""
+    """The results for a batch, in request order."""
 
-    accepted: int = Field(description='how many are accepted, or were before')
+    accepted: int = Field(description='number of orders accepted, now or earlier')
     refused: int
     orders: List[ToldAnswer]
 
 
 class ToldOrderLine(ToldStatus):
-    """Where an order stands, what it asks for, and when; null: not known, or not yet."""
+    """The state, content and times of an order; null: unknown or not yet reached."""
 
     # Who names `fields` gets those alone, and `order_id`.
     model_config = ConfigDict(json_schema_extra={'required': ['order_id']})
 
     kind: Optional[str] = None
-    load_id: Optional[str] = Field(None, description='of a sequence: of the part under way')
+    load_id: Optional[str] = Field(None, description='for a sequence: of the current leg')
     pick: Optional[str] = None
-    drop: Optional[str] = Field(None, description='where the load, or the robot, goes or went')
+    drop: Optional[str] = Field(None, description='destination of the load or robot')
     client: Optional[str] = None
     group: Optional[str] = None
     accepted_at: Optional[str] = None
     ended_at: Optional[str] = None
     late_s: Optional[float] = Field(
-        None, description='how long after its deadline it ended, or it is now; null: not late')
+        None, description='time past the deadline, at its end or so far; null: not late')
 
 
 ORDER_FIELDS = tuple(ToldOrderLine.model_fields)
@@ -72,17 +72,18 @@ Parameters = Dict[str, Union[bool, int, float, str]]
 
 
 class ToldWork(BaseModel):
-    """How the steps of an order or leg are done."""
+    """Action and device parameters of an order or leg."""
 
-    action: Optional[str] = Field(None, description='act: what is done')
+    action: Optional[str] = Field(None, description='act: the custom action')
     repeatable: bool = False
-    parameters: Parameters = Field({}, description='act, inspect: for the payload device')
+    parameters: Parameters = Field({}, description='act, inspect: parameters for the payload '
+                                   'device')
     pick_parameters: Parameters = {}
     drop_parameters: Parameters = {}
 
 
 class ToldLeg(ToldWork):
-    """One part of a sequence."""
+    """One leg of a sequence."""
 
     kind: str
     pick: str
@@ -93,7 +94,7 @@ class ToldLeg(ToldWork):
 
 
 class ToldOrder(ToldWork):
-    """An order as it was handed in, with later changes."""
+    """An order as submitted, including later changes."""
 
     order_id: str
     kind: str
@@ -110,14 +111,14 @@ class ToldOrder(ToldWork):
     deadline: Optional[str]
     client: str
     group: Optional[str] = Field(None, description='group that it belongs to, if any')
-    after: List[str] = Field([], description='orders that must be done before it begins')
+    after: List[str] = Field([], description='orders that must be complete before this one starts')
     not_before: Optional[str] = None
     appointment: Optional[str] = None
-    repeat: str = Field('', description='when it is to be done again')
+    repeat: str = Field('', description='recurring schedule')
 
 
 class ToldHappening(BaseModel):
-    """One line of an order's history."""
+    """One entry of an order's history."""
 
     index: int
     time: Optional[str]
@@ -125,15 +126,15 @@ class ToldHappening(BaseModel):
     robot: Optional[str]
     reason: str
     who: str
-    kind: str = Field(description='what happened, as /audit names it; empty: not kept')
-    text: str = Field(description='what happened, in words')
+    kind: str = Field(description='event type, as in /audit; empty: no longer stored')
+    text: str = Field(description='human-readable description')
 
 
 class ToldOrderPage(BaseModel):
-    """All about one order."""
+    """An order with its status and history."""
 
     order: Optional[ToldOrder] = Field(
-        description='null when it ended long ago, or the disk does not give it')
+        description='null if the order ended long ago or cannot be read from disk')
     status: ToldOrderLine
     history: List[ToldHappening]
 
@@ -143,7 +144,7 @@ class ToldOrders(BaseModel):
 
     orders: List[ToldOrderLine]
     next: Optional[str]
-    live: int = Field(description='orders that have not ended')
+    live: int = Field(description='open orders')
 
 
 def tell_status(status: OrderStatus) -> ToldStatus:

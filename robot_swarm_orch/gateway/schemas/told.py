@@ -18,32 +18,33 @@ ENDED = ('done', 'failed', 'cancelled', 'refused')
 
 
 class Problem(BaseModel):
-    """A refusal (RFC 9457)."""
+    """An error response (RFC 9457)."""
 
-    type: Annotated[str, Field(description='names the kind; the page of the interface lists them')]
+    type: Annotated[str, Field(description='the problem type; /docs lists all types')]
     title: str
     status: int
     detail: str
 
 
 class ToldStatus(BaseModel):
-    """Where an order stands."""
+    """The status of an order."""
 
     order_id: str
     trace_id: str
     state: Annotated[str, Field(json_schema_extra={'enum': list(STATES)})]
-    robot: Optional[str] = Field(description='who carries it out')
-    reason: str = Field(description='what is wrong, else why that robot; for people')
+    robot: Optional[str] = Field(description='the assigned robot')
+    reason: str = Field(description='human-readable: the problem, or else why this robot was '
+                        'chosen')
     priority: int
     deadline: Optional[str]
     missed_deadline: bool
-    leg: int = Field(description='number of the part under way, from 0')
+    leg: int = Field(description='index of the current leg, from 0')
     legs: int
-    index: int = Field(description='log entry that brought the state about')
+    index: int = Field(description='log entry that caused this state')
 
 
 class ToldPose(BaseModel):
-    """A place and heading in the map frame."""
+    """A position and heading in the map frame."""
 
     x_m: float
     y_m: float
@@ -51,7 +52,7 @@ class ToldPose(BaseModel):
 
 
 class ToldLastPlace(BaseModel):
-    """Where a robot was last: a node of the site, and where that is in the map frame."""
+    """The last known node of a robot, with its position in the map frame."""
 
     node: str
     place: Optional[str] = Field(description='place at that node, if it is one')
@@ -60,10 +61,10 @@ class ToldLastPlace(BaseModel):
 
 
 class ToldRobot(BaseModel):
-    """One robot; what only its own reports tell is null while it is not heard."""
+    """One robot. Fields from its own reports are null while it is offline."""
 
     robot: str
-    mode: str = Field(description='as the leader hears it')
+    mode: str = Field(description='as seen by the leader')
     is_paused: bool
     is_drained: bool
     heard_ago_s: Optional[float]
@@ -76,15 +77,15 @@ class ToldRobot(BaseModel):
     emergency_stop: Optional[bool]
     errors: List[str]
     last_place: Optional[ToldLastPlace] = Field(
-        None, description='where it was last, if the leader does not hear it; else null')
+        None, description='last known position if the leader gets no reports from it; else null')
 
 
 class ToldRobots(BaseModel):
-    """All robots that are enrolled, as the last leader told it."""
+    """All enrolled robots, according to the last leader."""
 
     robots: List[ToldRobot]
-    view_age_s: float = Field(description='how long ago a leader told the modes and pauses')
-    is_stale: bool = Field(description='nobody leads now: who is enrolled may have changed')
+    view_age_s: float = Field(description="age of the leader's status on modes and pauses")
+    is_stale: bool = Field(description='there is no leader now, so the list may be out of date')
 
 
 class ToldPlace(BaseModel):
@@ -96,7 +97,8 @@ class ToldPlace(BaseModel):
     node: str
     areas: List[str]
     is_occupied: Optional[bool] = Field(
-        None, description='whether a load stands there; null: no storage place, or not known now')
+        None, description='whether it holds a load; null: not a storage place, or currently '
+        'unknown')
     load_id: Optional[str] = Field(None, description='the load there, if it has a name')
 
 
@@ -107,7 +109,7 @@ class ToldPlaces(BaseModel):
 
 
 class ToldFleet(BaseModel):
-    """The fleet at a glance, as its leader tells it once a second."""
+    """The fleet status, which the leader publishes once a second."""
 
     site: str
     leader: str
@@ -122,16 +124,16 @@ class ToldFleet(BaseModel):
     orders_waiting: int
     orders_open: int
     orders_done: int
-    queue_bound: int = Field(description='waiting orders that are accepted at most; 0: unknown')
+    queue_bound: int = Field(description='maximum number of waiting orders; 0: unknown')
     emergency_stop: bool
     alarm: Optional[str] = Field(
-        None, description='why all robots go to refuges, and who said so; null: there is no alarm')
+        None, description='cause and source of the alarm; null: no alarm')
     in_escape_routes: List[str] = Field(
-        [], description='while there is an alarm: robots that are not out of escape routes yet')
+        [], description='during an alarm: robots still in escape routes')
 
 
 class ToldLine(BaseModel):
-    """One fact of the log."""
+    """One event of the log."""
 
     index: int
     position: int
@@ -142,88 +144,91 @@ class ToldLine(BaseModel):
     order_id: str
     robot: str
     who: str
-    fields: Dict[str, Any] = Field(description='the fact in full')
+    fields: Dict[str, Any] = Field(description='the complete event')
 
 
 class ToldLog(BaseModel):
     """
     A page of the log, oldest first; `next` is the `after` of the next page.
 
-    A page without lines is the end; the same `next` brings later what came meanwhile.
+    An empty page marks the end; request the same `next` later to get new events.
     """
 
     lines: List[ToldLine]
     next: int
-    oldest: int = Field(description='oldest entry that is kept')
+    oldest: int = Field(description='oldest stored entry')
 
 
 class ToldAct(BaseModel):
-    """What came of an act."""
+    """The result of an operator command."""
 
     done: bool
     text: str
-    order_id: Optional[str] = Field(None, description='the order that this brought about, if any')
-    order: Optional[ToldStatus] = Field(None, description='where the order stands now, if any')
+    order_id: Optional[str] = Field(None, description='the order that this command created, if '
+                                    'any')
+    order: Optional[ToldStatus] = Field(None, description='current state of that order, if any')
 
 
 class ToldConfirmation(Problem):
-    """What is about to be done, and what to send with the second call."""
+    """The facts to check, and the confirmation to send with the second call."""
 
     confirmation: str
     facts: Dict[str, object]
 
 
 class ToldActiveStop(BaseModel):
-    """An emergency stop that is in force."""
+    """An active emergency stop."""
 
-    id: str = Field(description='what a release names')  # noqa: A003
+    id: str = Field(description='the id to use in a release')  # noqa: A003
     scope: Literal['fleet', 'robot']
     source: str
     reason: str
     time: Optional[str] = Field(description="when it was published, by its publisher's clock")
-    robots: List[str] = Field(description='the robots that keep it')
-    coordinators: List[str] = Field(description='the coordinators that keep it')
+    robots: List[str] = Field(description='the robots that have latched it')
+    coordinators: List[str] = Field(description='the coordinators that have latched it')
 
 
 class ToldActiveStops(BaseModel):
-    """The emergency stops in force: those of the fleet first, then the oldest first."""
+    """The active emergency stops: fleet stops first, then oldest first."""
 
     stops: List[ToldActiveStop]
 
 
 class ToldStop(BaseModel):
-    """Which robots say that they obey a stop or release; here all, so none is `missing`."""
+    """A stop or release that all robots confirmed; `missing` is empty."""
 
     obey: List[str]
     missing: List[str]
-    stops: List[ToldActiveStop] = Field([], description='the stops that hold these robots now')
-    text: str = Field(description='what was said to whom, and what of the asking was not read')
+    stops: List[ToldActiveStop] = Field([], description='the stops now active for these robots')
+    text: str = Field(description='human-readable result, including any ignored parts of the '
+                      'request')
 
 
 class ToldNotObeyed(Problem):
     """
-    A stop or release that was said, but that not all robots obey (`not-obeyed`, `not-heard`).
+    A stop or release that was sent but not confirmed by all robots (`not-obeyed`, `not-heard`).
 
-    Refusals of other kinds are without these members.
+    Other problem types do not have these fields.
     """
 
     obey: List[str]
-    missing: List[str] = Field(description='robots that do not obey, or are not heard')
+    missing: List[str] = Field(description='robots that did not confirm or did not respond')
 
 
 class ToldCause(BaseModel):
     """One link of a chain of causes."""
 
-    kind: str = Field(description='the word for programs; docs/how_to/troubleshoot.md lists them')
-    who: str = Field(description='the robot or order that it is about')
+    kind: str = Field(description='machine-readable cause; docs/how_to/troubleshoot.md lists the '
+                      'values')
+    who: str = Field(description='the affected robot or order')
     text: str
-    remedy: str = Field(description='what a person must do; empty: nothing')
-    node: int = Field(description='the node that it is about, -1 for none')
-    holder: str = Field(description='the robot that brings it about, if any')
+    remedy: str = Field(description='what an operator must do; empty: nothing')
+    node: int = Field(description='index of the affected node; -1: none')
+    holder: str = Field(description='the robot that causes it, if any')
 
 
 class ToldWhy(BaseModel):
-    """Why something does not get on."""
+    """Why a robot or order is waiting."""
 
     subject: str
     text: str
@@ -232,7 +237,7 @@ class ToldWhy(BaseModel):
 
 
 class ToldCaller(BaseModel):
-    """Who calls."""
+    """The caller's identity and role."""
 
     name: str
     role: Annotated[str, Field(json_schema_extra={'enum': list(ROLES)})]
@@ -240,14 +245,14 @@ class ToldCaller(BaseModel):
 
 
 class ToldFault(BaseModel):
-    """One way to harm the fleet of a demo."""
+    """A fault that can be injected into the demo fleet."""
 
     fault: str
     text: str
 
 
 class ToldFaults(BaseModel):
-    """All that can be done to it now."""
+    """The faults that can be injected now."""
 
     faults: List[ToldFault]
 
@@ -260,39 +265,40 @@ class ToldWait(BaseModel):
 
 
 class ToldHeat(BaseModel):
-    """Where robots had to wait, the worst first."""
+    """The nodes at which robots waited, longest wait first."""
 
     nodes: List[ToldWait]
-    covers_s: float = Field(0.0, description='how long of the time asked for this gateway ran')
+    covers_s: float = Field(0.0, description='how much of the requested time this gateway '
+                            'recorded')
 
 
 class ToldMoment(BaseModel):
-    """The fleet at a moment, as the event log tells it."""
+    """The fleet at a past time, according to the event log."""
 
     index: int = Field(description='newest log entry before it')
     time: Optional[str] = Field(description='when that entry was proposed')
-    frame: Dict[str, Any] = Field(description='a full frame, as /frames has it')
+    frame: Dict[str, Any] = Field(description='a full frame, as in /frames')
 
 
 class ToldWebhook(BaseModel):
-    """How one receiver of events does."""
+    """The delivery status of one webhook receiver."""
 
     name: str
     events: List[str]
-    taken_upto: int = Field(description='log entry up to which it has taken all')
-    trouble: str = Field(description='why the last try failed; empty: it did not')
-    tries: int = Field(description='how many failed since it took something')
+    taken_upto: int = Field(description='log entry up to which all events are delivered')
+    trouble: str = Field(description='why the last attempt failed; empty: it succeeded')
+    tries: int = Field(description='failed attempts since the last delivery')
     again_in_s: float
 
 
 class ToldWebhooks(BaseModel):
-    """All receivers of events that this gateway's configuration names."""
+    """All webhook receivers configured on this gateway."""
 
     webhooks: List[ToldWebhook]
 
 
 class ToldHealth(BaseModel):
-    """How the gateway does."""
+    """The health of the gateway."""
 
     ready: bool
     leader: Optional[str]

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Events to an AMQP broker such as RabbitMQ, delivered when a queue holds them; orders from it."""
+"""Publishes events to an AMQP broker such as RabbitMQ, and consumes orders from it."""
 
 import asyncio
 from contextlib import suppress
@@ -102,7 +102,7 @@ class AmqpSink:
         except (AuthenticationError, ProbableAuthenticationError) as error:
             raise OSError('the broker rejects the login; check user and password') from error
         except AMQPInternalError as error:  # the broker answers Connection.Open with Close
-            raise OSError(f'the broker does not open the virtual host '
+            raise OSError('the broker denies access to the virtual host '
                           f"{self._receiver.virtual_host}; check virtual_host and the user's "
                           'permissions') from error
 
@@ -123,7 +123,7 @@ class AmqpSink:
         if isinstance(error, ChannelNotFoundEntity):
             return Untaken(f'there is no {what} in the virtual host {self._receiver.virtual_host}')
         if isinstance(error, asyncio.TimeoutError):
-            return Untaken(f'no answer within {self._receiver.timeout_s:g} s')
+            return Untaken(f'no response within {self._receiver.timeout_s:g} s')
         return Untaken(str(error) or 'the connection was lost')
 
     def leave(self) -> None:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Events by HTTP POST, signed."""
+"""Delivers signed events by HTTP POST."""
 
 from typing import Callable, Collection, Mapping, Optional
 
@@ -43,8 +43,8 @@ async def post(sender: HttpClient, headers: Mapping[str, str], body: bytes, time
         raise Untaken(str(error) or type(error).__name__) from error
     if 200 <= answer.status < 300:
         return
-    text = f'it answers {answer.status}' + (
-        ': redirections are not followed, name the new address' * (300 <= answer.status < 400))
+    text = f'the receiver returned HTTP {answer.status}' + (
+        ': redirects are not followed, configure the new URL' * (300 <= answer.status < 400))
     if retryable is not None and answer.status not in retryable:
         raise Undeliverable(text)
     raise Untaken(text, answer.retry_after_s)

@@ -90,7 +90,7 @@ class MqttConnection:
                 if message is not None:
                     return message
             if not self.lost and not self._has_thread():
-                self._end('the thread of the MQTT client has ended')
+                self._end('the MQTT client thread has exited')
         raise OSError(self.lost)
 
     def _has_thread(self) -> bool:
@@ -118,7 +118,7 @@ class MqttConnection:
         try:
             return await asyncio.wait_for(future, self._receiver.timeout_s)
         except asyncio.TimeoutError:
-            raise OSError(f'no answer within {self._receiver.timeout_s:g} s') from None
+            raise OSError(f'no response within {self._receiver.timeout_s:g} s') from None
         finally:
             del self._waiting[packet]
 

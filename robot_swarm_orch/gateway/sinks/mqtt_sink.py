@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Events to an MQTT 5 broker, delivered when it has a subscriber for them; orders from it."""
+"""Publishes events to an MQTT 5 broker, and consumes orders from it."""
 
 import asyncio
 from typing import Any, Optional
@@ -41,7 +41,7 @@ class MqttSink:
             self.close()
             raise Untaken(str(error)) from error
         if reason.value == _NO_SUBSCRIBER:
-            raise Untaken(f'nobody has subscribed to {topic}')
+            raise Untaken(f'no subscriber for {topic}')
         if reason.is_failure:
             raise Untaken(f'the broker rejects messages to {topic}: {reason}')
 

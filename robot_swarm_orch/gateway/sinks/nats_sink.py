@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Events to a JetStream of NATS, delivered when the stream has stored them; orders from it."""
+"""Publishes events to NATS JetStream, and consumes orders from it."""
 
 import asyncio
 from typing import Any
@@ -45,7 +45,7 @@ class _Connection:
     def lost(self, error: BaseException) -> Untaken:
         """Close the connection; return the exception that says why."""
         self.close()
-        text = self.error or str(error) or f'no answer within {self._receiver.timeout_s:g} s'
+        text = self.error or str(error) or f'no response within {self._receiver.timeout_s:g} s'
         if 'authorization violation' in text.lower():
             text = 'the broker rejects the login; check user and password'
         return Untaken(text)

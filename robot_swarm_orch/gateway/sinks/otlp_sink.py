@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Traces for a collector of OpenTelemetry, by OTLP over HTTP with JSON."""
+"""Exports traces to an OpenTelemetry collector, by OTLP over HTTP with JSON."""
 
 from dataclasses import replace
 import json

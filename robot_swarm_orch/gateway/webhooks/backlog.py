@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What one receiver is still to be sent, when it is tried again, and how far it is."""
+"""The pending events, retry schedule and log position of one receiver."""
 
 from collections import deque
 from math import inf

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Carries letters to receivers: one courier for each, so that none waits for another.
+Delivers events with one task per receiver, so that no receiver delays another.
 
 Nothing here holds anybody up: the log is read like any client does, and a receiver that is down or
 slow leaves its letters in the log.
@@ -155,8 +155,8 @@ class Delivery:
             await asyncio.to_thread(self._file.write, *self._next_write())
         except OSError as error:
             self._count('gateway_webhook_write_failures')
-            self._disk.set(f'the position is not saved in webhooks_dir: {error.strerror}. Events '
-                           'are still sent; free some space before the gateway is restarted')
+            self._disk.set(f'cannot save the position in webhooks_dir: {error.strerror}. Events '
+                           'are still sent; free some space before restarting the gateway')
         else:
             self._kept = place
             self._disk.set('')

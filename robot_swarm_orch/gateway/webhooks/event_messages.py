@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What is sent: a letter for each change of an order's state that the fleet's log tells.
+Builds an event message for each order state change in the fleet's log.
 
 Its content is that of the event in `GET /events`. Its id is made of what happened alone, so it is
 the same however often, and by whichever gateway, the letter is sent.
@@ -99,8 +99,8 @@ def letter_of(order_id: str, event: OrderEvent, known: Optional[OrderStatus]) ->
 def letter_of_gap(first: int, last: int) -> EventMessage:
     """Return the letter that says that events are gone from the log."""
     return _letter(last, GAP, 0.0, str(first), {
-        'text': f'what happened in entries {first} to {last} of the log is not kept any more: '
-                'read /orders once', 'first': first, 'last': last})._replace(entry=first)
+        'text': f'log entries {first} to {last} are no longer stored: read /orders to catch '
+        'up', 'first': first, 'last': last})._replace(entry=first)
 
 
 def _letter(index: int, kind: str, time_s: float, subject: str,

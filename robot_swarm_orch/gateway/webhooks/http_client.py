@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Posts to one address through httpx, on a connection that is kept while there is more to send."""
+"""Posts to one URL with httpx, reusing the connection while there is more to send."""
 
 import asyncio
 from contextlib import suppress
@@ -47,7 +47,7 @@ class HttpClient:
                 self._exchange(self._transport, headers, body), timeout_s)
         except asyncio.TimeoutError:
             self.close()
-            raise OSError(f'no answer within {timeout_s:g} s') from None
+            raise OSError(f'no response within {timeout_s:g} s') from None
         except (httpx.HTTPError, httpx.InvalidURL, OSError) as error:
             self.close()
             raise OSError(_reason(error)) from error

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders out of a message broker: each is handed in, answered if it is refused, and then let go.
+Consumes orders from a message broker: submits each, reports rejections, then acknowledges.
 
 What an order is, and what its id means, is as for `POST /orders`. A message is let go when the
 fleet has decided. So an order may come twice, and is carried out once; that it was accepted, the
@@ -88,13 +88,13 @@ class Intake:
         """Hand in what a message holds; return what is to be said of the orders refused."""
         try:
             if len(body) > _BODY_MAX:
-                raise ValueError(f'{len(body)} bytes; {_BODY_MAX} at most')
+                raise ValueError(f'{len(body)} bytes; the limit is {_BODY_MAX}')
             told = json.loads(body)
             many = told.get('orders', [told]) if isinstance(told, dict) else told
             if not isinstance(many, list):
                 raise ValueError('neither an order nor a list of orders')
         except (ValueError, RecursionError) as error:
-            return [self._refusal(body, '', f'it is no order: {error}')]
+            return [self._refusal(body, '', f'invalid order: {error}')]
         return [refusal for one in many for refusal in await self._hand_in_one(one)]
 
     async def _hand_in_one(self, given: Any) -> List[EventMessage]:
@@ -102,8 +102,8 @@ class Intake:
         try:
             asked = GivenOrder.model_validate(given)
             if asked.order_id is None:
-                raise Problem('no-idempotency-key', 'it has no order_id: without it a repetition '
-                              'would be a second order')
+                raise Problem('no-idempotency-key', 'order_id is missing: without one, a '
+                              'redelivery would create a second order')
             trace = blake2b(json.dumps(given, sort_keys=True).encode(), digest_size=16).hexdigest()
             order = asked.value(asked.order_id, trace, self._receiver.name)
             await check_order(self._port, order)
@@ -113,7 +113,7 @@ class Intake:
             return [self._refusal(b'', name, f'{".".join(map(str, first["loc"]))}: '
                                   f'{first["msg"]}')]
         except (ValueError, OverflowError, RecursionError) as error:  # it would block all others
-            return [self._refusal(b'', name, f'it is no order: {error}')]
+            return [self._refusal(b'', name, f'invalid order: {error}')]
         except Problem as problem:
             if problem.status_code in _COME_BACK:
                 raise NoConsensus(problem.detail, {}, _AGAIN_S) from problem

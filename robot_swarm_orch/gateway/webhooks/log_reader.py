@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the fleet's log for all couriers: one page at a time, and few in a second."""
+"""Reads the fleet's log for all receivers, one page at a time and at a limited rate."""
 
 import asyncio
 from contextlib import suppress

@@ -40,7 +40,7 @@ class PositionFile:
         except OSError as error:
             if error.errno not in _FULL:
                 raise ConfigError(
-                    f'webhooks_dir {folder} cannot be made: {error.strerror}') from error
+                    f'cannot create webhooks_dir {folder}: {error.strerror}') from error
 
     def read(self) -> Optional[Position]:
         """Return the place, None for a receiver that is new; raise ConfigError."""
@@ -54,8 +54,8 @@ class PositionFile:
             raise ConfigError(f'webhooks_dir: {self._path}: {error.strerror}') from error
         except (ValueError, KeyError, TypeError) as error:
             raise ConfigError(
-                f'webhooks_dir: {self._path} is damaged: take it away, and the receiver is sent '
-                'what happens from then on') from error
+                f'webhooks_dir: {self._path} is corrupt: delete it, and the receiver gets new '
+                'events from then on') from error
 
     def write(self, place: Position, number: int = 0) -> None:
         """

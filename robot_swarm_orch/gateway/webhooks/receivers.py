@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Who is sent events: a file that the operator writes, since an address is a matter of trust."""
+"""Reads and validates webhooks_file, in which the operator lists the trusted receivers."""
 
 import base64
 import binascii
@@ -62,10 +62,10 @@ def load_receivers(path: str) -> Tuple[Receiver, ...]:
     """Return the receivers of a file; raise ConfigError that says what is wrong in it."""
     content = read_yaml(path, 'webhooks_file', _FORM)
     if not is_private(Path(path)):
-        raise ConfigError(f'webhooks_file {path} holds secrets that others on this machine can '
-                          f'read: chmod 600 {path}')
+        raise ConfigError(f'webhooks_file {path} contains secrets that other users can read: '
+                          f'chmod 600 {path}')
     if not isinstance(content, dict) or not 0 < len(content) <= RECEIVERS_MAX:
-        raise ConfigError(f'webhooks_file {path} must name 1 to {RECEIVERS_MAX} receivers, each '
+        raise ConfigError(f'webhooks_file {path} must list 1 to {RECEIVERS_MAX} receivers, each '
                           'as `NAME: {url: https://..., secret: whsec_...}`')
     return tuple(_receiver(str(name), given, f'webhooks_file {path}, {name}')
                  for name, given in content.items())
@@ -73,7 +73,7 @@ def load_receivers(path: str) -> Tuple[Receiver, ...]:
 
 def _receiver(name: str, given: Any, where: str) -> Receiver:
     if not _NAME(name):
-        raise ConfigError(f'{where}: a name is 1 to 64 of A-Z a-z 0-9 _ -')
+        raise ConfigError(f'{where}: a name must be 1 to 64 characters from A-Z a-z 0-9 _ -')
     if not isinstance(given, dict):
         raise ConfigError(f'{where}: needs url and secret')
     for field in given:
@@ -83,17 +83,17 @@ def _receiver(name: str, given: Any, where: str) -> Receiver:
     scheme = url.partition(':')[0]
     is_by_http = scheme not in BROKERS + COLLECTORS
     for field, who, takes_it in (
-            ('secret', 'receivers by HTTP', is_by_http),
+            ('secret', 'HTTP receivers', is_by_http),
             ('user', 'message brokers', scheme in BROKERS),
             ('password', 'message brokers', scheme in BROKERS),
             ('orders', 'message brokers', scheme in BROKERS),
             ('virtual_host', 'AMQP brokers', scheme in ('amqp', 'amqps')),
             ('client_id', 'orders from MQTT brokers',
              scheme in ('mqtt', 'mqtts') and 'orders' in given),
-            ('sample', 'collectors of traces', scheme in COLLECTORS),
-            ('telemetry_s', 'receivers of events', scheme not in COLLECTORS)):
+            ('sample', 'trace collectors', scheme in COLLECTORS),
+            ('telemetry_s', 'event receivers', scheme not in COLLECTORS)):
         if field in given and not takes_it:
-            raise ConfigError(f'{where}: {field} is for {who}')
+            raise ConfigError(f'{where}: {field} applies only to {who}')
     return Receiver(name, url, _secrets(given, where) if is_by_http else (),
                     _events(given, where),
                     _seconds(given, 'timeout_s', TIMEOUT_S, _TIMEOUTS_S, where),
@@ -132,8 +132,9 @@ def _secrets(given: Mapping[str, Any], where: str) -> Tuple[bytes, ...]:
             secret = b''
         low, high = SECRET_BYTES
         if not str(text).startswith(SECRET_PREFIX) or not low <= len(secret) <= high:
-            raise ConfigError(f'{where}: secret must be {SECRET_PREFIX} and {low} to {high} '
-                              'random bytes in base64; `openssl rand -base64 32` prints some')
+            raise ConfigError(f'{where}: secret must be {SECRET_PREFIX} followed by {low} to '
+                              f'{high} random bytes in base64; generate them with `openssl rand '
+                              '-base64 32`')
         secrets.append(secret)
     if not secrets:
         raise ConfigError(f'{where}: secret is an empty list')
@@ -144,18 +145,19 @@ def _events(given: Mapping[str, Any], where: str) -> FrozenSet[str]:
     chosen = given.get('events', list(EVENTS))
     if not isinstance(chosen, list) or not chosen:
         raise ConfigError(f'{where}: events must be a list such as [order.done, order.failed]; '
-                          'leave it out for all')
+                          'omit it for all events')
     for event in chosen:
         if event not in EVENTS:
-            raise ConfigError(f'{where}: there is no event {event!r}'
-                              f'{did_you_mean(str(event), EVENTS)}; known are {", ".join(EVENTS)}')
+            raise ConfigError(f'{where}: unknown event '
+                              f'{event!r}{did_you_mean(str(event), EVENTS)}; known events: '
+                              f'{", ".join(EVENTS)}')
     return frozenset(chosen)
 
 
 def _sample(given: Mapping[str, Any], where: str) -> float:
     share = given.get('sample', 1.0)
     if type(share) not in (int, float) or not 0.0 <= share <= 1.0:
-        raise ConfigError(f'{where}: sample {share!r} must be a share, 0 to 1')
+        raise ConfigError(f'{where}: sample {share!r} must be between 0 and 1')
     return float(share)
 
 

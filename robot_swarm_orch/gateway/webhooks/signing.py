@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Signs what is sent as Standard Webhooks 1.0 says, for which many languages have libraries."""
+"""Signs events according to Standard Webhooks 1.0."""
 
 import base64
 import hmac

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How all robots do, told to a receiver once a period, beside the events.
+Sends periodic robot telemetry to a receiver, separately from the events.
 
 Only the newest counts: while a receiver is slow or away nothing is kept for it, and it misses what
 was meanwhile. Robots report anyhow, so nobody else in the fleet does anything for this.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The life of an order as a trace of OpenTelemetry: a span for the order, and one for each state.
+Builds the OpenTelemetry trace of an order: one span for the order and one per state.
 
 It is made when the order has ended, from the fleet's log alone. Its ids follow from the order, so
 a trace that is sent twice is the same trace.
