@@ -1,11 +1,11 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Tables that people keep in spreadsheets: CSV and XLSX files, in and out.
+Imports and exports spreadsheets: CSV and XLSX files.
 
-`reading.py` makes rows of cells of a file, `csv_files.py` and `xlsx_files.py` for it (with
-`xlsx_archive.py` and `number_formats.py`). `columns.py` finds the header by what `names.py` says
-columns are called, and `listing.py` goes through the rows below it, for `orders.py`, `stock.py`
-and `places.py`, which make of them what they are named after, and rows again. `values.py` reads
-dates and numbers as typed, `time_zones.py` the zone in a header. `writing.py` writes tables.
+`reading.py` turns a file into rows of cells, using `csv_files.py` and `xlsx_files.py` (with
+`xlsx_archive.py` and `number_formats.py`). `columns.py` finds the header by the column names in
+`names.py`. `listing.py` iterates over the rows below it for `orders.py`, `stock.py` and
+`places.py`, which convert rows to objects and back. `values.py` parses dates and numbers, and
+`time_zones.py` the time zone in a header. `writing.py` writes tables.
 """

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What stands in the cells of a table, whatever file it comes from.
+The cells and rows of a table, independent of the file format.
 
 A cell is the text that a person sees there, so that a name is what it looks like: the number 8
 with the format 000 is `008`. What the file knows to be a number or a moment keeps its value beside

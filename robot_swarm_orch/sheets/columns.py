@@ -80,15 +80,15 @@ class Vocabulary:
         if not found:
             return 'the table is empty'
         if len(columns) < 2:
-            return (f'no row names the columns. Expected are such as {self._examples}; '
-                    f'row {best.number} has {", ".join(found)}')
+            return (f'no header row found. Expected column names such as {self._examples}; row '
+                    f'{best.number} has {", ".join(found)}')
         lacking = [field for field in needed if field not in columns]
         strange = [cell[:_SHOWN_MAX] for cell in best.cells[:COLUMNS_MAX]
                    if cell and not self.field_of(cell)]
         hints = ''.join(f'{cell!r}{hint}' for cell in strange
                         for hint in [did_you_mean(cell.casefold(), lacking)] if hint)
-        return (f'no column is called {" or ".join(map(repr, lacking))}, or the same in another '
-                f'language; row {best.number} has {", ".join(found)}. {hints}').strip()
+        return (f'no column is named {" or ".join(map(repr, lacking))}, or its equivalent in '
+                f'another language; row {best.number} has {", ".join(found)}. {hints}').strip()
 
 
 def notes_in(name: str) -> List[str]:

@@ -56,16 +56,17 @@ def read_csv(data: bytes, file: str, known: Known, encoding: str = '') -> Table:
                 continue
             cell_count += len(cells)
             if cell_count > CELLS_MAX:
-                raise ConfigError(f'{file} has more than {CELLS_MAX:,} cells: delete columns that '
-                                  'are not used, or split it')
+                raise ConfigError(f'{file} has more than {CELLS_MAX:,} cells: delete unused '
+                                  'columns, or split it')
             shown = tuple(map(unguarded, cells))
             if any(shown):
                 rows.append(Row(number, shown))
             if len(rows) > ROWS_MAX:
                 break
     except csv.Error as error:
-        raise ConfigError(f'{file}, row {number + 1}: {error}. A cell that begins with a quotation'
-                          ' mark must end with one, and has two for each within it') from error
+        raise ConfigError(f'{file}, row {number + 1}: {error}. A cell that starts with a '
+                          'quotation mark must end with one, and quotation marks inside it must '
+                          'be doubled') from error
     return Table(tuple(rows), separator=separator)
 
 
@@ -99,10 +100,10 @@ def _in(data: bytes, file: str, encoding: str) -> str:
     try:
         return data.decode(encoding).replace('\ufeff', '')
     except LookupError as error:
-        raise ConfigError(f'--encoding {encoding!r} is unknown. Some are utf-8, cp1252 (Western '
+        raise ConfigError(f'unknown --encoding {encoding!r}. Examples: utf-8, cp1252 (Western '
                           'Europe), cp1250 (Central Europe), cp1251 (Cyrillic)') from error
     except UnicodeError as error:
-        raise ConfigError(f'{file} is not in {encoding}: {error}') from error
+        raise ConfigError(f'{file} is not valid {encoding}: {error}') from error
 
 
 def _differs(word: bytes, known: Known) -> bool:
@@ -128,5 +129,5 @@ def _text_of(data: bytes, file: str, known: Known) -> str:
             return texts[names.index(max(names))]
     readings = ' or '.join(f'{unclear[:80].decode(page, "replace")!r} ({page})'
                            for page in (*_PAGES, 'cp850'))
-    raise ConfigError(f'{file} is not in UTF-8, and may say {readings}: save it as "CSV UTF-8" or '
-                      '.xlsx, or say which by --encoding')
+    raise ConfigError(f'{file} is not UTF-8 and could be read as {readings}: save it as "CSV '
+                      'UTF-8" or .xlsx, or specify --encoding')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The rows of a table by what their columns mean, with what is wrong in them.
+Maps the cells of each row to fields, and collects errors and warnings.
 
 Nothing is left out silently: whoever reads a `Listing` makes something of each row or says what is
 wrong with it, and columns that are not used are named.
@@ -72,7 +72,7 @@ class Listing:
 
     def idle(self, what: str) -> str:
         """Return why there is nothing to do with a file that holds none of something."""
-        return f'{self._path} names its columns in row {self.head_row}, but holds no {what}'
+        return f'{self._path} has a header in row {self.head_row}, but contains no {what}'
 
     def cells(self, field: str) -> List[str]:
         """Return all cells of a field that has a column."""
@@ -83,8 +83,8 @@ class Listing:
         """Go through the rows in which something is used: number, {field: cell that says it}."""
         for row in self._rows:
             if len(self.problems) >= PROBLEMS_MAX:
-                self.wrong(row.number, '', 'this row and those below were not checked: correct '
-                           'the others first')
+                self.wrong(row.number, '', 'this row and those below were not checked: fix the '
+                           'other errors first')
                 return
             cells = self._used(row) if self._fits_header(row) else None
             if cells:
@@ -124,7 +124,7 @@ class Listing:
                 if len(found) > 1:
                     self.wrong(row.number, field, 'columns ' + ' and '.join(
                         f'{letter(place)} ({text[:80]!r})' for text, place in found.items())
-                        + ' stand below one name: give each a name of its own')
+                        + ' share one header: give each column its own name')
                 cell, place = next(iter(found.items()), ('', places[0]))
                 name = self._head[place]
                 if name and notes_in(name) != notes_in(column.name):
@@ -145,11 +145,11 @@ class Listing:
         """Return why a cell does not hold what was meant, '' if it may."""
         is_name = field not in self._numbers
         if is_name and isinstance(cell, Moment) and field not in _MAY_BE_DATES:
-            return (f'holds the date or time {cell}: a spreadsheet may have converted a name. '
-                    'Format the column as text, and fill it in again')
+            return (f'contains the date or time {cell}: a spreadsheet may have converted a name. '
+                    'Format the column as text and enter it again')
         if field == 'load' and self._are_loads_rounded and values.is_rounded_sscc(cell):
-            return (f'{cell} ends in 000 and has a wrong check digit: a spreadsheet took it for a '
-                    'number and lost digits. Format the column as text, and fill it in again')
+            return (f'{cell} ends in 000 and has a wrong check digit: a spreadsheet converted it '
+                    'to a number and lost digits. Format the column as text and enter it again')
         is_list = field in self._lists and '\n' in cell
         return values.trouble(cell.replace('\n', ' ') if is_list else cell, is_name)
 
@@ -169,8 +169,8 @@ class Listing:
         width = len(self._head)
         beyond = [row.number for row in self._rows if any(row.cells[width:])]
         if beyond and not self._table.separator:
-            remarks.append(f'not used: cells after column {letter(width - 1)}, which have no name '
-                           f'above them; first row {beyond[0]}')
+            remarks.append(f'not used: cells after column {letter(width - 1)}, which have no '
+                           f'header; first row {beyond[0]}')
         last = max(column.places[0] for column in self.columns.values())
         short = [row.number for row in self._rows if 1 < len(row.cells) <= last]
         if short and self._table.separator:
@@ -182,6 +182,6 @@ class Listing:
             remarks.append('all loads of 18 digits end in 000: check that no spreadsheet has '
                            'rounded them')
         if self._idle:
-            remarks.append(f'{len(self._idle)} rows hold nothing of {what}, first row '
+            remarks.append(f'{len(self._idle)} rows contain no data for {what}; first row '
                            f'{self._idle[0]}')
         return remarks

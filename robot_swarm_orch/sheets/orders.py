@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Makes orders of the rows of a table, and says which cells are in the way."""
+"""Converts table rows to orders, and reports invalid cells."""
 
 from datetime import datetime, time
 from functools import partial
@@ -100,8 +100,8 @@ class _Reader:
         mass = self._columns.get('mass')
         unit = _NOT_KG(plain(mass.name)) if mass else None
         if mass and unit:
-            raise ConfigError(f'{file}: the column {mass.name!r} is in {unit[0]}, and masses are '
-                              'read in kg: convert it, and write kg above it')
+            raise ConfigError(f'{file}: the column {mass.name!r} is in {unit[0]}, but masses must '
+                              'be in kg: convert it and put kg in the header')
         self._styles: Dict[str, values.Style] = {
             field: values.style_of(listing.cells(field))
             for field in ('mass', *_MOMENTS) if field in self._columns}
@@ -134,8 +134,8 @@ class _Reader:
     def _order(self, row: int, cells: Dict[str, str]) -> Optional[Order]:
         """Return the order of a row, None if something is wrong with it."""
         if not cells.keys() & _TELLING:
-            self._wrong(row, '', f'{next(iter(cells.values()))!r} stands there without a place to '
-                        'go to: complete the row, or delete it')
+            self._wrong(row, '', f'the row has {next(iter(cells.values()))!r} but no destination: '
+                        'complete the row, or delete it')
             return None
         before = len(self._listing.problems)
         read, order_id = self._read(row, cells), self._id_in(row, cells)
@@ -178,12 +178,12 @@ class _Reader:
         if kind == OrderKind.INSPECT and not cells.keys() & {'places', 'to'}:
             missing = ['places']
         for field in missing:
-            self._wrong(row, field, f'{named} needs it, and the cell is empty'
+            self._wrong(row, field, f'the cell is empty, but {named} order requires it'
                         if field in self._columns else
-                        f'{named} needs a column {field!r}')
+                        f'{named} order requires a column {field!r}')
         if kind != OrderKind.MOVE and 'from' in cells:
-            self._wrong(row, 'from', f'{named} takes none: order a move, or '
-                        'empty it')
+            self._wrong(row, 'from', f'not allowed for {named} order: change the kind to move, or '
+                        'empty the cell')
 
     def _id_in(self, row: int, cells: Dict[str, str]) -> str:
         """Return the id of a row's order: its own, or one made of the file's name and the row."""
@@ -195,16 +195,17 @@ class _Reader:
             self._wrong(row, 'order', 'the cell is empty, though other orders have an id')
         elif not _ID(order_id):
             like = re.sub('[^A-Za-z0-9_.-]+', '-', order_id).strip('-')[:56]
-            self._wrong(row, 'order', f'{order_id!r} must be 1 to 56 of A-Z a-z 0-9 _ . -'
+            self._wrong(row, 'order', f'{order_id!r} must be 1 to 56 characters from A-Z a-z 0-9 '
+                        '_ . -'
                         + f', such as {like}' * bool(like))
         elif first != row:
-            self._wrong(row, 'order', f'{order_id} stands in row {first}, too')
+            self._wrong(row, 'order', f'{order_id} is also in row {first}')
         return order_id
 
     def _mass_kg(self, cell: str) -> float:
         unit = _NOT_KG(plain(cell.unit)) if isinstance(cell, Number) else None
         if unit:
-            raise ValueError(f'is formatted as {unit[0]}, and masses are read in kg: convert it')
+            raise ValueError(f'is formatted as {unit[0]}, but masses must be in kg: convert it')
         return values.number(cell, self._styles['mass'])
 
     def _moment_s(self, field: str, cell: str) -> float:
@@ -214,7 +215,7 @@ class _Reader:
         except (OverflowError, OSError, ValueError):
             moment_s = -1.0
         if not 0.0 < moment_s < _LATEST_S:
-            raise ValueError(f'{cell!r} must lie in 1970 to 2038')
+            raise ValueError(f'{cell!r} must be between 1970 and 2038')
         return round(moment_s, 3)
 
     def _remarks(self, orders: Sequence[Order]) -> List[str]:
@@ -222,9 +223,9 @@ class _Reader:
         remarks = self._listing.remarks('an order')
         if orders and 'order' not in self._columns:
             remarks.append(
-                'no column has ids, so they are made of the name and the rows: '
-                f'{orders[0].order_id}. A file of this name is placed once; another list needs '
-                'another name, or --ids')
+                'there is no id column, so ids are built from the file name and row: '
+                f'{orders[0].order_id}. A file with this name is submitted only once; for a new '
+                'list, use another name or --ids')
         for field in _MOMENTS:
             column = self._columns.get(field)
             zone = self._styles[field].zone if column else None
@@ -233,7 +234,7 @@ class _Reader:
                     f'{zone}, and shown in local time' if zone else 'local time'))
         if orders and 'priority' in self._columns and max(
                 order.priority for order in orders) < 10:
-            remarks.append('priorities go from 0 to 255, and higher goes first')
+            remarks.append('priorities range from 0 to 255; higher goes first')
         return remarks
 
 

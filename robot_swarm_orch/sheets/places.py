@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Makes places of a site of the rows of a table: each at a node that is named, or at the nearest one.
+Converts table rows to site places, each at the given node or the nearest one.
 
 A table that `swarm map places SITE --out FILE` wrote says nothing new of its own site.
 """
@@ -67,14 +67,15 @@ def read_places(path: str, site: Site, within_m: float, sheet: str = '', encodin
         unit = values.other_unit(listing.columns[axis].name) if axis in listing.columns else ''
         if unit:
             raise ConfigError(f'{path}: the column {listing.columns[axis].name!r} is in {unit}, '
-                              'and places are read in metres: convert it, and write m above it')
+                              'but coordinates must be in meters: convert it and put m in the '
+                              'header')
     reader = _Reader(listing, site, within_m)
     found = [one for row, cells in listing.rows() for one in [reader.placed(row, cells)] if one]
     if not found and not reader.known and not listing.problems:
         raise ConfigError(listing.idle('place'))
     remarks = listing.remarks('a place')
     if reader.known:
-        remarks.append(f'on the site already, just so: {reader.known}')
+        remarks.append(f'already on the site, unchanged: {reader.known}')
     return NewPlaces(tuple(found), tuple(listing.problems), tuple(remarks))
 
 
@@ -103,7 +104,7 @@ class _Reader:
             return None
         first = self._rows.setdefault(name, row)
         if first != row:
-            self._listing.wrong(row, 'name', f'{name} stands in row {first}, too')
+            self._listing.wrong(row, 'name', f'{name} is also in row {first}')
             return None
         there = self._site.places.get(name)
         if there is not None and (there.kind, there.node) == (kind, node):
@@ -119,8 +120,8 @@ class _Reader:
     def _kind(self, row: int, cells: Dict[str, str]) -> Optional[PlaceKind]:
         kind = _KINDS.get(plain(cells.get('kind', '')).replace(' ', ''))
         if kind is None:
-            self._listing.wrong(row, 'kind', f'{cells.get("kind", "")!r} is none of ' + ', '.join(
-                kind.name.lower() for kind in PlaceKind))
+            self._listing.wrong(row, 'kind', f'{cells.get("kind", "")!r} is not one of '
+                                + ', '.join(kind.name.lower() for kind in PlaceKind))
         return kind
 
     def _point(self, row: int, cells: Dict[str, str]) -> Optional[Tuple[float, float]]:
@@ -130,8 +131,8 @@ class _Reader:
             cell = cells.get(axis)
             unit = values.other_unit(cell.unit) if isinstance(cell, Number) else ''
             if unit:
-                self._listing.wrong(row, axis, f'is formatted as {unit}, and places are read in '
-                                    'metres: convert it')
+                self._listing.wrong(row, axis, f'is formatted as {unit}, but coordinates must be '
+                                    'in meters: convert it')
             elif axis in cells:
                 try:
                     point.append(values.number(cells[axis], self._style))
@@ -149,14 +150,14 @@ class _Reader:
             return None
         if point is None:
             if not name and not cells.keys() >= set(_AXES):
-                self._listing.wrong(row, '', 'neither a node nor x and y say where it is')
+                self._listing.wrong(row, '', 'the location is missing: enter a node, or x and y')
             return self._number.get(name)
         node = self._number[name] if name else self._site.node_near(*point)
         away_m = hypot(*(self._site.xy[node] - point))
         if away_m > self._within_m:
             self._listing.wrong(row, '', f'{"its" if name else "the nearest"} node '
                                 f'{self._site.node_names[node]} is {away_m:.2f} m away, more than '
-                                f'{self._within_m:g} m: correct it, or say --within')
+                                f'{self._within_m:g} m: correct it, or raise --within')
         return node
 
     def _check_free(self, row: int, name: str, node: int) -> None:
@@ -164,13 +165,13 @@ class _Reader:
         known = self._site.places.get(name)
         if known is not None:
             self._listing.wrong(
-                row, 'name', f'the site has {name} as {known.kind.name.lower()} at node '
+                row, 'name', f'the site already has {name} as {known.kind.name.lower()} at node '
                 f'{self._site.node_names[known.node]}: change it there, or rename this one')
             return
         there = self._at.setdefault(node, f'{name!r} of row {row}')
         if there != f'{name!r} of row {row}':
-            self._listing.wrong(row, '', f'at its node {self._site.node_names[node]} there is '
-                                f'{there}: a node has one place')
+            self._listing.wrong(row, '', f'node {self._site.node_names[node]} is already used by '
+                                f'{there}: a node can have only one place')
 
 
 def rows_of(site: Site, places: Iterable[Place]) -> List[List[Cell]]:

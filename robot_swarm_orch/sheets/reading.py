@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the table in a file, whatever saved it."""
+"""Reads a table from a CSV or XLSX file."""
 
 from itertools import islice
 from typing import List
@@ -39,8 +39,7 @@ def read_table(path: str, known: Known, sheet: str = '', encoding: str = '') -> 
     else:
         table = read_csv(data, path, known, encoding)
     if len(table.rows) > ROWS_MAX:
-        raise ConfigError(f'{path} has more than {ROWS_MAX} rows, and {ROWS_MAX} are read at '
-                          'most: split it')
+        raise ConfigError(f'{path} has more than {ROWS_MAX} rows: split it')
     return table
 
 
@@ -66,8 +65,8 @@ def _chosen(path: str, tables: List[Table], known: Known, sheet: str) -> Table:
              for table in tables]
     best = [table for table, count in zip(tables, found) if count > 1 and count == max(found)]
     if len(best) > 1:
-        raise ConfigError(f'{path} has several sheets that may be meant: choose one by --sheet, '
+        raise ConfigError(f'{path} has several possible sheets: choose one with --sheet, '
                           + ' or '.join(repr(table.name) for table in best))
     if best or tables:
         return (best or tables)[0]
-    raise ConfigError(f'{path} has no sheet that is visible')
+    raise ConfigError(f'{path} has no visible sheet')

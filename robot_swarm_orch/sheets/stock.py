@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where loads stand, as tables: stock-taking in, the fleet's loads out.
+Imports stock counts and exports load locations as tables.
 
 A row says that a load stands at a place, or that the place is empty: where the table has a column
 of loads, by an empty cell there. A table without one lists places, and what they have in common is
@@ -75,18 +75,18 @@ class _Reader:
         load = '' if _word(cells, 'load') in EMPTY else cells.get('load', '')
         one, before = Held(row, cells.get('place', ''), load), len(self._listing.problems)
         if _word(cells, 'state').replace(' ', '_') in _AWAY:
-            self._leave_out(row, 'loads that stand nowhere now, by their state')
+            self._leave_out(row, 'loads that are not at a place, according to their state')
             return None
         if not one.place:
-            self._wrong(row, 'place', 'the cell is empty, though there is '
-                        f'{next(iter(cells.values()))!r} beside it')
+            self._wrong(row, 'place', 'the cell is empty, but the row has '
+                        f'{next(iter(cells.values()))!r}')
             return None
         is_occupied = self._is_taken(one, cells)
         if len(self._listing.problems) > before or not self._is_new(one):
             return None
         if is_occupied != self._is_occupied:
-            self._leave_out(row, f'places {"with" if is_occupied else "without"} a load, of which '
-                            'nothing is said')
+            self._leave_out(row, f'places {"with" if is_occupied else "without"} a load, which '
+                            'are not changed')
             return None
         return one
 
@@ -95,17 +95,18 @@ class _Reader:
         state = _word(cells, 'state')
         if self._lists_loads:
             if one.load and state in EMPTY:
-                self._wrong(one.row, 'state', f'{cells["state"]!r}, though {one.load!r} is there')
+                self._wrong(one.row, 'state', f'is {cells["state"]!r}, but the row has the load '
+                            f'{one.load!r}')
             return bool(one.load)
         if state:
             if state not in EMPTY | FULL:
-                self._wrong(one.row, 'state', f'{cells["state"]!r} may mean that a load is there, '
-                            'or none: write full or empty')
+                self._wrong(one.row, 'state', f'{cells["state"]!r} is ambiguous: write full or '
+                            'empty')
             return state in FULL
         quantity = cells.get('quantity', '')
         digits = set(filter(str.isdigit, quantity))  # 1.250 may be much or little, but not nothing
         if quantity and not digits:
-            self._wrong(one.row, 'quantity', f'{quantity!r} is no number')
+            self._wrong(one.row, 'quantity', f'{quantity!r} is not a number')
         return digits != {'0'} if digits else self._is_occupied
 
     def _is_new(self, one: Held) -> bool:
@@ -113,12 +114,13 @@ class _Reader:
         here = self._at.setdefault(composed(one.place), one)
         there = self._of.setdefault(load_key(one.load), one) if one.load else one
         if load_key(here.load) != load_key(one.load):
-            self._wrong(one.row, 'place', f'{one.place} is in row {here.row}, too, with '
+            self._wrong(one.row, 'place', f'{one.place} is also in row {here.row}, with '
                         f'{here.load or "no load"!r}: a storage place holds one load')
         elif here is not one:
-            self._leave_out(one.row, 'rows that say the same as one before')
+            self._leave_out(one.row, 'duplicate rows')
         elif there is not one:
-            self._wrong(one.row, 'load', f'{one.load} stands at {there.place} by row {there.row}')
+            self._wrong(one.row, 'load', f'{one.load} is already at {there.place} in row '
+                        f'{there.row}')
         return here is one and there is one
 
     def _leave_out(self, row: int, why: str) -> None:
@@ -130,7 +132,7 @@ class _Reader:
     def remarks(self) -> List[str]:
         """Return what people should know of how the rows were read."""
         return [*self._listing.remarks('a place'), *(
-            f'left out: {len(rows)} {why}; first row {rows[0]}'
+            f'skipped: {len(rows)} {why}; first row {rows[0]}'
             for why, rows in self._rows.items())]
 
 

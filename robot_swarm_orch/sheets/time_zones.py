@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The time zone that the name of a column gives, as in `Deadline (UTC)`."""
+"""Parses the time zone in a column header, as in `Deadline (UTC)`."""
 
 from datetime import datetime, timedelta, timezone, tzinfo
 import re
@@ -49,8 +49,8 @@ def _local_names() -> set:
 
 
 def _unknown(zone: str) -> str:
-    return (f'{zone} is not a time zone that is known beyond doubt: write UTC, an offset such as '
-            'UTC+2, or a name such as Europe/Berlin')
+    return (f'{zone} is an unknown or ambiguous time zone: write UTC, an offset such as UTC+2, or '
+            'a name such as Europe/Berlin')
 
 
 def is_unique(moment: datetime) -> bool:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reads numbers, moments, priorities and kinds of orders as people type them into cells.
+Parses numbers, timestamps, priorities and order kinds as people type them into cells.
 
 ValueError says what is wrong with a cell, and how to write it. What may mean two things, such as
 03/04/2026 or 1.234, is settled by the other cells of its column (`style_of`), or not read.
@@ -103,18 +103,18 @@ def trouble(cell: str, is_name: bool) -> str:
     """Return why a cell does not say what was meant in it, '' if it may."""
     size_max = CELL_MAX if is_name else _VALUE_MAX
     if len(cell) > size_max:
-        return f'has {len(cell)} characters, and {size_max} are read at most: shorten it'
+        return f'has {len(cell)} characters; the limit is {size_max}: shorten it'
     if cell == '#NONE!':
-        return ('has a formula that was never calculated: mend its formula, or recalculate all '
+        return ('has a formula that was never calculated: fix the formula, or recalculate all '
                 '(Ctrl+Alt+F9 in Excel, Ctrl+Shift+F9 in LibreOffice) and save the file')
     if is_name and not cell.isprintable() and _CONTROL(cell):
-        return f'{cell!r} holds a sign that no name has, such as a line break: type it again'
+        return f'{cell!r} contains an invalid character, such as a line break: type it again'
     if cell[0] in '#E' and _BROKEN(cell):
-        return (f'shows {cell}: mend its formula or make the column wider, then save the file in '
-                'a spreadsheet')
+        return (f'shows {cell}: fix the formula or widen the column, then save the file in a '
+                'spreadsheet')
     if is_name and (_CUT(cell) or isinstance(cell, Number) and abs(cell.value) >= _EXACT_BELOW):
-        return (f'shows {cell}: a spreadsheet took it for a number and lost digits. Format the '
-                'column as text, and fill it in again')
+        return (f'shows {cell}: a spreadsheet converted it to a number and lost digits. Format '
+                'the column as text and enter it again')
     return ''
 
 
@@ -131,13 +131,13 @@ def number(cell: str, style: Style) -> float:
         return cell.value
     found = _NUMBER(cell)
     if not found:
-        raise ValueError(f'{cell!r} is no number')
+        raise ValueError(f'{cell!r} is not a number')
     digits = re.sub("[ ']", '', found[1]).replace(_MINUS, '-')
     marks = re.findall('[.,]', digits)
     if len(marks) == 1 and not style.decimal and re.fullmatch(r'[+-]?[1-9]\d{0,2}.\d{3}', digits):
         whole, part = re.split('[.,]', digits)
-        raise ValueError(f'{cell!r} may be {whole}{part} or {whole} and a bit: write '
-                         f'{whole}{part} or {digits}0')
+        raise ValueError(f'{cell!r} is ambiguous: it could be {whole}{part} or {whole} with '
+                         f'decimals. Write {whole}{part} or {digits}0')
     decimal = marks[-1] if len(set(marks)) > 1 else style.decimal or (marks or ['.'])[-1]
     if digits.count(decimal) > 1:
         decimal = '.' if decimal == ',' else ','
@@ -160,11 +160,11 @@ def moment(cell: str, style: Style, now: datetime,
                            otherwise)
         written = written.replace(tzinfo=written.tzinfo or style.zone)
         if not is_unique(written):
-            raise ValueError(f'{cell!r} occurs twice, or not at all, as daylight saving time '
-                             'changes then: write it with its offset, such as +01:00')
+            raise ValueError(f'{cell!r} is ambiguous or does not exist because of a daylight '
+                             'saving time change: add its offset, such as +01:00')
         return datetime.fromtimestamp(written.timestamp()) if written.tzinfo else written
     except (OverflowError, OSError) as error:
-        raise ValueError(f'{cell!r} must lie in 1970 to 2038') from error
+        raise ValueError(f'{cell!r} must be between 1970 and 2038') from error
 
 
 def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) -> datetime:
@@ -180,19 +180,19 @@ def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) 
         return _complete(cell, date, otherwise)
     clock = _TIME(rest)
     if not clock:
-        raise ValueError(f'{cell!r} is no moment: ' + (
+        raise ValueError(f'{cell!r} is not a date and time: ' + (
             'format the column as dates' if _NUMBER(cell) else
             f'write it as {now:%Y-%m-%d %H:%M}'))
     hour, minute, second = int(clock[1]), int(clock[2]), int(clock[3] or 0)
     if clock[5]:
         if not 1 <= hour <= 12:
-            raise ValueError(f'{cell!r} has an hour that no clock with a.m. and p.m. shows')
+            raise ValueError(f'{cell!r} has an invalid hour for a.m. or p.m.')
         hour = hour % 12 + 12 * (clock[5].lower() == 'p')
     try:
         return _zoned(datetime.combine(date, time(
             hour, minute, second, int((clock[4] or '0').ljust(6, '0')))), clock[6] or '')
     except ValueError as error:
-        raise ValueError(f'{cell!r} is no moment: {error}') from error
+        raise ValueError(f'{cell!r} is not a date and time: {error}') from error
 
 
 def _in_digits(cell: str) -> str:
@@ -229,13 +229,13 @@ def _date(cell: str, found: 're.Match[str]', style: Style) -> datetime:
         day_first = True if sign == '.' or int(first) > 12 else (
             False if int(second) > 12 else first == second or style.day_first)
         if day_first is None:
-            raise ValueError(f'{cell!r} may be the {first}th or the {second}th of a month: write '
-                             f'it as {third.rjust(4, "2")}-MM-DD, or say --dates dmy or mdy')
+            raise ValueError(f'{cell!r} is ambiguous: the day could be {first} or {second}. Write '
+                             f'it as {third.rjust(4, "2")}-MM-DD, or use --dates dmy or mdy')
         day, month, year = (first, second, third) if day_first else (second, first, third)
     try:
         return datetime(int(year) + 2000 * (len(year) == 2), int(month), int(day))
     except ValueError as error:
-        raise ValueError(f'{cell!r} is no date: {error}') from error
+        raise ValueError(f'{cell!r} is not a date: {error}') from error
 
 
 @lru_cache(maxsize=1000)
@@ -246,7 +246,7 @@ def priority(cell: str) -> int:
         return word
     value = number(cell, Style())
     if value != int(value) or not 0 <= value <= 255:
-        raise ValueError(f'{cell!r} must be a whole number of 0 to 255, or low, normal or high')
+        raise ValueError(f'{cell!r} must be a whole number from 0 to 255, or low, normal or high')
     return int(value)
 
 
@@ -255,7 +255,7 @@ def kind(cell: str) -> OrderKind:
     """Return the kind of order that a word means."""
     found = _KINDS.get(plain(cell).strip())
     if found is None:
-        raise ValueError(f'{cell!r} is none of move, go, inspect, charge and park')
+        raise ValueError(f'{cell!r} is not one of move, go, inspect, charge and park')
     return found
 
 

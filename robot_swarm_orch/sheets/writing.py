@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Writes tables that spreadsheets open and `reading.py` reads back; text stays text in them."""
+"""Writes CSV and XLSX files that `reading.py` can read back; text cells stay text."""
 
 import csv
 from datetime import datetime
@@ -25,7 +25,7 @@ def check_name(path: str) -> None:
     if Path(path).suffix.lower() not in _FORMS:
         raise ConfigError(f'{path} must end in {" or ".join(_FORMS)}')
     if Path(path).exists():
-        raise ConfigError(f'{path} exists: nothing is written over')
+        raise ConfigError(f'{path} already exists and is not overwritten')
 
 
 def write_table(path: str, names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> None:

@@ -59,7 +59,7 @@ def sheets_in(data: bytes, file: str) -> Iterator[Table]:
                           ) from error
     except (BadZipFile, ParseError, LookupError, ValueError, TypeError, AttributeError, OSError,
             OverflowError, EOFError, RuntimeError, zlib.error) as error:
-        raise ConfigError(f'{file} is no XLSX file, or a damaged one ({str(error)[:200]}): open '
+        raise ConfigError(f'{file} is not an XLSX file, or is corrupt ({str(error)[:200]}): open '
                           'it in a spreadsheet and save it as .xlsx') from error
 
 
@@ -99,7 +99,7 @@ class _Workbook:
         texts: List[str] = []
         for _, item in self._archive.elements(part, 1) if part in self._archive.NameToInfo else ():
             if len(texts) == CELLS_MAX:
-                raise TooLarge(f'has more than {CELLS_MAX:,} texts')
+                raise TooLarge(f'has more than {CELLS_MAX:,} strings')
             is_plain = len(item) == 1 and item[0].tag.endswith('}t')
             texts.append((item[0].text or '') if is_plain else Text.from_tree(item).content)
         return texts
@@ -143,11 +143,11 @@ class _Workbook:
         self._spread(rows, merges)
         remarks = []
         if hidden:
-            remarks.append(f'{len(hidden)} rows are hidden in the file, as by a filter, and are '
-                           f'read all the same: the first is row {hidden[0]}')
+            remarks.append(f'{len(hidden)} rows are hidden, for example by a filter, but are '
+                           f'still read; first row {hidden[0]}')
         if cut:
-            remarks.append(f'columns after {letter(COLUMNS_MAX - 1)} are not read, and row '
-                           f'{cut[0]} has something there')
+            remarks.append(f'columns after {letter(COLUMNS_MAX - 1)} are not read, but row '
+                           f'{cut[0]} has data there')
         return Table(tuple(Row(number, tuple(cells)) for number, cells in rows), name,
                      tuple(remarks))
 
@@ -220,7 +220,7 @@ class _Workbook:
                            if number in at and top <= number <= bottom]:
                 left -= len(columns)
                 if left < 0:
-                    raise ValueError('merged cells lie on each other')
+                    raise ValueError('merged cells overlap')
                 self._count(len(columns) / 32, len(columns) * len(shown))
                 cells = at[number]
                 cells += [''] * (columns.stop - len(cells))
