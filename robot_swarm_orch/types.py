@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Plain values that the pure cores exchange: no ROS, no behaviour beyond what a value owes.
+Plain value types exchanged by the ROS-free core modules.
 
 Positions are in metres and yaws in radians (counter-clockwise from x) in the map frame (REP-103,
 REP-105). Speeds are along the heading. Times are seconds on the receiver's steady clock unless a
@@ -472,7 +472,7 @@ class Sight:
     people: Tuple[Tuple[float, float], ...] = ()
 
 
-BARS = ' bars the way from '
+BARS = ' blocks the lane from '
 """So a coordinator tells people where something lies; `swarm doctor` finds it by these words."""
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Coordinators: a group of replicas that agree on one log of facts, and the leader that writes it.
+Coordinators: Raft replicas that agree on one log of events, and the leader that writes it.
 
 Reading order: `events.py` (what the log holds), `keeper.py` (who owns which node: the safety
 core), `saga.py` (what becomes of an order), `fleet_state.py` with `records.py` (the fold of the

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a leader that falls behind its readings takes in less of: repetitions, and new orders.
+Load shedding: an overloaded leader accepts fewer repeated messages and new orders.
 
 Repetitions are telemetry: robots that have nothing new are asked to say so less often. Whatever
 changed is told at once all the same, so is what neighbours tell each other, and no robot reports

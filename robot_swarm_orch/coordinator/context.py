@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a replica shares with its leader: settings, clocks, and the site with what hangs on it."""
+"""What a replica shares with its leader role: settings, clocks, the site and derived tables."""
 
 from random import Random
 from typing import Any, Callable, Optional, Tuple
@@ -70,8 +70,9 @@ class Context:
             given = self._given
             if laid and laid != given.hash:
                 raise OtherSite(
-                    f'the log of cluster {self.config.cluster_id} was laid for the roadmap '
-                    f'{laid}, but site {given.name} is {given.hash}: start with the old site '
+                    f'the log of cluster {self.config.cluster_id} was created for roadmap '
+                    f'{laid}, but site {given.name} has roadmap {given.hash}: start with the old '
+                    'site '
                     'file, then `swarm site apply FILE` with the new one', laid)
             if self.site is given:
                 return False

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-When devices are asked, and how old an answer is.
+Schedules requests to devices and tracks the age of their replies.
 
 The age of an answer is counted from when the leader sent the request that it answers, so no clock
 but the leader's counts. Numbers begin with the term: an answer to another leader is known by it.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Fire panels, as a leader hears them: by the words that doors use, on the same topics.
+The leader's view of fire panels, which use the same messages and topics as doors.
 
 A panel says `alarm` or `quiet` in answer to each request. An alarm is raised as soon as one says
 so. One that says neither for long, or has a fault, may be what burns: that is an alarm as well,
@@ -44,7 +44,7 @@ class FirePanels:
             return
         is_word = state.opening in (ALARM, QUIET) and not state.fault
         self._words[state.device] = state.seq, state.opening if is_word else (
-            state.fault or 'it says neither alarm nor quiet')
+            state.fault or 'its state is neither alarm nor quiet')
         if is_word:
             self._heard_s[state.device] = sent_s
 
@@ -70,18 +70,19 @@ class FirePanels:
             if panel in alarms.standing:
                 continue
             if says == ALARM:
-                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} says so',
+                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} reports an '
+                                                  'alarm',
                                                   raised_s=ros_s))
             elif (counts and panel not in alarms.excused
                   and self._silent_s(now_s, panel) > SILENT_S):
-                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} is silent',
+                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} is offline',
                                                   self._words.get(panel, (0, ''))[1], '', ros_s))
         return decided + ([events.PanelsHeard(tuple(heard))] if heard else [])
 
     def why_not_end(self, now_s: float, panels: Mapping[str, bool]) -> str:
         """Return which panel keeps an alarm from its end, '' if none does."""
         loud = [panel for panel in panels if self._says(now_s, panel) == ALARM]
-        return (f'the fire panel {", ".join(loud)} still says alarm: reset it there first'
+        return (f'the fire panel {", ".join(loud)} still reports an alarm: reset the panel first'
                 if loud else '')
 
     def silent(self, now_s: float, panels: Mapping[str, bool]) -> Tuple[str, ...]:
@@ -90,7 +91,7 @@ class FirePanels:
 
     def troubles(self, now_s: float, panels: Mapping[str, bool]) -> List[str]:
         """Return which panels a person should look after, in words."""
-        return [f'fire panel {panel}: nothing of use heard for {silent_s:.0f} s'
+        return [f'fire panel {panel}: no valid status for {silent_s:.0f} s'
                 + f' ({why})' * bool(why) for panel in panels
                 for silent_s in (self._silent_s(now_s, panel),) if silent_s > 5.0 * _FRESH_S
                 for why in (self._words.get(panel, (0, ''))[1],)]

@@ -79,4 +79,4 @@ class FleetStops:
             return (f'cannot store emergency stops: {self.latch.trouble}. Releases wait until '
                     'the disk is writable')
         return self.latch.by and (f'emergency stop of all robots by {self.latch.by}; when all is '
-                                  'safe, `swarm estop --release` ends it')
+                                  'safe, release it with `swarm estop --release`')

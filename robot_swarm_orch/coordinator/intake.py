@@ -55,8 +55,8 @@ def _faults(order, site, robots, inspect_places_max):
     if not _ORDER_ID.fullmatch(order.order_id):
         return [Fault('order_id must be 1 to 56 of the characters A-Z a-z 0-9 _ . -')]
     if _OURS.fullmatch(order.order_id):
-        return [Fault('order_id ends like that of a part (.p1) or of a rescue (.r1), which the '
-                      'fleet gives itself')]
+        return [Fault('order_id has the suffix of a part (.p1) or of a rescue (.r1), which is '
+                      'reserved for the fleet')]
     faults = _faults_of_terms(order) if order.terms else []
     if faults:
         return faults
@@ -64,7 +64,7 @@ def _faults(order, site, robots, inspect_places_max):
         return [Fault(f'unknown robot {order.robot!r}' + did_you_mean(order.robot, robots),
                       'robot')]
     if len({*order.tools, *_actions_of(order)}) > CHOICES_MAX:
-        return [Fault(f'it asks a robot for more than {CHOICES_MAX} tools and actions', 'tools')]
+        return [Fault(f'it requires more than {CHOICES_MAX} tools and actions', 'tools')]
     if order.kind != OrderKind.SEQUENCE:
         return _faults_of_part(order, site) or _faults_of_load(order, order.load_id, site)
     why_not = _why_wrong_fields(order)
@@ -76,7 +76,7 @@ def _faults(order, site, robots, inspect_places_max):
         if not faults and len(leg.places) > inspect_places_max:
             faults = [Fault(
                 f'it has {len(leg.places)} places to inspect, more than the {inspect_places_max} '
-                'of one robot: hand them in as an order of their own')]
+                'allowed for one robot: submit them as a separate order')]
         if faults:
             return [Fault(f'leg {number}: {words}', f'legs/{number}/{where}'.rstrip('/'))
                     for words, where in faults]
@@ -94,7 +94,7 @@ def _faults_of_terms(order):
     if order.order_id in order.after:
         return [Fault('it cannot come after itself', 'after')]
     if order.appointment_s and order.appointment_s < order.not_before_s:
-        return [Fault('its appointment lies before the moment from which on it may begin',
+        return [Fault('its appointment is before its earliest start time',
                       'appointment')]
     return _faults_of_repetition(order) if order.repeat else []
 
@@ -105,8 +105,8 @@ def _faults_of_repetition(order):
     except ValueError as error:
         return [Fault(str(error), 'repeat')]
     if len(order.order_id) > ID_MAX:
-        return [Fault(f'the id of a repeated order has at most {ID_MAX} characters: the moment is '
-                      'added to those of its repetitions', 'repeat')]
+        return [Fault(f'the id of a repeated order has at most {ID_MAX} characters: each '
+                      'repetition appends a timestamp', 'repeat')]
     return []
 
 
@@ -120,8 +120,8 @@ def why_not_after(order, state_of):
     for number, other in enumerate(order.after):
         state = state_of(other)
         if state is None:
-            words = (f'it comes after order {other!r}, which is not known: hand that in first, or '
-                     'before it in the same request')
+            words = (f'it comes after order {other!r}, which is unknown: submit that order '
+                     'first, or earlier in the same request')
         elif state in (OrderState.FAILED, OrderState.CANCELLED):
             words = f'it comes after order {other}, which is {state.name.lower()}'
         else:
@@ -133,7 +133,7 @@ def why_not_after(order, state_of):
 def why_none(order_id, reason):
     """Return why an order is refused that is wanted only together with another, refused one."""
     code = Refusal.QUEUE_FULL if code_of(reason) is Refusal.QUEUE_FULL else Refusal.INVALID
-    return coded(code, 'all or none were to be accepted, and one is refused: order '
+    return coded(code, 'the all-or-none batch is rejected because of one order: order '
                  f'{order_id}: {words_of(reason)}')
 
 
@@ -167,13 +167,13 @@ def _faults_of_work(part):
     """Return what is wrong with how the steps of an order or leg are to be done."""
     work, takes = part.work, _WORK.get(part.kind, ())
     if part.kind == OrderKind.ACT and not work.action:
-        return [Fault('an act needs an action: the name of what the robot is to do there',
+        return [Fault('an act needs an action: the name of the custom action to run there',
                       'action')]
     if work == PLAIN:
         return []
     for field in fields(Work):
         if getattr(work, field.name) and field.name not in takes:
-            instead = (f'say {" or ".join(takes)}' if part.kind == OrderKind.MOVE else
+            instead = (f'give {" or ".join(takes)}' if part.kind == OrderKind.MOVE else
                        'leave it out')
             return [Fault(f'{_a(part.kind)} takes no {field.name}: {instead}', field.name)]
     return [Fault(words, where) for words, where in faults_of(work)]

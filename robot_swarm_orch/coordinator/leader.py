@@ -182,7 +182,7 @@ class Leader:
                 order, self.log_time_ms(now_s), self._parts.ros_time())
             if not reason and waiting >= self._config.queue_bound:
                 reason = coded(Refusal.QUEUE_FULL,
-                               f'queue full: {waiting} orders wait; try again later')
+                               f'queue full: {waiting} orders are waiting; try again later')
         if reason:
             self._tally.refused(order)
             self.outbox.statuses.append(refusal(order, self.term, reason))

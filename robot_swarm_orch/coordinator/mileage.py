@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How far robots drove and why they had to stop, as a leader hears it in their reports.
+Collects from robot reports the distance driven and the reasons for stops.
 
 Reports are in no log. So the leader sums them up, and every few minutes one event tells the sums,
 for the reports of a year (`event_log/hourly_aggregation.py`). A leader that dies takes the last

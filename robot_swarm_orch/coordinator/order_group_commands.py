@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Acts on all orders of a group, some orders at a time, with one answer in the end.
+Applies an operator command to all orders of a group in batches, with a single reply.
 
 A group may have thousands of orders, and neither consensus nor leases wait until all of them are
 cancelled. So each entry of the log changes some; each order's own history says who did it. If the
@@ -53,7 +53,7 @@ class _Sweep:
         told = [f'{count} {"is" if self.done == 1 else "are"} {verb}']
         told += self.said[:_SAID_AT_MOST]
         if len(self.said) > _SAID_AT_MOST:
-            told.append(f'and so with {len(self.said) - _SAID_AT_MOST} more')
+            told.append(f'and likewise {len(self.said) - _SAID_AT_MOST} more')
         return self.request_id, self.done > 0, '; '.join(told)
 
 
@@ -75,7 +75,7 @@ class GroupCommands:
         if act.group in groups.ended:
             return [(request_id, True, f'all orders of group {act.group} have ended')]
         names = [*groups.groups, *groups.ended]
-        return [(request_id, False, f'no group {act.group!r} is known'
+        return [(request_id, False, f'unknown group {act.group!r}'
                  + did_you_mean(act.group, names))]
 
     def due(self) -> List[Tuple[Any, _Share]]:

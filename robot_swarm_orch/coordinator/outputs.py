@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a replica says: its leader fills an outbox, and the shell gets it with all else."""
+"""The outgoing messages of a replica, which its ROS node publishes."""
 
 from dataclasses import dataclass
 from operator import attrgetter

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The fleet at a glance, as its leader tells it (`types.FleetView`)."""
+"""Builds the fleet summary that the leader publishes (`types.FleetView`)."""
 
 from math import dist
 from typing import Any, Dict, List, Sequence, Set, Tuple
@@ -75,8 +75,8 @@ def without_refuge(state: FleetState, site: Site) -> List[str]:
 def why_few_refuges(state: FleetState, site: Site) -> List[str]:
     """Return in words that there are more robots than refuges, if there are."""
     robots, refuges = sum(state.keeper.enrolled), len(site.refuges)
-    return [f'{refuges} refuges for {robots} robots: when there is an alarm, {robots - refuges} '
-            'of them stand on streets; name more in `escape` of the site file'
+    return [f'{refuges} refuges for {robots} robots: in an alarm, {robots - refuges} of them '
+            'stop on lanes; add refuges under `escape` of the site file'
             ] if site.escape and robots > refuges else []
 
 

@@ -290,7 +290,7 @@ class Replica:
         elif now_s <= self._awake_s:
             return
         elif now_s - self._awake_s > self.config.election_min_s:
-            self.raft.step_down(f'away for {now_s - self._awake_s:.3f} s')
+            self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s')
             self._tick_at_s = now_s
             self._follow_role(now_s)
         self._awake_s = now_s
@@ -329,7 +329,7 @@ class Replica:
     def _fall_silent(self, now_s, error):
         """Follow nobody and say nothing: what this replica promised now, it would forget."""
         self._disk.refused(now_s, error)
-        self.raft.step_down('its disk refuses')
+        self.raft.step_down('disk write failed')
         self._follow_role(now_s)
         self._messages = []
 

@@ -21,7 +21,7 @@ from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Rea
 _ANSWER_PERIOD_S = 0.5
 _STRANGERS = 1000
 _FIT_WITHIN_S = 1.0
-_TWO_ALIVE = ('another boot of it is alive, so two robots, or two processes, have this name: '
+_TWO_ALIVE = ('another boot of it is running, so two robots or processes have this name: '
               'rename or stop one of them')
 # Not IN_DOUBT: the log says whether a doubt is open, and a command ends one that was settled.
 _UNFIT = frozenset((Reason.EMERGENCY, Reason.POSE, Reason.FENCED))
@@ -96,7 +96,7 @@ class ReportBook:
             if number is not None:
                 self._of(number).any_s = now_s
             self._answer(now_s, report, GrantStatus.UNENROLLED if report.mode == Mode.JOINING
-                         else GrantStatus.FENCED, 'a person has to enrol it first')
+                         else GrantStatus.FENCED, 'an operator must enrol it first')
             return None
         heard = self._of(number)
         heard.any_s = now_s
@@ -104,18 +104,18 @@ class ReportBook:
                 report.site_hash not in self._state.versions.hashes(keeper)):
             self.has_stranger = True
             self._answer(now_s, report, GrantStatus.REFUSED,
-                         f'it drives on the roadmap {report.site_hash}, not {keeper.site_hash}')
+                         f'it uses roadmap {report.site_hash}, not {keeper.site_hash}')
             return None
         joining = report.mode == Mode.JOINING
         if report.boot_id != keeper.boots[number]:
             if joining:
                 self._join(now_s, number, heard, report)
             else:
-                self._answer(now_s, report, GrantStatus.FENCED, 'another boot took its place')
+                self._answer(now_s, report, GrantStatus.FENCED, 'another boot replaced it')
             return None
         incarnation = keeper.incarnations[number]
         if not joining and incarnation_of(report.seq) != incarnation:
-            self._answer(now_s, report, GrantStatus.FENCED, 'its incarnation is over')
+            self._answer(now_s, report, GrantStatus.FENCED, 'its incarnation has ended')
             return None
         if heard.incarnation != incarnation:
             heard.incarnation, heard.seq, heard.joining = incarnation, 0, NOBODY
@@ -135,7 +135,7 @@ class ReportBook:
         if report.footprint_radius_m > room_m + 1e-3:
             self._answer(now_s, report, GrantStatus.REFUSED,
                          'it is larger than the site allows: its footprint_radius_m is '
-                         f'{report.footprint_radius_m:.2f}, and streets are drawn for '
+                         f'{report.footprint_radius_m:.2f}, and the lanes are designed for '
                          f'{room_m:.2f} m')
             return
         registered = self._keeper.boots[number]
@@ -144,7 +144,7 @@ class ReportBook:
             heard.refused_s = now_s
             self._answer(now_s, report, GrantStatus.REFUSED, _TWO_ALIVE
                          if now_s - heard.double_s < self.quiet_s else
-                         f'another boot of it was heard {ago_s:.1f} s ago')
+                         f'another boot of it reported {ago_s:.1f} s ago')
         elif heard.joining not in (NOBODY, report.boot_id) and (
                 now_s - heard.joining_s < self.quiet_s):
             self._answer(now_s, report, GrantStatus.REFUSED, 'another boot of it is joining')
@@ -234,8 +234,9 @@ class ReportBook:
             return ''
         ago_s = now_s - self._of(number).any_s
         if ago_s < self.quiet_s:
-            return (f'{name} was heard {ago_s:.1f} s ago, or may have been: switch it off and try '
-                    f'again {self.quiet_s:.1f} s after its last word')
+            return (f'{name} may have reported as recently as {ago_s:.1f} s ago: switch it off '
+                    'and try '
+                    f'again {self.quiet_s:.1f} s after its last report')
         return ''
 
     def silence(self, now_s):

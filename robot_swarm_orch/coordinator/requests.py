@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What people ask of a fleet besides orders: from the request to the answer.
+Processes operator commands on the leader, from the request to the reply.
 
 Each act is checked, proposed with what else is decided, and answered once it is applied. Some take
 a while before that: a site that is worked out, an order that may be known to another leader, all
@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any, Callable, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.event_log.wording import rejection_text
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.order_group_commands import (
     Answer, GroupCommands, OF_GROUPS, sum_up)
@@ -54,8 +55,8 @@ class Requests:
         self._unloadings: List[Tuple[Any, Any]] = []  # (act, request id)
         self._proposals: List[Tuple[Any, Any]] = []   # those of sites that are worked out
         self._group_acts = GroupCommands(state)
-        # By the index of the entry that decides them: (position there, request id).
-        self._open: Dict[int, List[Tuple[int, Any]]] = {}
+        # By the index of the entry that decides them: (position there, event, request id).
+        self._open: Dict[int, List[Tuple[int, Any, Any]]] = {}
 
     def add(self, event: Any) -> None:
         """Let an event be proposed that nobody has asked for."""
@@ -89,7 +90,7 @@ class Requests:
     def _take_site(self, act: SiteChange, request_id: object) -> None:
         """Begin to work out a change of the site, unless too many others are waiting."""
         if len({one.text for one, _ in self._proposals} | {act.text}) > _SITES_WAITING_MAX:
-            self._take(None, request_id, 'other site files are still being checked: repeat this '
+            self._take(None, request_id, 'other site files are still being checked: try again '
                        'later')
             return
         now, workshop = self._changing.now, self._parts.workshop
@@ -148,7 +149,8 @@ class Requests:
 
     def proposed(self, index: int) -> None:
         """Note the index of the entry with the events that were due."""
-        asked = [(position, request_id) for position, (_, request_id) in enumerate(self._acts)
+        asked = [(position, event, request_id)
+                 for position, (event, request_id) in enumerate(self._acts)
                  if request_id is not None]
         self._acts = []
         if asked:
@@ -159,14 +161,15 @@ class Requests:
         refused = effects.refused
         self.answers += sum_up([
             (request_id, position not in refused,
-             refused.get(position) or effects.notes.get(position, ''))
-            for position, request_id in self._open.pop(self._state.index, ())])
+             rejection_text(event, refused.get(position, ''), self._parts.site)
+             or effects.notes.get(position, ''))
+            for position, event, request_id in self._open.pop(self._state.index, ())])
 
     def abandoned(self) -> List[Answer]:
         """Return answers to the requests that this leadership can no longer answer."""
         lost = [request_id for _, request_id in (
             *self._acts, *self._unloadings, *self._proposals) if request_id is not None]
         lost += self._questions.abandoned()
-        lost += [request_id for asked in self._open.values() for _, request_id in asked]
+        lost += [request_id for asked in self._open.values() for *_, request_id in asked]
         return [(request_id, False, LEADER_CHANGED)
                 for request_id in self._group_acts.requests_of(lost)]

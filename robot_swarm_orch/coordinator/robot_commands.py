@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What robots are told to do next: which commands are due, and copies of those that are open.
+Decides which commands are due for robots, and resends the open ones.
 
 A command is decided by the log. What is kept here is only when one may be decided and when it goes
 out, so a new leader begins without it.

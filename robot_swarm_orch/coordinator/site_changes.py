@@ -37,7 +37,7 @@ def proposal(act: SiteChange, now: Drawing,
     text = packed(act.text)
     if len(text) > SIZE_MAX:
         return None, (f'the site file has {len(text) >> 10} KiB, compressed: more than the '
-                      f'{SIZE_MAX >> 10} that a fleet takes while it drives')
+                      f'{SIZE_MAX >> 10} KiB that a running fleet accepts')
     why_not = why_not_change(now, act.text)
     if why_not:
         return None, why_not
@@ -85,7 +85,7 @@ class SiteChanges:
         found = {place for part in (order, *order.legs)
                  for place in (part.pick, part.drop, *part.alternates, *part.places)}
         there = sorted(found.intersection(coming.places))
-        return coded(Refusal.QUEUE_FULL, f'the site is changing, and {there[0]} with it: try '
+        return coded(Refusal.QUEUE_FULL, f'a site change in progress affects {there[0]}: try '
                      'again later') if there else ''
 
     def due(self) -> List[Any]:

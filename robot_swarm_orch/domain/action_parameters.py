@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How a robot does the steps of an order: parameters for its payload device, and actions of its own.
+Parameters for a robot's payload device, and custom actions, in the steps of an order.
 
 They travel from the order to the device as they are: the fleet knows no more of an action than its
 name, which is one of the `tools` of the robots that can do it.
@@ -125,7 +125,7 @@ def faults_of(work: Work) -> Iterator[Tuple[str, str]]:
         for name, value in parameters:
             why_not = _NAME if not is_name(name) else why_no_value(value)
             if names.count(name) > 1:
-                why_not = 'is there twice'
+                why_not = 'is given twice'
             if why_not:
                 yield f'parameter {name[:80]!r} {why_not}', step
                 break
@@ -136,9 +136,9 @@ def why_no_value(value: object) -> str:
     if isinstance(value, str):
         if len(value) > TEXT_MAX:
             return f'has {len(value)} characters; at most {TEXT_MAX} are allowed'
-        return 'must be a text without control characters' if _control(value) else ''
+        return 'must be a string without control characters' if _control(value) else ''
     if isinstance(value, int):
         return '' if -_INTEGER_MAX <= value < _INTEGER_MAX else 'must fit 64 bits'
     if isinstance(value, float):
         return '' if isfinite(value) else 'must be a finite number'
-    return 'must be a text, a number, true or false'
+    return 'must be a string, a number, true or false'

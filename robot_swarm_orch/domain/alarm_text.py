@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How an alarm is described, so that nobody is told of clear escape routes that do not exist."""
+"""The description of an alarm, which states if the site defines no escape routes."""
 
 NO_ESCAPE_ROUTES = 'the site defines no escape routes'
 """Ends the alarm text of `FleetView` on such a site; the web UI looks for it too."""

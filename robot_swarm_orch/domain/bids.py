@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the leader asks robots about work that waits, and what they offer."""
+"""The leader's calls for bids on waiting orders, and the bids of robots."""
 
 from dataclasses import dataclass
 from math import nan

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Why a coordinator refuses an order or an act, for programs.
+Machine-readable codes for rejected orders and operator commands.
 
 A reason is a sentence for people. Where programs decide by it, it ends with a code in brackets,
 and with the member that is wrong if it is one: `unknown place 'dok' [invalid drop]`. So it fits

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What people wish a demo to do to its fleet: a folder between a gateway and the demo's process.
+Fault injection requests, passed from the gateway to a demo through a folder.
 
 The demo offers faults in one file, as kind -> words for people. A wish is an empty file that bears
 a kind's name, so that it is there whole or not at all, and once however often it is wished.

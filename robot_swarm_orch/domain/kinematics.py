@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The arithmetic of driving: angles, and how far a robot rolls until it stands."""
+"""Basic kinematics: angles and stopping distances."""
 
 from math import pi, sqrt
 

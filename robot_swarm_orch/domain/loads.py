@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Loads, such as pallets: where each is or was, and what people ask of them."""
+"""Loads, such as pallets: their locations, history and queries."""
 
 from dataclasses import dataclass
 from enum import IntEnum
@@ -65,12 +65,12 @@ def in_words(one: LoadPlace) -> str:
         return (f'{one.load_id} is on {one.robot}, on its way to '
                 f'{one.place or "a place not chosen yet"}{by_order}')
     if one.state == LoadState.IN_DOUBT:
-        return (f'{one.load_id} is on {one.robot} or at {one.place}, nobody can tell{by_order}: '
-                'look, and settle it')
-    said = f', says {one.who}' if one.who else ''
+        return (f'{one.load_id} is in doubt{by_order}, either on {one.robot} or at {one.place}: '
+                'check, and settle it')
+    said = f', according to {one.who}' if one.who else ''
     if one.state == LoadState.GONE:
-        return f'{one.load_id} is no longer at {one.place}{said}: nobody knows where it is'
+        return f'{one.load_id} is no longer at {one.place}{said}: its location is unknown'
     how = 'was left' if one.state == LoadState.STRANDED else 'stands'
-    next_ = f'; {one.robot} fetches it{by_order}' if one.robot else (
-        f'; order {one.order_id} waits to move it' if one.order_id else '')
+    next_ = f'; {one.robot} is fetching it{by_order}' if one.robot else (
+        f'; order {one.order_id} is waiting to move it' if one.order_id else '')
     return f'{one.load_id} {how} at {one.place}{said}{next_}'

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The kinds of process that make a fleet, a row for each.
+The table of the node types of a fleet and their settings.
 
 A process of the kind `edge` runs `nodes/edge_node.py`; the fields of a `FleetPlan` that are its
 own begin with `edge_`. From its row follow its page in `config/`, what launch files judge it by,
@@ -42,13 +42,13 @@ class NodeKind(NamedTuple):
 
 KINDS: Mapping[str, NodeKind] = MappingProxyType({
     'coordinator': NodeKind(
-        'coordinator.yaml', 'coordinator node; what robots vouch for must be as in robot.yaml',
+        'coordinator.yaml', 'coordinator node; the robot limits must match robot.yaml',
         (('nodes.coordinator.settings:CoordinatorParams', ''), ('config:CoordinatorConfig', ''),
          ('config:RobotConfig', 'robot.')), environment=LEAN),
     # When the cores are full, coordinators must not starve, nor must the simulation: it plays the
     # robots' hardware, which is never late. So simulated robots' computers step back.
     'edge': NodeKind(
-        'robot.yaml', 'edge node, on a robot or hosting simulated ones',
+        'robot.yaml', 'edge node, on a robot or hosting simulated robots',
         (('nodes.robot.settings:EdgeParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
          ('perception.onboard.options:EffortOptions', ''), ('config:RobotConfig', ''),
@@ -62,13 +62,13 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
         (('viz.settings:VizParams', ''),), 10),
     # What waits for a person or a program gives way to coordinators.
     'gateway': NodeKind(
-        'gateway.yaml', 'gateway node, the fleet over HTTP; docs/how_to/integrate.md',
+        'gateway.yaml', 'gateway node, which serves the HTTP API; docs/how_to/integrate.md',
         (('gateway.settings:GatewayConfig', ''),), 2),
     'vda5050': NodeKind(
-        'vda5050.yaml', 'node that drives robots by VDA 5050; docs/how_to/vda5050.md',
+        'vda5050.yaml', 'node that controls VDA 5050 vehicles; docs/how_to/vda5050.md',
         (('vda5050.settings:MasterConfig', ''), ('config:RobotConfig', '')), environment=LEAN),
     'vda5050_robot': NodeKind(
-        'vda5050_robot.yaml', 'node of a robot that obeys a master control by VDA 5050; '
+        'vda5050_robot.yaml', 'node that runs a robot under a VDA 5050 master control; '
         'docs/how_to/vda5050.md',
         (('vda5050.settings:ObedienceConfig', ''), ('nodes.robot.settings:EdgeParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
@@ -77,12 +77,12 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
         environment=LEAN),
     # Robots do without it, so it gives way.
     'perception': NodeKind(
-        'perception.yaml', 'perception node, which looks at what robots are unsure of; '
+        'perception.yaml', 'perception node, which runs offloaded inference for robots; '
         'docs/how_to/cameras.md',
         (('perception.offload.settings:PerceptionParams', ''),
          ('perception.onboard.options:DetectorOptions', '')), 2),
     'device': NodeKind(
-        'device.yaml', 'node that speaks for real doors; docs/how_to/devices.md',
+        'device.yaml', 'driver node for doors and other devices; docs/how_to/devices.md',
         (('devices.settings:DeviceParams', ''),)),
 })
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What operators do to orders, robots, ways and the group of coordinators (`Operate.srv`)."""
+"""Operator commands for orders, robots, lanes and the coordinator cluster (`Operate.srv`)."""
 
 from dataclasses import dataclass
 from enum import IntEnum

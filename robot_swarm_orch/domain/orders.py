@@ -16,7 +16,7 @@ NO_PLACE = 'waits for a place: '
 """How the reason of an order begins whose load could not be set down anywhere now."""
 
 BY_PEOPLE, BEHIND, HOLDS = (
-    ' is blocked by people', ' is out of reach behind what is blocked', ' holds ')
+    ' was blocked by an operator', ' is unreachable because the route is blocked', ' holds ')
 """What is said behind the name of a place that people have blocked or cut off, or with a load."""
 
 NO_ROBOT, CAN_TAKE = 'no robot can take it: ', ' can take it now'

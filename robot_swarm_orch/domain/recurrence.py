@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-When a repeated order is to be done again: `mon-fri 06:00,14:00 Europe/Berlin`.
+The schedule of a repeating order: `mon-fri 06:00,14:00 Europe/Berlin`.
 
 Times are those that clocks show there, in summer and in winter. One that clocks leave out comes an
 hour later, one that they show twice counts once.
@@ -53,14 +53,14 @@ def _days(part: str) -> Tuple[int, ...]:
     ends = [DAYS.index(day[:3]) if day[:3] in DAYS and day.isalpha() else -1
             for day in (first, last or first)]
     if min(ends) < 0:
-        raise ValueError(f'{part!r} is no day')
+        raise ValueError(f'{part!r} is not a day')
     return tuple((ends[0] + step) % 7 for step in range((ends[1] - ends[0]) % 7 + 1))
 
 
 def _time(part: str) -> time:
     found = re.fullmatch(r'(\d\d?):(\d\d)', part)
     if not found or int(found[1]) > 23 or int(found[2]) > 59:
-        raise ValueError(f'{part!r} is no time of the day')
+        raise ValueError(f'{part!r} is not a time of day')
     return time(int(found[1]), int(found[2]))
 
 
@@ -70,7 +70,7 @@ def _zone(name: str) -> tzinfo:
     try:
         return ZoneInfo(name)
     except (OSError, ValueError, KeyError):
-        raise ValueError(f'{name!r} is no time zone known here') from None
+        raise ValueError(f'{name!r} is not a known time zone') from None
 
 
 def next_s(text: str, after_s: float) -> float:

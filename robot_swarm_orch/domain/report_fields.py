@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The figures of a fleet's work: what is summed up for each hour, and what people are told of it.
+The fields of fleet reports: the hourly sums and the metrics derived from them.
 
 Coordinators keep `SUMS` (`coordinator/event_log/report_store.py`); `told` makes of them what
 `swarm report` and the gateway show. Times are sums in the log, averages and hours for people.
@@ -36,30 +36,30 @@ files of earlier releases get it when they are written to.
 """
 
 WORDS: Mapping[str, str] = MappingProxyType({
-    'accepted': 'orders that were handed in and accepted',
-    'done': 'orders that were carried out',
+    'accepted': 'orders submitted and accepted',
+    'done': 'orders completed',
     'failed': 'orders that failed',
-    'cancelled': 'orders that their owners cancelled',
-    'done_per_hour': 'orders carried out in an hour',
-    'late': 'orders carried out after their deadline',
-    'late_by_s': 'by how much those were late, on average [s]',
-    'waiting_s': 'how long an order waited for a robot, on average [s]',
-    'driving_s': 'how long robots drove for an order, on average [s]',
-    'handling_s': 'how long robots picked, dropped or worked for an order, on average [s]',
-    'robots': 'robots in the fleet, on average',
-    'working': 'share of their time in which robots had an order',
-    'charging': 'share in which they stood at a charger',
-    'paused': 'share in which people had paused them',
-    'manual': 'share in which people drove them',
-    'lost': 'share lost to faults: silent, or waiting for a person to settle a doubt',
-    'driven_km': 'how far robots drove [km]',
-    'stops_traffic': 'how often they had to stop for other robots',
-    'stops_obstacle': 'how often for something in the way',
-    'stops_emergency': 'how often for an emergency stop',
-    'stops_fault': 'how often for a fault: no leader heard, or a sensor that failed',
-    'silences': 'how often a robot fell silent',
-    'failed_steps': 'commands that robots did not carry out',
-    'missing_s': 'time of which these figures know nothing [s]',
+    'cancelled': 'orders cancelled by their owners',
+    'done_per_hour': 'orders completed per hour',
+    'late': 'orders completed after their deadline',
+    'late_by_s': 'mean delay of late orders [s]',
+    'waiting_s': 'mean time an order waited for a robot [s]',
+    'driving_s': 'mean driving time per order [s]',
+    'handling_s': 'mean time per order spent picking, dropping or working [s]',
+    'robots': 'mean number of robots in the fleet',
+    'working': 'share of robot time with an order',
+    'charging': 'share of robot time at a charger',
+    'paused': 'share of robot time paused by an operator',
+    'manual': 'share of robot time in manual mode',
+    'lost': 'share of robot time lost to faults: offline, or with a step in doubt',
+    'driven_km': 'distance driven [km]',
+    'stops_traffic': 'stops for other robots',
+    'stops_obstacle': 'stops for obstacles',
+    'stops_emergency': 'emergency stops',
+    'stops_fault': 'stops for faults: no leader, or a failed sensor',
+    'silences': 'times that a robot went offline',
+    'failed_steps': 'commands that robots failed to execute',
+    'missing_s': 'time not covered by the data [s]',
 })
 """The figures that people are told, in this order."""
 

@@ -100,11 +100,11 @@ class RobotAgent:
                                       self.guide)
         if self.floor is not None and not self.uses_cmd_vel:
             raise ConfigError(
-                f'{robot_id} cannot be on a site with free zones: there the edge node steers it '
-                f'round others by cmd_vel, and {type(driver).__name__} does not use that')
+                f'{robot_id} cannot use a site with free zones: collision avoidance steers '
+                f'through cmd_vel, and {type(driver).__name__} does not use that')
         if not self._may_meet_lifts(site):
             raise ConfigError(
-                f'{robot_id} cannot ride in lifts, since {type(driver).__name__} does not use '
+                f'{robot_id} cannot use lifts, since {type(driver).__name__} does not use '
                 'cmd_vel: keep it on its level, with areas that are `only` for other robots')
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)

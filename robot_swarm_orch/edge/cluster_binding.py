@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Whose words a robot obeys: one group of coordinators, as long as that one leads.
+Binds a robot to one coordinator cluster for as long as that cluster has a leader.
 
 By a mistake of people, or across a network in pieces, two groups may lead on one site for a while,
 and each would grant the same floor. So no lease counts while the leaders of two groups are heard

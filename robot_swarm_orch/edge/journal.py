@@ -203,7 +203,7 @@ def _lock(file, path):
     except BlockingIOError as error:
         os.close(file)
         raise StorageError(f'the journal {path} is in use by another process, which runs as the '
-                           'same robot: stop one of them, or give each robot a name of its own'
+                           'same robot: stop one of them, or give each robot a unique name'
                            ) from error
 
 
@@ -261,7 +261,8 @@ def _replay(path, data):
     if len(data) < len(_MAGIC) and _MAGIC.startswith(data):
         return state, 0
     if not data.startswith(_MAGIC):
-        raise StorageError(f'{path} is not a robot journal; move it away to start without memory')
+        raise StorageError(f'{path} is not a robot journal; move it away to start with an empty '
+                           'journal')
     at = len(_MAGIC)
     while at < len(data):
         body = None
@@ -273,8 +274,8 @@ def _replay(path, data):
         if crc32(body) != check:
             if at + _HEADER.size + size >= len(data):
                 return state, at
-            raise StorageError(f'{path} is damaged at byte {at}, before its end: what this robot '
-                               'carries is in doubt; settle it, then move the file away')
+            raise StorageError(f'{path} is damaged at byte {at}, before its end: the load of '
+                               'this robot is in doubt; settle it, then move the file away')
         try:
             state = state.after(_record(body))
         except WireError as error:

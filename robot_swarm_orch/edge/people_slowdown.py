@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-People whom robots' cameras see: told to all robots, which are slow where one was a moment ago.
+Slows robots down where any robot's camera recently detected a person.
 
 Of a person the nearest node of the roadmap is told (`routing/obstacle_reports.py`), for ten
 seconds. That makes robots slow and ways past there longer; it never lets a robot drive.

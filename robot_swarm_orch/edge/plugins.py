@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The robot builder's two seams: what drives the robot, and what handles its load.
+The two plugin interfaces of a robot: the motion driver and the payload handler.
 
 Each is a small contract. `motion.Follower` carries out the first by velocity commands; a driver
 for Nav2 would hand the same base to a controller server and its limit to the speed filter. The

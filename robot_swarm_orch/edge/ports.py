@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What goes into a robot's agent at each tick, and what comes out (`agent.py`)."""
+"""The inputs and outputs of one tick of a robot's agent (`agent.py`)."""
 
 from dataclasses import dataclass
 from math import nan

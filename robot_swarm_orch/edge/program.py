@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-One robot's program: its agent, and what has to be right around it whoever hosts it.
+A robot's agent together with the checks that every host runs around it.
 
 On a robot the host reads and writes ROS messages (`nodes/robot/hosted_robot.py`), in virtual time
 it is `sim/cluster.py`. In each control period the host calls `sense` with what is new, tells the
@@ -129,21 +129,21 @@ class RobotProgram:
         """Return (level, sentence) of what is wrong with this robot and needs a person."""
         robot, found = self.agent.robot, []
         if self.is_hushed(now_s):
-            found.append((1, f'{robot} may not join: {self._refused}'))
+            found.append((1, f'{robot} cannot join: {self._refused}'))
         if now_s - self._claimed_s < SILENT_S:
-            found.append((1, f'another process wants to join as {robot} and is refused, '
-                          'while this one drives on: rename or stop it'))
+            found.append((1, f'another process tried to join as {robot} and was rejected, while '
+                          'this one keeps driving: rename or stop it'))
         latch = self.agent.latch
         if latch.trouble:
-            means = ('it stands until that is mended and it is released' if latch.by
-                     else 'a restart would not remember what was heard')
-            found.append((2, f'{robot} cannot write its emergency stop down: '
+            means = ('it stays stopped until this is fixed and the stop is released' if latch.by
+                     else 'a restart would lose the stop messages received')
+            found.append((2, f'{robot} cannot store its emergency stop: '
                           f'{latch.trouble}; {means}'))
         if now_s - self._jump_s < SILENT_S:
             found.append((1, f'{robot}: {self._jump}'))
         if self.levels is not None and self.levels.trouble:
-            found.append((2, f'{robot} stands: {self.levels.trouble}'))
+            found.append((2, f'{robot} is stopped: {self.levels.trouble}'))
         if not -self.agent.config.odometry_stale_s <= self._ahead_s <= AHEAD_S:
             found.append((1, f'{robot}: its odometry is stamped {ahead_words(self._ahead_s)} '
-                          f'when it comes: {clock_remedy(self._ahead_s)}'))
+                          f'on arrival: {clock_remedy(self._ahead_s)}'))
         return found

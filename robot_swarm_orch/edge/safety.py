@@ -328,7 +328,7 @@ class Limiter:
         room = self._seen_clear_m(s, sight) - config.camera_margin_m
         word = (f'{sight.what or "lane"} {"ahead" if sight.what else "blocked"} '
                 f'({sight.sure:.2f})' if sight.blocked
-                else sight.trouble or 'lane not seen clear yet')
+                else sight.trouble or 'lane not yet confirmed clear')
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
                 word, False)
 
@@ -340,7 +340,7 @@ class Limiter:
         pose = s.body.pose
         away_m = min(hypot(x - pose.x_m, y - pose.y_m) for x, y in s.people) - _NEAR_PEOPLE_M
         return (sqrt(config.people_mps ** 2 + 2.0 * config.brake_mps2 * max(0.0, away_m)),
-                Reason.DETECTION, 'a person was seen near here', False)
+                Reason.DETECTION, 'a person was detected nearby', False)
 
     def _seen_clear_m(self, s, sight):
         """Return how far the footprint may go in the lane as it was last seen clear."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The versions of the site that robots go by, and when a robot changes from one to the next.
+The site versions known to a robot, and when it switches to the next one.
 
 `site/versions.py` says why robots that keep to different versions do not touch. What it asks of a
 robot: it goes over only while its body, and all of its way up to where it can stop, is on streets

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a person asks of a running fleet: why does it stand, what is wrong here, how does it do.
+Diagnosis of a running fleet: `swarm why`, `swarm doctor` and `swarm top`.
 
 `picture.py` holds what was heard, as plain values. `why.py` explains robots and `orders.py` orders
 in a sentence, `doctor.py` checks machine and fleet (`machine_checks.py`, `fleet_checks.py`),

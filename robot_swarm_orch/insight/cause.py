@@ -1,15 +1,16 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A cause of what a robot does, and the words that all causes are told in."""
+"""One cause in an explanation of `swarm why`, and helpers for its text."""
 
 from dataclasses import dataclass
-from typing import Optional
+from typing import Optional, Sequence
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.insight.picture import Picture, Wait
+from robot_swarm_orch.domain.node_names import node_label
+from robot_swarm_orch.insight.picture import Picture, some, Wait
 from robot_swarm_orch.types import Report, Safety
 
-CLEAR_AWAY = 'clear it away; robots go on by themselves as soon as they see that the way is clear'
+CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'
 
 
 @dataclass(frozen=True)
@@ -31,9 +32,14 @@ class Cause:
     holder: str = ''
 
 
+def is_stopped(report: Report) -> bool:
+    """Return whether a robot is at a standstill."""
+    return abs(report.speed_mps) < STILL_MPS
+
+
 def gait(report: Report) -> str:
-    """Return whether a robot `stands` or `drives`."""
-    return 'stands' if abs(report.speed_mps) < STILL_MPS else 'drives'
+    """Return `is stopped` or `is driving`."""
+    return 'is stopped' if is_stopped(report) else 'is driving'
 
 
 def limiter_word(picture: Picture, report: Report) -> Optional[Safety]:
@@ -57,20 +63,22 @@ def for_how_long(picture: Picture, report: Report) -> str:
     """Return for how long the limiter has given its reason, '' when that is not known."""
     if limiter_word(picture, report) is None or report.robot not in picture.safety_ages_s:
         return ''
-    return f' since {max(0.0, picture.safety_ages_s[report.robot]):.1f} s'
+    return f' for {max(0.0, picture.safety_ages_s[report.robot]):.1f} s'
 
 
 def name_of(picture: Picture, node: int) -> str:
-    """Return a node's number, with the name of the place there."""
-    place = picture.place(node)
-    return f'node {node} ({place})' if place else f'node {node}'
+    """Return the name of a node, or of the place there."""
+    return node_label(picture.site, node)
+
+
+def names_of(picture: Picture, nodes: Sequence[int]) -> str:
+    """Return the names of the first few nodes."""
+    return some([name_of(picture, node) for node in nodes])
 
 
 def place_of(picture: Picture, report: Report) -> str:
     """Return the place, or else the node, where a robot is."""
-    if not report.held:
-        return ''
-    return picture.place(report.held[0]) or f'node {report.held[0]}'
+    return name_of(picture, report.held[0]) if report.held else ''
 
 
 NO_WAIT = Wait('', -1, '')

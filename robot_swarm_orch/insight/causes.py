@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The nearest cause of what one robot does.
+Finds the immediate cause of a robot's current behavior.
 
 `Cause.kind` is the word for programs; docs/how_to/troubleshoot.md lists all of them, with
 what to do.
@@ -10,7 +10,7 @@ what to do.
 from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.insight.cause import (
-    Cause, CLEAR_AWAY, gait, in_brackets, name_of, NO_WAIT, place_of)
+    Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
 from robot_swarm_orch.insight.picture import in_words, Picture, some
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
@@ -37,8 +37,8 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     if report is None or picture.report_ages_s.get(robot, 0.0) > SILENT_S:
         return _silent(picture, robot)
     if has_twin(picture.boots.get(robot, ())):
-        return Cause('twins', robot, 'stands: two programs report under this one name', '',
-                     'give one of the two robots a name of its own and restart it')
+        return Cause('twins', robot, 'is stopped: two processes report under this name', '',
+                     'rename one of the two robots and restart it')
     vehicle = vehicle_cause(picture, report)
     if vehicle is not None:
         return vehicle
@@ -66,8 +66,8 @@ def has_twin(boots: Sequence[int]) -> bool:
 def _unknown(picture: Picture, robot: str) -> Cause:
     return Cause(
         'unknown', robot,
-        f'is unknown on site {picture.site_id}: no leader has it enrolled, and no report of it '
-        f'was heard within {picture.listened_s:.0f} s', '',
+        f'is unknown on site {picture.site_id}: it is not enrolled, and no report from it was '
+        f'received within {picture.listened_s:.0f} s', '',
         f'check its name (known: {some(picture.robots())}), site id and ROS domain, or enrol it '
         f'({picture.command("enrol", robot, "NODE")})')
 
@@ -80,25 +80,25 @@ def _silent(picture: Picture, robot: str) -> Cause:
     for_s = f'at least {picture.listened_s:.0f} s' if age_s is None else f'{age_s:.0f} s'
     safety = picture.safeties.get(robot)
     if safety is not None and safety.reason == Reason.INACTIVE and safety.detail:
-        return Cause('halted', robot, f'stands: its program failed ({safety.detail})', '',
+        return Cause('halted', robot, f'is stopped: its agent failed ({safety.detail})', '',
                      'restart its edge node, and report the fault with its log')
     lack, remedy = no_place(picture, robot)
     if lack:
-        return Cause('stale_odom', robot, f'cannot say where it is: {lack}', '', remedy)
+        return Cause('stale_odom', robot, f'cannot report its position: {lack}', '', remedy)
     if safety is not None and safety.reason == Reason.STALE_ODOM:
-        return Cause('stale_odom', robot, f'is silent for {for_s}: it has no odometry'
-                     f'{in_brackets(safety)}, so it knows no place to report', '', ODOM_REMEDY)
+        return Cause('stale_odom', robot, f'has been offline for {for_s}: it has no odometry'
+                     f'{in_brackets(safety)}, so it has no position to report', '', ODOM_REMEDY)
     mode = picture.mode_in_view(robot)
     if age_s is None and mode not in (None, Mode.UNKNOWN, Mode.LOST):
-        return Cause('unheard', robot, f'is heard by the leader ({mode.name}), but was not heard '
-                     f'here within {picture.listened_s:.0f} s: ask again')
+        return Cause('unheard', robot, f'reports to the leader ({mode.name}), but no report '
+                     f'arrived here within {picture.listened_s:.0f} s: try again')
     lost = mode == Mode.LOST
-    held = ' and counts as lost; it keeps its nodes' if lost else ''
+    held = ' and is marked as lost; its nodes stay reserved' if lost else ''
     last = picture.last_place(robot)
     where = '' if last is None else f', last at {in_words(last, picture.site)},'
     return Cause(
-        'silent', robot, f'is silent for {for_s}{where if held else where[:-1]}{held}', '',
-        'look after its power, its network and its edge node; if it was taken away, clear it '
+        'silent', robot, f'has been offline for {for_s}{where if held else where[:-1]}{held}', '',
+        'check its power, its network and its edge node; if it was removed, clear it '
         f'({picture.command("clear", robot)})')
 
 
@@ -117,69 +117,71 @@ def _at_work(picture: Picture, report: Report) -> Cause:
         return Cause('journal', robot, 'cannot write its journal, so it starts and completes no '
                      'command', '', "free or repair the robot's disk; it then continues by itself")
     if picture.view is not None and picture.view.alarm and 'no_way' not in report.errors:
-        if gait(report) == 'drives':
-            goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its base'
-            return alarm_of(picture, robot, f'drives to its refuge, {goal}')
-        return alarm_of(picture, robot, f'stands at {place_of(picture, report) or "its place"}')
+        if not is_stopped(report):
+            goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its route'
+            return alarm_of(picture, robot, f'is driving to its refuge, {goal}')
+        return alarm_of(picture, robot, 'is stopped at '
+                        f'{place_of(picture, report) or "its position"}')
     if 'no_way' in report.errors:
         blocked = () if picture.view is None else picture.view.blocked
         part = closed_part(picture, report.goal)
         if part:
-            return Cause('no_way', robot, f'stands: no way leads to '
-                         f'{name_of(picture, report.goal)} in {part}, which people have closed',
-                         '', f'{unblocking(picture, report.goal)}, once it is free again')
+            return Cause('no_way', robot, f'is stopped: no route leads to '
+                         f'{name_of(picture, report.goal)} in {part}, which an operator closed',
+                         '', f'{unblocking(picture, report.goal)} when it is clear')
         things = picture.obstacles
-        return Cause('no_way', robot, f'stands: no way leads to {name_of(picture, report.goal)}'
-                     + (f' (blocked: {some(blocked)})' if blocked else '')
+        return Cause('no_way', robot, 'is stopped: no route leads to '
+                     f'{name_of(picture, report.goal)}'
+                     + (f' (blocked: {names_of(picture, blocked)})' if blocked else '')
                      + (f'; {some(things)}' if things else ''), '',
                      CLEAR_AWAY if things and not blocked else
-                     'free the blocked nodes, clear away what lies on the way, or check the '
-                     'directions of the streets')
+                     'unblock the nodes, remove the obstacles, or check the lane directions')
     if report.goal >= 0:
-        if gait(report) == 'drives':
+        if not is_stopped(report):
             return drive(picture, report)
         lack = picture.lack(robot, 'cmd_vel')
         if lack:
-            return Cause('base_deaf', robot, f'stands: {lack}', '', WIRING_REMEDY)
+            return Cause('base_deaf', robot, f'is stopped: {lack}', '', WIRING_REMEDY)
         riding = ride(picture, report)
         if riding is not None:
             return riding
         goal = name_of(picture, report.goal)
-        return Cause('starting', robot, f'stands for a moment on its way to {goal}: turning, or '
-                     'about to start', f'is about to drive to {goal}')
+        return Cause('starting', robot, f'is turning, or about to start, on its route to {goal}',
+                     f'is about to drive to {goal}')
     wait = picture.waits.get(robot, NO_WAIT)
     if wait.kind == 'device':
         return not_ready(picture, report, wait)
     if report.order_id:
-        return Cause('between_steps', robot, f'stands between two steps of order '
+        return Cause('between_steps', robot, f'is between two steps of order '
                      f'{report.order_id}', f'is between two steps of order {report.order_id}')
     place = place_of(picture, report)
     place = f' at {place}' if place else ''
     if picture.waits.get(robot, NO_WAIT).kind == 'load':
-        return Cause('stray_load', robot, f'stands{place}: it carries a load of no order, and '
-                     'gets none', f'stands{place} with a load of no order', 'let it bring the '
-                     f'load to a place with {picture.command("unload", robot, "PLACE")}, or take '
-                     'it off')
+        return Cause('stray_load', robot, f'is stopped{place}: it carries a load that belongs '
+                     'to no order, so it gets no orders',
+                     f'is stopped{place} with a load that belongs to no order',
+                     f'unload it with {picture.command("unload", robot, "PLACE")}, or remove the '
+                     'load by hand')
     return _held_back(picture, report, place) or Cause(
-        'idle', robot, f'is idle{place}: it has no order', f'stands{place} without an order')
+        'idle', robot, f'is idle{place}: it has no order', f'is idle{place}')
 
 
 def _held_back(picture: Picture, report: Report, place: str) -> Optional[Cause]:
     """Return why an idle robot gets no orders, None if it does."""
     robot, view = report.robot, picture.view
     if report.battery < EMPTY:
-        return Cause('battery', robot, f'stands{place}: its battery is at '
+        return Cause('battery', robot, f'is stopped{place}: its battery is at '
                      f'{100.0 * report.battery:.0f} %, and it gets no orders',
-                     f'stands{place} with an empty battery',
-                     'see that a charger is free and the way to it open, or bring it there')
+                     f'is stopped{place} with an empty battery',
+                     'check that a charger is free and reachable, or move the robot to one')
     if view is not None and _is_paused(picture, report):
-        return Cause('paused', robot, f'is idle{place}, and people have paused it, or the area: '
-                     'it gets no orders', f'stands{place}, paused by people',
-                     f'{resuming(picture, robot)}, once it may go on')
+        return Cause('paused', robot, f'is idle{place}: an operator paused it or its area, so it '
+                     'gets no orders', f'is paused{place}',
+                     f'{resuming(picture, robot)} when it may continue')
     if view is not None and robot in view.drained:
         return Cause('drained', robot, f'is idle{place}: it is drained, so it gets no orders '
                      f'until {picture.command("undrain", robot)}',
-                     f'stands{place}, drained by people')
+                     f'is idle{place} and drained')
     return None
 
 
@@ -190,9 +192,9 @@ def soon_held_back(picture: Picture, robot: str) -> Tuple[Cause, ...]:
         return ()
     found = []
     if _is_paused(picture, report):
-        found.append(Cause('paused', robot, 'is paused by people, or its area is: it comes to '
-                           'rest at the end of what it holds', '',
-                           f'{resuming(picture, robot)}, once it may go on'))
+        found.append(Cause('paused', robot, 'is paused, or its area is: it will stop at the end '
+                           'of its reserved route', '',
+                           f'{resuming(picture, robot)} when it may continue'))
     if robot in view.drained:
         found.append(Cause('drained', robot, 'is drained: it gets no further orders until '
                            + picture.command('undrain', robot)))

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What is wrong with this machine, this domain, or the fleet on it: a list of small checks.
+`swarm doctor`: the list of checks of this machine, the ROS domain and the fleet.
 
 Each check takes `Facts` and returns what it found; `CHECKS` is the list, in the order in which a
 person would look. A finding names its remedy. Nothing here reads anything: `machine.py` and
@@ -36,22 +36,22 @@ class Check:
 
 CHECKS = (
     Check('domain', 'ROS domain and discovery range', domain),
-    Check('participants', 'participants on this machine', participants),
+    Check('participants', 'DDS participants on this machine', participants),
     Check('multicast', 'multicast on the interfaces', multicast),
     Check('shared_memory', 'shared memory (/dev/shm)', shared_memory),
-    Check('disk', 'sync time of the disk', disk),
-    Check('crashes', 'reports of crashes', crashes),
+    Check('disk', 'disk sync latency', disk),
+    Check('crashes', 'crash reports', crashes),
     Check('fleet', 'the fleet is on this domain, under this site id', fleet_heard),
-    Check('consensus', 'consensus of the coordinators', consensus, of_fleet=True),
+    Check('consensus', 'leader and quorum', consensus, of_fleet=True),
     Check('one_fleet', 'one fleet on this site id', one_fleet, of_fleet=True),
-    Check('one_name', 'one robot a name', one_name_each, of_fleet=True),
+    Check('one_name', 'unique robot names', one_name_each, of_fleet=True),
     Check('clocks', 'clocks', clocks, of_fleet=True),
-    Check('queue', 'queue of orders', queue, of_fleet=True),
-    Check('robots', 'robots that need a person', robots, of_fleet=True),
-    Check('floor', 'what lies in the way of robots', floor, of_fleet=True),
+    Check('queue', 'order queue', queue, of_fleet=True),
+    Check('robots', 'robots that need an operator', robots, of_fleet=True),
+    Check('floor', 'obstacles', floor, of_fleet=True),
     Check('cameras', 'cameras', cameras, of_fleet=True),
-    Check('signatures', 'who is believed', signatures, of_fleet=True),
-    Check('processes', 'what processes say of themselves', processes, of_fleet=True),
+    Check('signatures', 'message authentication', signatures, of_fleet=True),
+    Check('processes', 'process diagnostics', processes, of_fleet=True),
 )
 
 
@@ -66,7 +66,7 @@ def lines(results: Mapping[str, list]) -> List[str]:
     out = []
     for check in CHECKS:
         if check.name not in results:
-            out.append(f'{"--":6}{check.title}: nothing to look at')
+            out.append(f'{"--":6}{check.title}: not checked')
             continue
         findings = results[check.name]
         worst = max((finding.level for finding in findings), default=Level.OK)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the checks of `swarm doctor` look at, and what they find."""
+"""The input and the results of the checks of `swarm doctor`."""
 
 from dataclasses import dataclass, field
 from enum import IntEnum

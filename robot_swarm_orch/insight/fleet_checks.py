@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Checks of a fleet by what is heard of it: who is there, and how it does."""
+"""Fleet checks of `swarm doctor`: quorum, names, clocks, queue, robots, authentication."""
 
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
@@ -10,9 +10,8 @@ from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
 from robot_swarm_orch.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
-from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.insight.picture import is_obstacle, Picture
 from robot_swarm_orch.insight.robot_causes import no_lease
-from robot_swarm_orch.types import BARS
 from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
 
 # Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
@@ -31,7 +30,7 @@ def fleet_heard(facts: Facts) -> List[Finding]:
                         f'resume it with {picture.command("sim", "resume")}')]
     if picture.is_heard:
         return []
-    here = f'nothing of site {picture.site_id} is heard on domain {machine.domain}'
+    here = f'site {picture.site_id} was not found on domain {machine.domain}'
     others = [number for number, sites in sorted(facts.elsewhere.items())
               if picture.site_id in sites]
     if others:
@@ -39,13 +38,14 @@ def fleet_heard(facts: Facts) -> List[Finding]:
                         + ', '.join(map(str, others)),
                         f'export ROS_DOMAIN_ID={others[0]} (with ./swarm: SWARM_DOMAIN_ID)')]
     if facts.sites_here:
-        return [Finding(Level.ERROR, f'wrong site id: {here}, but {listed(facts.sites_here)} is',
-                        f'ask for it: --site {facts.sites_here[0]}')]
+        return [Finding(Level.ERROR, f'wrong site id: {here}, which has '
+                        f'{listed(facts.sites_here)}',
+                        f'use --site {facts.sites_here[0]}')]
     if facts.elsewhere:
         number, sites = next(iter(sorted(facts.elsewhere.items())))
         return [Finding(Level.ERROR, f'{here}; on domain {number} there is site {listed(sites)}',
-                        f'export ROS_DOMAIN_ID={number} (with ./swarm: SWARM_DOMAIN_ID), and ask '
-                        f'for --site {sites[0]}')]
+                        f'export ROS_DOMAIN_ID={number} (with ./swarm: SWARM_DOMAIN_ID), and use '
+                        f'--site {sites[0]}')]
     return [Finding(Level.ERROR, here, 'start the fleet, or give its domain (ROS_DOMAIN_ID) and '
                     'its --site')]
 
@@ -62,8 +62,8 @@ def _unavailable_members(picture: Picture) -> List[Finding]:
         name = row['coordinator']
         if row['part'] == OTHER_GROUP:
             found.append(Finding(
-                Level.ERROR, f'{name} has the log of another group, so it is no voter of this one',
-                'choose the group to keep: docs/how_to/operate.md, "Two groups of one name"'))
+                Level.ERROR, f'{name} has the log of another group, so it cannot vote in this one',
+                'choose the group to keep: docs/how_to/operate.md, "Split brain"'))
         elif row['role'] == DISK_FAILED:
             found.append(Finding(Level.ERROR, f'{name} cannot write its log, so it does not vote',
                                  f'free or repair the disk of {name}; it then rejoins by itself'))
@@ -77,14 +77,15 @@ def _unavailable_members(picture: Picture) -> List[Finding]:
 def _quorum(picture: Picture) -> List[Finding]:
     if picture.lease is None:
         why, remedy = no_lease(picture)
-        return [Finding(Level.ERROR, f'no consensus: {why}; the robots stand', remedy)]
+        return [Finding(Level.ERROR, f'no quorum: {why}; the robots are stopped', remedy)]
     missing = picture.voters - picture.alive - in_contact(dict(picture.members))
     if missing:
         left = len(picture.voters) - len(missing)
         spare = left - (len(picture.voters) // 2 + 1)
         return [Finding(Level.WARN, f'of {len(picture.voters)} coordinators {listed(missing)} '
-                        f'{"is" if len(missing) == 1 else "are"} not heard; the fleet goes on and '
-                        f'bears the loss of {max(0, spare)} more', f'start {listed(missing)}')]
+                        f'{"is" if len(missing) == 1 else "are"} offline; the fleet keeps '
+                        f'running and tolerates the loss of {max(0, spare)} more', 'start '
+                        f'{listed(missing)}')]
     return []
 
 
@@ -96,7 +97,7 @@ def one_fleet(facts: Facts) -> List[Finding]:
                         f'cluster ids are {listed(picture.logs)}', remedy)]
     if len(picture.leaders) > len(set(picture.leaders)):
         who = {f'{leader} (term {term})' for term, leader in picture.leaders}
-        return [Finding(Level.ERROR, f'several leaders give their word on site {picture.site_id} '
+        return [Finding(Level.ERROR, f'several leaders are active on site {picture.site_id} '
                         f'at once: {listed(who)}', remedy)]
     return []
 
@@ -106,8 +107,8 @@ def one_name_each(facts: Facts) -> List[Finding]:
     twins = [robot for robot, boots in facts.picture.boots.items() if has_twin(boots)]
     if not twins:
         return []
-    return [Finding(Level.ERROR, f'two programs report under one name: {listed(twins)}',
-                    'give each robot a name (namespace) of its own and restart it')]
+    return [Finding(Level.ERROR, f'two processes report under the same name: {listed(twins)}',
+                    'give each robot a unique name (namespace) and restart it')]
 
 
 def clocks(facts: Facts) -> List[Finding]:
@@ -115,7 +116,7 @@ def clocks(facts: Facts) -> List[Finding]:
     offsets, than = facts.picture.offsets_s, 'this machine'
     simulated = {name for name, offset in offsets.items() if abs(offset) > SIMULATED_S}
     if simulated and len(simulated) < len(offsets):
-        return [Finding(Level.ERROR, f'{listed(simulated)} tell simulated time, the others real '
+        return [Finding(Level.ERROR, f'{listed(simulated)} use simulated time, the others real '
                         'time', ALIKE)]
     if simulated:  # a whole fleet in a simulation: its members are compared with each other
         common, than = median(offsets.values()), 'the others'
@@ -142,8 +143,8 @@ def _clock(whose: str, behind_s: float, than: str) -> Finding:
     return Finding(
         Level.ERROR if abs(behind_s) >= CLOCK_ERROR_S else Level.WARN,
         f'the clock of {whose} is {abs(behind_s):.1f} s {way} that of {than}, or its messages '
-        'come late',
-        'keep all clocks in step with chrony (`chronyc tracking`, `chronyc makestep`)')
+        'arrive late',
+        'synchronize all clocks with chrony (`chronyc tracking`, `chronyc makestep`)')
 
 
 # -- how the fleet does --------------------------------------------------------------------------
@@ -157,12 +158,12 @@ def queue(facts: Facts) -> List[Finding]:
     waiting = view.orders_waiting
     if waiting < QUEUE_SHARE * bound:
         return []
-    remedy = 'slow the source of orders down, or add robots; queue_bound sets the limit'
+    remedy = 'submit orders more slowly, or add robots; queue_bound sets the limit'
     if waiting >= bound:
-        return [Finding(Level.ERROR, f'the queue is full: {waiting} orders wait of {bound} '
-                        'allowed, more are refused', remedy)]
-    return [Finding(Level.WARN, f'the queue is filling up: {waiting} orders wait of {bound} '
-                    'allowed', remedy)]
+        return [Finding(Level.ERROR, f'the queue is full: {waiting} of at most {bound} orders '
+                        'are waiting, and new ones are rejected', remedy)]
+    return [Finding(Level.WARN, f'the queue is filling up: {waiting} of at most {bound} orders '
+                    'are waiting', remedy)]
 
 
 def robots(facts: Facts) -> List[Finding]:
@@ -203,12 +204,14 @@ def signatures(facts: Facts) -> List[Finding]:
     if not unsigned:
         return []
     if len(unsigned) < len(told):
-        return [Finding(Level.ERROR, f'{listed(unsigned)} sign nothing, while others count signed '
-                        'words only: they do not understand each other',
+        return [Finding(Level.ERROR, f'{listed(unsigned)} do not sign their messages, but other '
+                        'nodes require authentication: they cannot communicate',
                         'give all nodes of the fleet `fleet_keys` '
                         '(docs/how_to/authentication.md)')]
-    return [Finding(Level.OK, 'this fleet is open: whoever reaches its network can lead it',
-                    'keep others off that network, or sign words (docs/how_to/authentication.md)')]
+    return [Finding(Level.OK, 'message authentication is off: anyone on the network can control '
+                    'the fleet',
+                    'restrict access to the network, or enable authentication '
+                    '(docs/how_to/authentication.md)')]
 
 
 def floor(facts: Facts) -> List[Finding]:
@@ -221,7 +224,7 @@ def processes(facts: Facts) -> List[Finding]:
     found = []
     for name, process in sorted(facts.picture.processes.items()):
         state, *words = process.words
-        others = [word for word in words if BARS not in word]
+        others = [word for word in words if not is_obstacle(word)]
         if process.level > 0 and (others or not words):
             found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: '
                                  + '; '.join([state, *others]), 'see its log'))

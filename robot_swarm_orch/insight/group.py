@@ -113,10 +113,10 @@ def group_lines(words: Dict[str, dict]) -> List[str]:
                 for row in rows)
     needed = len(voters) // 2 + 1
     spare = heard - needed
-    head = (f'{leader["node_id"]} leads in term {leader["term"]}' if leader
-            else 'NOBODY LEADS')
-    head += f'; {heard} of {len(voters)} voters answer, {needed} are needed: '
-    head += ('consensus is lost' if spare < 0 else 'none may fail' if spare == 0
+    head = (f'{leader["node_id"]} is the leader in term {leader["term"]}' if leader
+            else 'NO LEADER')
+    head += f'; {heard} of {len(voters)} voters respond, {needed} are needed: '
+    head += ('no quorum' if spare < 0 else 'none may fail' if spare == 0
              else f'{spare} may fail')
     return [head, _cells(_HEAD), *(_cells((
         row['coordinator'], row['part'], row['role'], *(_shown(row[key]) for key in _NUMBERS),

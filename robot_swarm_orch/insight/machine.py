@@ -58,8 +58,8 @@ def hides_others(environment: Mapping[str, str]) -> str:
     if not environment.get('ROS_DISCOVERY_SERVER') or environment.get(
             'ROS_SUPER_CLIENT', '').upper() in ('TRUE', '1'):
         return ''
-    return ('with a discovery server, but without ROS_SUPER_CLIENT, robots do not see who else '
-            'sends to their cmd_vel')
+    return ('with a discovery server, but without ROS_SUPER_CLIENT, robots cannot detect other '
+            'publishers on their cmd_vel')
 
 
 def read_machine(domain: int, data_dir: str, echo: bool = True) -> Machine:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Checks of this machine: whether ROS finds others from here, memory, disk, crashes."""
+"""Machine checks of `swarm doctor`: DDS discovery, shared memory, disk, crashes."""
 
 from typing import Any, Dict, List
 
@@ -25,15 +25,16 @@ def domain(facts: Facts) -> List[Finding]:
     env = machine.environment
     if machine.domain > DOMAIN_MAX:
         found.append(Finding(
-            Level.WARN, f'ROS domain {machine.domain} uses ports that Linux gives to anybody',
+            Level.WARN, f'ROS domain {machine.domain} uses ports in the ephemeral range of Linux',
             f'choose a domain of 0 to {DOMAIN_MAX} on all machines (ROS_DOMAIN_ID)'))
     if env.get('ROS_AUTOMATIC_DISCOVERY_RANGE', '').upper() == 'OFF':
-        found.append(Finding(Level.ERROR, 'ROS_AUTOMATIC_DISCOVERY_RANGE is OFF: nobody is found',
+        found.append(Finding(Level.ERROR, 'ROS_AUTOMATIC_DISCOVERY_RANGE is OFF: discovery is '
+                             'disabled',
                              'unset it, or set it to SUBNET'))
     if env.get('ROS_LOCALHOST_ONLY') == '1':
         found.append(Finding(
-            Level.WARN, 'ROS_LOCALHOST_ONLY is set: robots on other machines are not heard',
-            'unset it; ROS_AUTOMATIC_DISCOVERY_RANGE=LOCALHOST is its successor'))
+            Level.WARN, 'ROS_LOCALHOST_ONLY is set: robots on other machines are not discovered',
+            'unset it; ROS_AUTOMATIC_DISCOVERY_RANGE=LOCALHOST replaces it'))
     hidden = hides_others(env)
     if hidden:
         found.append(Finding(Level.ERROR, hidden, 'set ROS_SUPER_CLIENT=TRUE on all machines'))
@@ -52,7 +53,7 @@ def participants(facts: Facts) -> List[Finding]:
     local = env.get('ROS_AUTOMATIC_DISCOVERY_RANGE', '').upper() == 'LOCALHOST'
     if count >= PARTICIPANTS_MAX:
         return [Finding(Level.ERROR, f'{count} participants of domain {machine.domain} run on '
-                        f'this machine; Fast DDS copes with about {PARTICIPANTS_MAX}', remedy)]
+                        f'this machine; Fast DDS supports about {PARTICIPANTS_MAX}', remedy)]
     if local and count > LOCALHOST_MAX and not machine.has_profile:
         return [Finding(
             Level.ERROR, f'{count} participants run on this machine, but the discovery range '
@@ -73,19 +74,19 @@ def multicast(facts: Facts) -> List[Finding]:
         return []
     outward = [link for link in machine.interfaces if link.is_up and not link.is_loopback]
     if not outward:
-        return [Finding(Level.WARN, 'no network interface but the loopback is up: only this '
-                        'machine is heard', 'connect the network that the robots are on')]
+        return [Finding(Level.WARN, 'only the loopback interface is up: other machines are '
+                        'unreachable', 'connect to the network of the robots')]
     if not any(link.has_multicast for link in outward):
         names = listed(link.name for link in outward)
-        return [Finding(Level.ERROR, f'no interface ({names}) does multicast, by which ROS finds '
-                        'its peers',
-                        'switch it on (`ip link set DEV multicast on`), or name the peers in '
+        return [Finding(Level.ERROR, f'no interface ({names}) supports multicast, which ROS '
+                        'discovery needs',
+                        'enable it (`ip link set DEV multicast on`), or list the peers in '
                         'ROS_STATIC_PEERS')]
     deaf = [link.name for link in outward if link.echo is False]
     if deaf and len(deaf) == len(outward):
         return [Finding(Level.ERROR, f'multicast sent on {listed(deaf)} does not come back',
                         'let UDP multicast through the firewall (239.255.0.1, ports 7400 and up), '
-                        'or name the peers in ROS_STATIC_PEERS')]
+                        'or list the peers in ROS_STATIC_PEERS')]
     return []
 
 
@@ -96,7 +97,7 @@ def shared_memory(facts: Facts) -> List[Finding]:
         found.append(Finding(
             Level.ERROR if machine.shm_free_bytes < 2 ** 20 else Level.WARN,
             f'/dev/shm has {machine.shm_free_bytes / 2 ** 20:.1f} MiB left: Fast DDS may fail to '
-            'make its segments', 'free it, or enlarge it (`mount -o remount,size=1G /dev/shm`, '
+            'create its segments', 'free it, or enlarge it (`mount -o remount,size=1G /dev/shm`, '
             '`docker run --shm-size=1g`)'))
     if machine.leftovers:
         found.append(Finding(
@@ -110,7 +111,7 @@ def disk(facts: Facts) -> List[Finding]:
     machine = facts.machine
     if machine.disk_error:
         return [Finding(Level.ERROR, f'{machine.data_dir} cannot be written: '
-                        f'{machine.disk_error}', 'give a data directory that may be written '
+                        f'{machine.disk_error}', 'give a writable data directory '
                         '(`swarm doctor --data DIR`)')]
     times = sorted(machine.sync_times_s)
     if not times:
@@ -119,10 +120,10 @@ def disk(facts: Facts) -> List[Finding]:
     if p99_s < SYNC_WARN_S:
         return []
     level = Level.ERROR if p99_s >= SYNC_ERROR_S else Level.WARN
-    does = 'costs an election' if level == Level.ERROR else 'delays every commit'
+    does = 'can cause an election' if level == Level.ERROR else 'delays every commit'
     return [Finding(level, f'the disk of {machine.data_dir} needs {1000 * p99_s:.0f} ms to sync '
                     f'(p99 of {len(times)} writes), which {does}',
-                    'give the coordinators a disk that nobody else keeps busy, best an SSD')]
+                    'give the coordinators a dedicated disk, preferably an SSD')]
 
 
 def crashes(facts: Facts) -> List[Finding]:
@@ -133,9 +134,10 @@ def crashes(facts: Facts) -> List[Finding]:
     found = []
     for node, reports in sorted(by_node.items()):
         newest = max(reports, key=lambda crash: crash.time)
-        more = f', the last of {len(reports)} times' if len(reports) > 1 else ''
+        more = f', the latest of {len(reports)} crashes' if len(reports) > 1 else ''
         found.append(Finding(
-            Level.WARN, f'{node} ended by a fault of the program at {newest.time}{more}: '
-            f'{newest.what}', f'hand {newest.path} in with a description of what happened, then '
+            Level.WARN, f'{node} crashed at {newest.time}{more}: '
+            f'{newest.what}', f'send {newest.path} with a bug report and a description of what '
+            'happened, then '
             'delete it'))
     return found

@@ -15,11 +15,13 @@ from robot_swarm_orch.insight.why import Answer, chain, explain_pause, sentence,
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.spelling import did_you_mean
 
+_BY_PEOPLE_OF_0_1 = ' is blocked by people'
+_BEHIND_OF_0_1 = ' is out of reach behind what is blocked'
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
     OrderState.CARRYING: 'is carried by', OrderState.DROPPING: 'is being set down by',
     OrderState.WORKING: 'is being worked on by',
-    OrderState.SETTING_DOWN: 'is being put back, or where another robot can fetch it, by'}
+    OrderState.SETTING_DOWN: 'is being put back, or set down for another robot, by'}
 
 
 def explain_order(picture: Picture, order_id: str) -> Answer:
@@ -40,10 +42,10 @@ def explain_order(picture: Picture, order_id: str) -> Answer:
 def unknown_subject(picture: Picture, subject: str) -> Answer:
     """Return that an id is neither a robot's nor an order's."""
     return _answer(subject, Cause(
-        'unknown', subject, f'is unknown on site {picture.site_id}: neither a robot nor an order '
-        'of this id is known' + did_you_mean(subject, picture.robots()), '',
+        'unknown', subject, f'is unknown on site {picture.site_id}: no robot or order has this '
+        'id' + did_you_mean(subject, picture.robots()), '',
         f'check the id (robots: {some(picture.robots())}), the site id and the ROS domain; a new '
-        f'robot is enrolled first ({picture.command("enrol", "ROBOT", "NODE")})'))
+        f'robot must be enrolled first ({picture.command("enrol", "ROBOT", "NODE")})'))
 
 
 def _answer(order_id, cause):
@@ -58,9 +60,9 @@ def _unanswered(picture, order_id):
     """Return why nobody told anything about an order."""
     if picture.lease is None and picture.view is None:
         why, remedy = no_lease(picture)
-        return Cause('no_leader', _name(order_id), f'cannot be asked about: {why}', '', remedy)
-    return Cause('no_answer', _name(order_id), 'was asked about, but the leader has not answered '
-                 f'within {picture.listened_s:.0f} s', '', 'ask again')
+        return Cause('no_leader', _name(order_id), f'cannot be queried: {why}', '', remedy)
+    return Cause('no_answer', _name(order_id), 'was queried, but the leader did not answer '
+                 f'within {picture.listened_s:.0f} s', '', 'try again')
 
 
 def _at_its_end(picture, status):
@@ -71,23 +73,23 @@ def _at_its_end(picture, status):
         return Cause('done', name, f'is done, carried out by {status.robot}{chosen}')
     if status.state == OrderState.FAILED:
         return Cause('failed', name, f'has failed{why}', '',
-                     'mend the cause and hand it in anew, under another id')
+                     'fix the cause and submit it again with a new id')
     if status.state == OrderState.CANCELLED:
         return Cause('cancelled', name, f'was cancelled{why}')
     if status.state == OrderState.SPLIT:
-        return Cause('split', name, f'is carried out in {status.legs} parts, of which '
-                     f'{status.leg} have ended; ask about them: '
+        return Cause('split', name, f'is split into {status.legs} parts, of which {status.leg} '
+                     'have ended; query them with '
                      f'{picture.command("why", status.order_id + ".p1")} to `.p{status.legs}`')
     if status.state == OrderState.IN_DOUBT:
         by = f' of {status.robot}' if status.robot else ''
-        return Cause('in_doubt', name, 'is in doubt: nobody can tell whether the pick or drop'
-                     f'{by} took place{chosen}', '', 'look where the load is and settle it '
+        return Cause('in_doubt', name, 'is in doubt: it is unknown whether the pick or drop'
+                     f'{by} took place{chosen}', '', 'check where the load is and settle it '
                      f'({picture.command("settle", status.robot or "ROBOT", "happened")}, or '
-                     '`not` for `happened`)')
+                     '`not` instead of `happened`)')
     if status.state == OrderState.REFUSED:
-        return Cause('refused', name, f'was refused{why}', '', 'mend it and hand it in again')
+        return Cause('refused', name, f'was rejected{why}', '', 'fix it and submit it again')
     return Cause('unknown', name, 'is unknown: it was never accepted here, or ended long ago', '',
-                 'check the id; to hand it in again does no harm')
+                 'check the id; submitting it again is safe')
 
 
 def _under_way(picture, status):
@@ -108,17 +110,17 @@ def _waiting(picture, status):
     name, view = _name(status.order_id), picture.view
     if status.reason.startswith(COMES_AFTER):
         other = status.reason[len(COMES_AFTER):].partition(',')[0]
-        return Cause('comes_after', name, f'waits: it {status.reason}; ask '
-                     f'{picture.command("why", other)} about that one')
+        return Cause('comes_after', name, f'is waiting: it {status.reason}; see '
+                     f'{picture.command("why", other)}')
     if status.reason.startswith(NOT_YET):
-        return Cause('not_yet', name, f'waits: it {status.reason}')
+        return Cause('not_yet', name, f'is waiting: it {status.reason}')
     if status.reason.startswith(NO_PLACE):
         return Cause('no_place', name, status.reason, '', _place_remedy(picture, status.reason),
                      _place_meant(picture, status.reason))
     reason, behind, others = status.reason.partition(BEHIND_OTHERS)
     why, told = _leaders_word(reason)
     again = f' again ({why})' if why else ''
-    start = f'waits{again}'
+    start = f'is waiting{again}'
     if picture.lease is None:
         why, remedy = no_lease(picture)
         return Cause('no_leader', name, f'{start}: {why}', '', remedy)
@@ -129,18 +131,18 @@ def _waiting(picture, status):
     if view is not None and view.alarm:
         return alarm_of(picture, name, start)
     queue = '' if view is None or view.orders_waiting < 2 else (
-        f'; {view.orders_waiting} orders wait in all')
+        f'; {view.orders_waiting} orders are waiting in total')
     queue += behind + others
     if told.endswith(CAN_TAKE):
-        return Cause('soon', name, f'{start}: {told}{queue}; the most urgent and the nearest are '
-                     'paired within a second')
+        return Cause('soon', name, f'{start}: {told}{queue}; orders are assigned by urgency and '
+                     'distance within a second')
     if not told:
-        return Cause('waits', name, f'{start}: for a robot{queue}')
+        return Cause('waits', name, f'{start} for a robot{queue}')
     bars = told[len(NO_ROBOT):].split(', ')
     text = f'{start}: {told}{queue}'
     if all(bar.endswith(AT_WORK) for bar in bars):
         return Cause('no_robot', name, text)
-    ask = f'ask {picture.command("why", "ROBOT")} about the robots that do not work'
+    ask = f'run {picture.command("why", "ROBOT")} for the robots that are not working'
     if any(bar.endswith(AT_WORK + CHARGING) for bar in bars):  # one will come by itself
         return Cause('no_robot', name, f'{text}; {ask}')
     return Cause('no_robot', name, text, '', ask)
@@ -155,15 +157,16 @@ def _place_meant(picture, reason):
 
 def _place_remedy(picture, reason):
     """Return what a person can do for an order whose place cannot be used."""
-    if BY_PEOPLE in reason or BEHIND in reason:
+    is_cut_off = BEHIND in reason or _BEHIND_OF_0_1 in reason
+    if is_cut_off or BY_PEOPLE in reason or _BY_PEOPLE_OF_0_1 in reason:
         node = _place_meant(picture, reason)
-        if BEHIND in reason and picture.obstacles and not closed_part(picture, node):
+        if is_cut_off and picture.obstacles and not closed_part(picture, node):
             return f'{some(picture.obstacles)}: {CLEAR_AWAY}'
         opens = (unblocking(picture, node) if closed_part(picture, node)
                  else picture.command('unblock', 'PLACE'))
-        return f'open it with {opens}, once it is free again'
+        return f'open it with {opens} when it is clear'
     if HOLDS in reason:
-        return ('empty the place, or say that it is empty with '
+        return ('empty the place, or mark it as empty with '
                 + picture.command('vacate', 'PLACE'))
     return ''
 

@@ -8,6 +8,7 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.stops.overview import HeldStop
@@ -19,6 +20,7 @@ LACKS = 'lacks'
 """Key on /diagnostics under which an edge node says what its robot's topics lack."""
 
 _NAMED_MAX = 6
+_BARS_OF_0_1 = ' bars the way from '
 
 
 @dataclass(frozen=True)
@@ -116,7 +118,7 @@ class Picture:
     def obstacles(self) -> Tuple[str, ...]:
         """Return what lies in robots' way, and where, as the leader tells it."""
         return tuple(word.partition(': ')[0] for process in self.processes.values()
-                     for word in process.words if BARS in word)
+                     for word in process.words if is_obstacle(word))
 
     def is_known(self, robot: str) -> bool:
         """Return whether a robot is enrolled, or was heard."""
@@ -156,6 +158,11 @@ class Picture:
         return '' if place is None else place.name
 
 
+def is_obstacle(text: str) -> bool:
+    """Return whether a part of a diagnostic message reports an obstacle."""
+    return BARS in text or _BARS_OF_0_1 in text
+
+
 def lacks_to_json(found: Mapping[str, str]) -> str:
     """Return what a robot's topics lack, in words by topic, as compact JSON."""
     return json.dumps(dict(found), separators=(',', ':'))
@@ -171,9 +178,7 @@ def lacks_from_json(text: str) -> Dict[str, str]:
 
 def in_words(last: LastPlace, site: Optional[Site]) -> str:
     """Return where a robot was last, for people; site: names the place there, if it is known."""
-    place = None if site is None else site.place_at(last.node)
-    named = f' ({place.name})' if place is not None else ''
-    return f'node {last.node}{named}, x {last.x_m:.1f} y {last.y_m:.1f} m'
+    return f'{node_label(site, last.node)}, x {last.x_m:.1f} y {last.y_m:.1f} m'
 
 
 def waits_to_json(rows) -> str:

@@ -1,7 +1,8 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Commands that undo what keeps a robot, with the words that they need for it."""
+"""Builds the commands that `swarm why` suggests to unblock, resume or activate a robot."""
 
+from robot_swarm_orch.domain.node_names import lane_name, node_name
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.site.named_areas import closed_parts
 
@@ -20,8 +21,8 @@ def unblocking(picture: Picture, node: int) -> str:
     if part and view is not None and node not in view.blocked:
         return picture.command('open', part)
     streets = () if view is None or node in view.blocked else [
-        f'{a}-{b}' for a, b in view.blocked_edges if b == node]
-    return picture.command('unblock', *(streets or [str(node)]))
+        lane_name(picture.site, a, b) for a, b in view.blocked_edges if b == node]
+    return picture.command('unblock', *(streets or [node_name(picture.site, node)]))
 
 
 def resuming(picture: Picture, robot: str) -> str:

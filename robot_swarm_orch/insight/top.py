@@ -71,7 +71,7 @@ def _row(picture, robot):
 def _says(cause: Cause) -> str:
     """Return a cause in few words."""
     text = cause.text
-    for start in ('stands: ', 'is ', 'stands '):
+    for start in ('is stopped: ', 'is ', 'has been '):
         if text.startswith(start):
             return text[len(start):]
     return text
@@ -98,7 +98,7 @@ def headline(picture: Picture) -> str:
     elif picture.simulation is not None:
         parts.append(f'simulation at {picture.simulation.real_time_factor:.2f}x')
     if lease is not None:
-        parts.append(f'{lease.leader_id} leads, term {lease.term}')
+        parts.append(f'leader {lease.leader_id}, term {lease.term}')
     elif not picture.is_paused:
         parts.append('NO LEADER')
     if view is not None:
@@ -107,7 +107,7 @@ def headline(picture: Picture) -> str:
         if view.alarm:
             parts.append(f'ALARM, {NO_ESCAPE_ROUTES}' if lacks_escape_routes(view.alarm) else
                          f'ALARM, {len(view.in_escape_routes)} robots in escape routes')
-        parts.append(f'orders: {view.orders_waiting} wait, {view.orders_open} under way, '
+        parts.append(f'orders: {view.orders_waiting} waiting, {view.orders_open} in progress, '
                      f'{view.orders_done} done')
     if picture.processes:
         cores, count = sum(process.cores for process in picture.processes.values()), len(
@@ -123,7 +123,7 @@ def page(picture: Picture, width: int = 120, height: int = 0) -> Tuple[str, ...]
     name = max([6, *(len(row.robot) for row in table)]) + 2
     place = max([5, *(len(row.place) for row in table)]) + 2
     order = min(18, max([5, *(len(row.order) for row in table)])) + 2
-    out = [headline(picture), f'{len(table)} robots, {count} kept from their work', '',
+    out = [headline(picture), f'{len(table)} robots, {count} unable to work', '',
            f'{"robot":{name}}{"mode":11}{"place":{place}}{"order":{order}}{"battery":9}why']
     out += [f'{row.robot:{name}}{row.mode:11}{row.place:{place}}'
             f'{row.order[:order - 2]:{order}}{row.battery:9}{row.says}' for row in table]

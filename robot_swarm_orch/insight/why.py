@@ -5,7 +5,7 @@ Why a robot stands, in one sentence: the chain of causes, from what robots and l
 
 `explain` follows the first cause to whoever brings it about, and on from there:
 
-    r017 stands: waiting for node 412 held by r031, which waits for node 410 held by r005, which is
+    r017 is waiting for r031 to clear n19_18; r031 is waiting for r005 to clear n19_17; r005 is
     picking at storage_01_1_01
 
 Robots that wait for each other in a circle are named as a ring. A sentence whose last cause needs
@@ -51,10 +51,11 @@ def explain(picture: Picture, robot: str) -> Answer:
     soon = [cause for cause in soon_held_back(picture, robot) if cause.kind not in known]
     causes, others = (*causes, *soon), others + [sentence((cause,)) for cause in soon]
     if len(picture.logs) > 1 or has_twin(picture.leaders):
-        rivals = Cause('two_fleets', picture.site_id, 'is the site id of two fleets, which both '
-                       'give their word here', '', 'give one of them another site id or domain')
+        rivals = Cause('two_fleets', picture.site_id, 'is the site id of two fleets, which are '
+                       'both active here', '',
+                       'give one of them another site id or domain')
         causes, others = (*causes, rivals), [*others, sentence((rivals,))]
-    return Answer(robot, '. Besides, '.join([text, *others]), causes, unheard(picture, causes))
+    return Answer(robot, '. In addition, '.join([text, *others]), causes, unheard(picture, causes))
 
 
 def explain_pause(picture: Picture, subject: str) -> Answer:
@@ -81,11 +82,11 @@ def sentence(causes, ring=()) -> str:
     first = causes[0]
     words = f'{first.who} {first.text}'
     for cause in causes[1:]:
-        words += f', which {cause.link or cause.text}'
+        words += f'; {cause.who} {cause.link or cause.text}'
     if ring:
-        return (f'{words}, which closes a ring of {len(ring)} robots that wait for each other '
-                f'({", ".join(ring)}); they look for other ways within seconds, so if it lasts, '
-                f'switch one of them to manual and drive it out')
+        return (f'{words}; this is a deadlock of {len(ring)} robots ({", ".join(ring)}); they '
+                'reroute within seconds, but if it persists, switch one of them to manual mode '
+                'and drive it out')
     if len(causes) == _LINKS_MAX and causes[-1].holder:
         words += ', and so on'
     remedy = causes[-1].remedy

@@ -70,12 +70,12 @@ class RaftConfig:
             if not isinstance(voter, str) or not voter:
                 raise ConfigError(f'each voter id must be a non-empty string, not {voter!r}')
         if len(set(self.voters)) != len(self.voters):
-            raise ConfigError(f'voters names one id twice: {self.voters}')
+            raise ConfigError(f'voters lists an id twice: {self.voters}')
         if not isinstance(self.node_id, str) or not self.node_id:
             raise ConfigError(f'node_id must be a non-empty string, not {self.node_id!r}')
         if self.node_id not in self.voters and not self.join:
             raise ConfigError(
-                f'node_id {self.node_id!r} is not among the voters {self.voters}: name it there, '
+                f'node_id {self.node_id!r} is not among the voters {self.voters}: list it there, '
                 'or set join if an existing group is to add it')
         for name, low in (('heartbeat_ticks', 1), ('start_patience_ticks', 0),
                           ('max_batch_bytes', 1), ('max_inflight', 1),
@@ -94,5 +94,5 @@ class RaftConfig:
         if self.election_ticks_max <= self.election_ticks_min:
             raise ConfigError(
                 f'election_ticks_max ({self.election_ticks_max}) must exceed election_ticks_min '
-                f'({self.election_ticks_min}), or all replicas ask for votes at once')
+                f'({self.election_ticks_min}), or all replicas request votes at once')
         object.__setattr__(self, 'voters', tuple(self.voters))

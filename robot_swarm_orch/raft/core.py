@@ -293,7 +293,7 @@ class Raft:
         """
         if not self.log.snapshot_index < index <= self.last_applied:
             raise RaftMisuse(
-                f'a snapshot at {index} must lie above the last one ({self.log.snapshot_index}) '
+                f'a snapshot at {index} must be above the last one ({self.log.snapshot_index}) '
                 f'and not above last_applied ({self.last_applied})')
         return Snapshot(index, self.log.term_at(index), bytes(data),
                         self.log.configurations.at(index))

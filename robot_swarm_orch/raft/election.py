@@ -69,7 +69,7 @@ class Election:
             if self._may_stand():
                 self.stand()
             else:
-                self._raft.become_follower(self._raft.term, None, 'hears no leader')
+                self._raft.become_follower(self._raft.term, None, 'election timeout')
         elif self._round and self._elapsed % self._raft.config.heartbeat_ticks == 0:
             self._ask()
 
@@ -136,7 +136,7 @@ class Election:
                 self.rest()
                 raft.become_leader()
         elif len(self._refused) >= raft.members.quorum:
-            raft.become_follower(raft.term, None, 'refused by a majority')
+            raft.become_follower(raft.term, None, 'rejected by a majority')
 
     def on_pre_vote(self, message):
         """

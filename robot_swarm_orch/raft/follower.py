@@ -122,8 +122,8 @@ def _follow(raft, leader_id):
     if raft.leader_id is not None:
         raise InvariantError(
             f'{leader_id} and {raft.leader_id} both lead term {raft.term}: two replicas share one '
-            'id, or a disk forgot a vote')
-    raft.become_follower(raft.term, leader_id, f'{leader_id} leads')
+            'id, or a disk lost a vote')
+    raft.become_follower(raft.term, leader_id, f'{leader_id} is the leader')
 
 
 def _reply(raft, message, rejected, index, hint_index=0, hint_term=0):

@@ -90,7 +90,7 @@ class Leadership:
         if raft.tick_count - since > raft.config.election_ticks_max:
             raft.become_follower(
                 raft.term, None,
-                f'no majority has answered for {raft.tick_count - since} ticks')
+                f'no quorum has responded for {raft.tick_count - since} ticks')
 
     def quorum_contact_tick(self):
         """Return the send tick of the newest word that a majority has answered, or None."""
@@ -309,15 +309,16 @@ class Leadership:
             return ('this leader has not committed an entry of its own term yet: try again '
                     'shortly')
         if raft.commit_index < raft.log.configurations.index:
-            return (f'a change is under way (entry {raft.log.configurations.index}): wait until '
+            return ('a membership change is in progress (entry '
+                    f'{raft.log.configurations.index}): wait until '
                     'it is committed')
         if kind == 'promote' and not self._has_caught_up(self._progress[node_id]):
-            return f'{node_id} has not caught up yet: wait, and see that it runs'
+            return f'{node_id} has not caught up yet: wait, and check that it is running'
         alive = sum(1 for voter in members.voters
                     if voter == raft.config.node_id or self._counts(self._progress[voter]))
         if kind != 'add' and alive < members.quorum:
-            return (f'of {", ".join(members.voters)} only {alive} answer now, and '
-                    f'{members.quorum} would have to: nothing could be decided any more. Bring '
+            return (f'of {", ".join(members.voters)} only {alive} respond, but a quorum needs '
+                    f'{members.quorum}: nothing could be committed. Bring '
                     'the others back, or remove those that are gone first')
         return ''
 

@@ -80,7 +80,7 @@ class RaftLog:
         """Return the entries `first..last`, both included, as a tuple."""
         base = self.base_index + 1
         if first < base:
-            raise InvariantError(f'entry {first} is asked for, but the log begins at {base}')
+            raise InvariantError(f'entry {first} was requested, but the log begins at {base}')
         return tuple(self._entries[first - base:last + 1 - base])
 
     def batch(self, first, max_bytes):
@@ -140,7 +140,7 @@ class RaftLog:
         if index <= commit:
             raise InvariantError(
                 f'a leader would overwrite committed entry {index} (commit index {commit}): two '
-                'groups share one name, or a disk forgot what it had promised')
+                'groups share one name, or a disk lost synced data')
         del self._entries[index - self.base_index - 1:]
         self.last_index = index - 1
         self.stable_index = min(self.stable_index, index - 1)

@@ -54,19 +54,20 @@ def changed(members, kind, node_id):
     voters, learners = members.voters, members.learners
     if kind == 'add':
         if node_id in members.all:
-            raise MembershipRefused(f'{node_id} belongs to the group already')
+            raise MembershipRefused(f'{node_id} is already in the group')
         return replace(members, learners=(*learners, node_id))
     if kind == 'promote':
         if node_id not in learners:
             raise MembershipRefused(
-                f'{node_id} is no learner of this group ({_names(learners)}): add it first')
+                f'{node_id} is not a learner of this group ({_names(learners)}): add it first')
         return replace(members, voters=(*voters, node_id), learners=_without(learners, node_id))
     if kind != 'remove':
         raise MembershipRefused(f'unknown change {kind!r}: it is add, promote or remove')
     if node_id not in members.all:
-        raise MembershipRefused(f'{node_id} does not belong to the group ({_names(members.all)})')
+        raise MembershipRefused(f'{node_id} is not in the group ({_names(members.all)})')
     if voters == (node_id,):
-        raise MembershipRefused(f'{node_id} is the last voter: without it nothing is decided')
+        raise MembershipRefused(f'{node_id} is the last voter: without it nothing can be '
+                                'committed')
     return replace(members, voters=_without(voters, node_id),
                    learners=_without(learners, node_id))
 
@@ -95,7 +96,7 @@ def unpack_members(data):
     try:
         fields = msgpack.unpackb(data, use_list=True)
     except Exception as error:  # the library's errors share no base class; all mean "not ours"
-        raise MalformedMessage(f'not the bytes of a configuration: {error!r}') from error
+        raise MalformedMessage(f'not a valid configuration: {error!r}') from error
     return members_of(fields)
 
 
@@ -116,7 +117,7 @@ def members_of(fields):
         if type(name) is not str or not name:
             raise MalformedMessage(f'expected a non-empty id, not {name!r}')
     if not fields[0] or len(set(names)) != len(names):
-        raise MalformedMessage(f'members need a voter, and name nobody twice: {fields!r}')
+        raise MalformedMessage(f'members must include a voter and have unique ids: {fields!r}')
     return Members(tuple(fields[0]), tuple(fields[1]), group_id)
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a replica hands to its caller: the work to do, answers to reads, and a look inside."""
+"""What a replica returns to its caller: pending work, read results and its status."""
 
 from dataclasses import dataclass
 import enum

@@ -53,7 +53,7 @@ class _Image:
             offset = max(0, entries[0].index - self.entries[0].index)
             if offset > len(self.entries):
                 raise StorageError(
-                    f'entry {entries[0].index} does not join the stored log '
+                    f'entry {entries[0].index} does not continue the stored log '
                     f'{self.entries[0].index}..{self.entries[-1].index}')
             del self.entries[offset:]
         self.entries.extend(entries)
@@ -151,7 +151,7 @@ def _check_covered(image, index):
     covered = image.snapshot.index if image.snapshot else 0
     if index > covered:
         raise StorageError(
-            f'entries up to {index} may not go: the saved snapshot covers up to {covered}')
+            f'entries up to {index} cannot be removed: the saved snapshot covers up to {covered}')
 
 
 class FileStore:
@@ -199,7 +199,7 @@ class FileStore:
             raise
 
     def _closed_door(self, error):
-        return (f'cannot keep a log in {self._directory}: {error}. The directory (parameter '
+        return (f'cannot store a log in {self._directory}: {error}. The directory (parameter '
                 'data_dir) must be writable and its disk have room; nothing was lost')
 
     def _take_lock(self):
@@ -356,9 +356,9 @@ class FileStore:
     def _fail(self, error):
         self._failure = str(error)
         raise DiskRefused(
-            f'{self._directory}: {error}. This replica can promise nothing any more, so it stops '
-            'leading and voting, and answers nothing that is not on disk. All that it answered '
-            'before is kept. Free or mend the disk') from error
+            f'{self._directory}: {error}. This replica cannot persist data, so it stops leading '
+            'and voting, and acknowledges nothing that is not on disk. Everything it '
+            'acknowledged before is kept. Free or repair the disk') from error
 
     def _check_usable(self):
         if self._failure is not None:
@@ -388,7 +388,7 @@ class FileStore:
             if self._image.snapshot is not None:
                 raise CorruptLog(
                     f'{directory}: there is a snapshot but no log segment, so a vote may be '
-                    f'forgotten. {segments.WAY_OUT}')
+                    f'lost. {segments.WAY_OUT}')
             self._start_segment(1)
             return
         number = max(self._last_index_by_segment)
@@ -405,10 +405,10 @@ class FileStore:
             if not records and is_first and (number != 1 or self._image.snapshot is not None):
                 raise CorruptLog(
                     f'{path}: its first record (offset 0) is damaged, and no older segment '
-                    f'remembers the vote. {segments.WAY_OUT}')
+                    f'contains the vote. {segments.WAY_OUT}')
             self.repaired = (
-                f'{path}: cut {len(data) - good} torn bytes at offset {good}, left by a crash in '
-                'the midst of writing. Nothing was lost: no answer was given on them')
+                f'{path}: cut {len(data) - good} torn bytes at offset {good}, left by a crash '
+                'during a write. Nothing was lost: they were never acknowledged')
             if not records:
                 self._disk.unlink(path)
                 self._disk.sync_folder(self._directory)
@@ -429,16 +429,16 @@ class FileStore:
         if not is_last or segments.next_whole_record(data, good) is not None:
             raise CorruptLog(
                 f'{path}: the record at offset {good} is damaged, though later records exist: '
-                f'this is no torn write. {segments.WAY_OUT}')
+                f'this is not a torn write. {segments.WAY_OUT}')
 
     def _check_header(self, path, number, record):
         if record[:3] != [segments.HEADER, segments.LAYOUT_VERSION, number]:
             raise CorruptLog(
-                f'{path}: its header (offset 0) is that of another layout, version or segment: '
+                f'{path}: its header (offset 0) belongs to another layout, version or segment: '
                 f'{record[:3]}. {segments.WAY_OUT}')
         if self._identity and record[3] and record[3] != self._identity:
             raise StorageError(
-                f'{path}: this is the memory of {record[3]!r}, not of {self._identity!r}. '
+                f'{path}: this is the log of {record[3]!r}, not of {self._identity!r}. '
                 'Give each replica its own directory')
         self._identity = self._identity or record[3]
         self._image.hard_state = HardState(*record[4])

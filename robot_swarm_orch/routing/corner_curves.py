@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The curve by which a robot drives round a corner, and how fast it may be where.
+The curve that a robot follows through a corner, and the speed limits along it.
 
 The curve leaves one street and joins the next one at the same distance from their common node. Its
 curvature grows evenly, stays, and goes back, so that a base can follow it.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a way costs for those whom a robot may meet there some time: head-on, crossing, or ahead.
+Route costs for expected encounters with other robots: head-on, crossing or following.
 
 Without news of the others each edge against its street costs `against_cost_s`, so that robots keep
 to derived directions (`site/streets.py`). A robot that looks ahead (`look_ahead.py`) will see in

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Who passes which node when: the ways that a leader tells, driven by robots like this one."""
+"""Predicts when other robots pass each node, from the routes that the leader publishes."""
 
 from bisect import bisect_left, bisect_right
 from typing import Dict, List

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The next seconds of a way, chosen by who will be where; the rest by the table of its goal.
+Plans the next seconds of a route around predicted traffic, and the rest by a cost table.
 
 A table knows what streets cost on average. For some seconds ahead a robot knows more: the ways of
 the others (`forecast.py`). So it searches forwards in space and time, up to the end of that window

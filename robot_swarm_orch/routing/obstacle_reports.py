@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What lies on the floor, as robots tell each other: no one has to be asked, and none is in charge.
+Obstacle reports that robots exchange directly, without a coordinator.
 
 Each robot writes what it saw itself, and nothing else. Its news hold all of that and a number that
 grows, so of each robot the newest news count. Whatever order they come in, however often, over

@@ -147,8 +147,8 @@ class ArcGraph:
             drive_s, cost = drive_s + others_s, cost + others_s
         for node, penalty_s in penalties.items():
             if not penalty_s >= 0.0:
-                raise InvariantError(f'a penalty of {penalty_s} s for node {node}: a search that '
-                                     'counts down never ends')
+                raise InvariantError(f'a penalty of {penalty_s} s for node {node}: a negative '
+                                     'cost would make the search endless')
             cost[self.into[node]:self.into[node + 1]] += penalty_s
         at_goal = slice(self.into[goal], self.into[goal + 1])
         cost[at_goal] = drive_s[at_goal]

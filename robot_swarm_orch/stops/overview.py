@@ -46,7 +46,8 @@ class HeldStop:
         """Return scope, source and reason, for people."""
         stop = self.stop
         return (f'stop of {"all robots" if stop.is_fleet else ", ".join(self.robots)} by '
-                f'{stop.source or "somebody"}' + (f' ({stop.reason})' if stop.reason else ''))
+                f'{stop.source or "an unknown source"}'
+                + (f' ({stop.reason})' if stop.reason else ''))
 
 
 def naming(release: EmergencyStop, held: Iterable[HeldStop], robot: str) -> EmergencyStop:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a person must see at once: in which words a robot calls for attention, and how loudly.
+The warning labels shown above robots, and their severity.
 
 What belongs to driving (waiting for a node, for a neighbour, for what the laser sees) is no alarm.
 """
@@ -14,13 +14,13 @@ from robot_swarm_orch.types import Mode, Reason, Report
 # Reasons of a standing robot that somebody has to look after: words, and whether they are severe.
 _OF_REASON = {
     Reason.EMERGENCY: ('EMERGENCY STOP', True),
-    Reason.POSE: ('POSE UNSURE', True),
+    Reason.POSE: ('POSE UNCERTAIN', True),
     Reason.IN_DOUBT: ('IN DOUBT: WAS IT LOADED?', True),
     Reason.FENCED: ('FENCED', True),
-    Reason.RIVAL: ('SOMEBODY ELSE DRIVES IT', True),
+    Reason.RIVAL: ('COMPETING CONTROLLER', True),
     Reason.LEASE: ('NO LEASE', False),
     Reason.STALE_ODOM: ('NO ODOMETRY', False),
-    Reason.STALE_SCAN: ('NO LASER', False),
+    Reason.STALE_SCAN: ('NO LIDAR', False),
     Reason.STALE_CAMERA: ('NO CAMERA', False),
     Reason.INACTIVE: ('INACTIVE', False),
 }
@@ -46,8 +46,8 @@ def alarm_of(report: Report, lost: bool, silent_s: float, same_site: bool) -> Op
     if report.mode == Mode.LOST:
         return Alarm('LOST: NO POSE', True)
     if lost:
-        return Alarm(f'SILENT {silent_s:.0f} s', True)
+        return Alarm(f'OFFLINE {silent_s:.0f} s', True)
     if not same_site:
-        return Alarm('ANOTHER ROADMAP', True)
+        return Alarm('WRONG ROADMAP', True)
     known = _OF_REASON.get(report.safety)
     return Alarm(*known) if known else None

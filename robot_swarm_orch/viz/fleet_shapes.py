@@ -89,7 +89,7 @@ class FleetArtist:
             found += (
                 Shape('held_twice', node, Kind.CYLINDER, (2.0, 2.0, 0.02), (*SEVERE[:3], 0.5),
                       (x, y, BLOCKED_Z_M)),
-                text('held_twice_text', node, f'HELD TWICE: {pair[0]}, {pair[1]}', 0.9, SEVERE,
+                text('held_twice_text', node, f'RESERVED TWICE: {pair[0]}, {pair[1]}', 0.9, SEVERE,
                      (x, y + 1.6, TEXT_Z_M)))
         return found
 
@@ -120,10 +120,10 @@ def zone_top(site: Site, x: float, y: float):
 def banner(site_name: str, view, robots: int, moving: int) -> str:
     """Return the fleet in one line."""
     if view is None:
-        return f'{site_name}: {robots} robots heard, no word from a leader'
-    return (f'{site_name}: {view.leader_id} leads, term {view.term}   '
+        return f'{site_name}: {robots} robots online, no leader'
+    return (f'{site_name}: leader {view.leader_id}, term {view.term}   '
             f'{robots} of {len(view.robots)} robots, {moving} moving   '
-            f'orders: {view.orders_waiting} waiting, {view.orders_open} under way, '
+            f'orders: {view.orders_waiting} waiting, {view.orders_open} in progress, '
             f'{view.orders_done} done')
 
 
@@ -133,9 +133,9 @@ def fleet_trouble(view, silence_s: float, missing: List[str]) -> str:
     if view is not None and view.emergency_stop:
         words.append('EMERGENCY STOP')
     if silence_s > LEADER_SILENT_S:
-        words.append(f'NO LEADER HEARD FOR {silence_s:.0f} s')
+        words.append(f'NO LEADER FOR {silence_s:.0f} s')
     if missing:
         more = len(missing) - NAMED_MAX
-        words.append('NOT HEARD: ' + ', '.join(missing[:NAMED_MAX])
+        words.append('OFFLINE: ' + ', '.join(missing[:NAMED_MAX])
                      + (f' AND {more} MORE' if more > 0 else ''))
     return '   '.join(words)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What is drawn, and how often."""
+"""Parameters of the visualization node."""
 
 from dataclasses import dataclass
 
@@ -11,14 +11,14 @@ from robot_swarm_orch.config import check_ranges, param
 class VizParams:
     """What is drawn for RViz and Foxglove, and how often."""
 
-    rate_hz: float = param(5.0, 'markers and transforms per second, while somebody listens', 0.2,
+    rate_hz: float = param(5.0, 'markers and transforms per second, while subscribed to', 0.2,
                            30.0)
-    routes: bool = param(True, "draw the way from each robot's horizon to its goal")
-    map_resolution_m: float = param(0.25, 'side of a cell of the map [m]', 0.02, 5.0)
+    routes: bool = param(True, "draw the route from each robot's horizon to its goal")
+    map_resolution_m: float = param(0.25, 'cell size of the map [m]', 0.02, 5.0)
     forget_s: float = param(
-        10.0, 'a robot that is not enrolled and silent for this long is removed [s]', 1.0, 3600.0)
+        10.0, 'time after which an offline robot that is not enrolled is removed [s]', 1.0, 3600.0)
     publish_tf: bool = param(
-        False, "publish robots' poses on /tf; on real robots the localisation does that")
+        False, "publish robots' poses on /tf; on real robots localization does that")
     map_frame: str = param('map', 'frame of markers, map and transforms')
     base_frame: str = param('base_link', 'frame of the base on /tf: <robot>/<frame>')
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The vocabulary of a scene: shapes with a name that stays, and the colours they come in.
+The shape types and colors of a scene.
 
 A shape is one `visualization_msgs/Marker` without the message: `(namespace, number)` is its name,
 and a shape of the same name replaces the one before. Lengths are metres in the map frame.

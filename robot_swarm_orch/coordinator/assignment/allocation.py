@@ -231,7 +231,7 @@ class Reasons:
             return (f'nearest of {count} idle robots, {own_s:.0f} s away; runner-up '
                     f'{self._names[other]} {other_s:.0f} s')
         first, first_s = nearest[0]
-        words = f'number {rank} of {count} idle robots by distance, {own_s:.0f} s away'
+        words = f'ranked {rank} of {count} idle robots by distance, {own_s:.0f} s away'
         if first in self._goes:
             words += (f'; {self._names[first]}, {first_s:.0f} s away, got order '
                       f'{self._goes[first]}')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where idle robots will be needed: the next loads are taken up where the latest ones were.
+Predicts from recent pick places where idle robots will be needed.
 
 That is the whole forecast. The fleet state keeps the newest orders that ended, so every leader
 makes the same one, and nothing has to be stored for it.

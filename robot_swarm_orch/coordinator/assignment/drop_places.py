@@ -115,7 +115,7 @@ class DropPlaces:
         for place in (leg.drop, *leg.alternates):
             why_not = (self._state.why_not_ready(order, place) or self._why_blocked(place, begin)
                        or self.out_of_order.get(place)
-                       or place in aimed and f'{place} goes to an order that came first')
+                       or place in aimed and f'{place} is reserved for an earlier order')
             if not why_not:
                 return place, ''
             first = first or why_not
@@ -197,7 +197,7 @@ class DropPlaces:
         place = order.place('drop')
         why_not = self.why_unusable(order, place)
         if not why_not and order.misses >= MISSES:
-            why_not = f'{order.robot} failed {order.misses} times on its way to {place}'
+            why_not = f'{order.robot} failed {order.misses} times to reach {place}'
         if not why_not:
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else []
         leg = order.present
@@ -210,12 +210,12 @@ class DropPlaces:
     def why_unusable(self, order, place):
         """Return why an order's load can't be set down at a place, '' if it can."""
         if self._site.places[place].node in self._site.barred_to(order.robot):
-            return f'{place} is where {order.robot} may not be'
+            return f'{order.robot} is not allowed at {place}'
         return (self._state.slots.why_taken(place, order.order_id)
                 or self._why_blocked(place, self._node_of(order.robot))
                 or self.out_of_order.get(place)
                 or ('' if self._site.takes_load(place, order.load_of_leg) else
-                    f'{place} takes no load of its kind'))
+                    f'{place} does not accept this kind of load'))
 
     def _refuge(self, order, node, chosen):
         """Return where a load is set down that is to be, if its place can't be used."""
@@ -224,7 +224,7 @@ class DropPlaces:
             return []
         free = [name for name in sorted(self._state.slots.places)
                 if name not in (place, *chosen) and not self.why_unusable(order, name)]
-        return self._redirect(order, node, free, chosen, 'the nearest place that is free')
+        return self._redirect(order, node, free, chosen, 'the nearest free place')
 
     def _charger(self, order, node, chosen):
         """Return where a robot charges that may do so anywhere."""

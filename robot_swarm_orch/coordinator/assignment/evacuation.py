@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where robots go when there is an alarm: each to a refuge, those in escape routes first.
+Sends robots to refuges during an alarm, starting with those in escape routes.
 
 A robot that stands in a refuge, or will at the end of what it holds, stays there. The others go to
 the nearest free one by the streets that are open, and rather not where somebody else has to pass.

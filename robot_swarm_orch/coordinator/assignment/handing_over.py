@@ -38,7 +38,7 @@ def hand_overs(state, site, energy, battery_of, node_of, why_unusable) -> list:
                       < energy.way_s((node, drop))):
             chosen.add(place)
             decided.append(events.LoadHandedOver(order.order_id, place, (
-                f'the battery of {name}, at {100.0 * battery:.0f} %, does not reach '
+                f'the battery of {name}, at {100.0 * battery:.0f} %, is too low to reach '
                 f'{order.place("drop")} and a charger')))
     return decided
 

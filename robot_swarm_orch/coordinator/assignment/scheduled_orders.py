@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Waiting orders whose time has not come: no robot is looked for until it has.
+Holds back orders that have a later start time or depend on another order.
 
 Such an order comes after another one that is not done, or is not to begin before a moment. One
 with an appointment begins as late as is safe: so long before it as a robot takes at the most that
@@ -129,7 +129,7 @@ class ScheduledOrders:
         """Return in words why a waiting order can't begin yet, '' if it can."""
         other = self._state.live.get(self._before(order))
         if other is not None:
-            does = f'{other.robot} carries out' if other.robot else 'waits itself'
+            does = f'{other.robot} is executing' if other.robot else 'is also waiting'
             return f'{COMES_AFTER}{other.order_id}, which {does}'
         begin_s = self._begin_s(order)
         if begin_s <= self._ros_time():

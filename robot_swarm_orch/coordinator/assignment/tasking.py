@@ -268,7 +268,7 @@ class Tasking:
             decided += self._take_over(now_s, given, whys, {*robot_of, *held}, left, round_)
         decided += round_.decided
         for name, order in given.items():
-            decided += self._begin(name, order, 'ordered for this robot' if order.only_robot
+            decided += self._begin(name, order, 'the order names this robot' if order.only_robot
                                    else whys[order.order_id], round_.drops.get(order.order_id, ''))
         # Their places can be used again, so no time runs against them while they wait for a robot.
         told = round_.waiting.union(order.order_id for order in given.values())
@@ -299,7 +299,7 @@ class Tasking:
                 self._state, takers, self._parts.config.preempt_priority_gap, way_s, given,
                 lambda order: self._drop_places.begin(order, round_)):
             if name in given:
-                whys[order.order_id] = f'before the less urgent order {loser.order_id}'
+                whys[order.order_id] = f'ahead of the less urgent order {loser.order_id}'
             else:
                 whys[order.order_id] = f'taken from the less urgent order {loser.order_id}'
                 decided.append(events.TaskPreempted(loser.order_id, name, order.order_id))

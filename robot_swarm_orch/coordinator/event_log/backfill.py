@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders that ended in log entries which a replica never saw.
+Adds orders to the event log that ended in entries which this replica never applied.
 
 A replica misses entries when it receives a snapshot, starts from a restored backup, or cannot
 write its event log for a long time. The fleet state still knows the orders that ended meanwhile,

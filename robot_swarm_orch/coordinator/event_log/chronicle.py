@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.event_log.wording import (
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
 from robot_swarm_orch.domain.orders import LogLine, OrderEvent
 from robot_swarm_orch.raft import Entry
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.codec import unpack
 
 LINES_MAX = 500
@@ -214,13 +215,13 @@ class Chronicle(OrderFinder, LoadHistory):
     # Lines
 
     def lines(self, after: int, limit: int = 100, order_id: str = '',
-              robot: str = '') -> Tuple[List[LogLine], int]:
+              robot: str = '', site: Optional[Site] = None) -> Tuple[List[LogLine], int]:
         """
         Return the lines of entries behind the index `after`, oldest first, and the next `after`.
 
         order_id, robot: only lines about these; '' for all. An entry's lines are never parted, so
         there may be more than `limit`. A gap is a line of its own, whatever is asked for. Without
-        further lines, the next `after` is the newest index that is kept.
+        further lines, the next `after` is the newest index that is kept. site: names the nodes.
         """
         found = self._positions(after, limit + 1, order_id, robot)
         if len(found) > limit:
@@ -240,7 +241,7 @@ class Chronicle(OrderFinder, LoadHistory):
             (kept, events), changes = known(index), self._changes(index, position)
             result.append(line_of(kept.entry, kept.ros_time_ms, position,
                                   event_at(events, position), why_not, changes,
-                                  details(index) if changes and has_details else None))
+                                  details(index) if changes and has_details else None, site))
         return sorted(result, key=lambda line: (line.index, line.position)), upto
 
     def robots(self) -> Tuple[str, ...]:

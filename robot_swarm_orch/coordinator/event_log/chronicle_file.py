@@ -126,7 +126,8 @@ def _opened(path, schema, layout):
         found = connection.execute('PRAGMA user_version').fetchone()[0]
         if found > layout:
             raise sqlite3.OperationalError(
-                f'layout {found} is of a newer release: move the file away, or install that')
+                f'layout {found} is from a newer release: move the file away, or install that '
+                'release')
         if found < layout:
             connection.executescript(f'BEGIN; {schema} PRAGMA user_version={layout}; COMMIT')
         return connection

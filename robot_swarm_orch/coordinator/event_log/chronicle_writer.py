@@ -71,9 +71,8 @@ class ChronicleWriter(Chronicle):
             room = chronicle_file.free_bytes(self.path)
             if room < self._bounds.reserve_bytes:
                 raise chronicle_file.ChronicleRefused(
-                    f'{self.path}: {room >> 20} MiB are left on its disk, and the log of the '
-                    f'coordinators needs them: free some, {self._bounds.reserve_bytes >> 20} MiB '
-                    'at least')
+                    f'{self.path}: {room >> 20} MiB are left on its disk, which the Raft log '
+                    f'needs: keep at least {self._bounds.reserve_bytes >> 20} MiB free')
             newest = self._newest
             self._db.execute('BEGIN IMMEDIATE')
             try:

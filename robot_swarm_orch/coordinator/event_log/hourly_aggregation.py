@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Folds the event log into sums for each hour: what became of orders, and what robots did meanwhile.
+Aggregates the event log into hourly sums of order outcomes and robot activity.
 
 A pure function of the entries: whoever folds the same ones gets the same sums, in however many
 goes. Lengths of time are those of the log, which count only while the fleet is led and never run

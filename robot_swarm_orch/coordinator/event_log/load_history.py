@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where loads were, move by move: the table `moved` of the event log.
+The movement history of loads: the table `moved` of the event log.
 
 It is small, so it reaches further back than the log's entries. It also knows the loads that left
 the fleet's sight, as at a station: those are not in the fleet state any more.

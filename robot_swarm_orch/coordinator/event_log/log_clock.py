@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-When something was, of which the fleet state knows the log's own time alone.
+Converts the log time of the fleet state to ROS time.
 
 That time stands still while nobody leads (`events.Batch`). In between the two times run alike, so
 it is enough to know by how much they differed, and since when.

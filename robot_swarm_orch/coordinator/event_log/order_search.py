@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders by what people look for: a load, a place, a time; of those that live, and those that ended.
+Searches open and ended orders by load, place, group or time.
 
 The first are in the fleet state. The others are in the event log, in its table `named`, where each
 stands under all that it names, and once under nothing.

@@ -33,7 +33,8 @@ def replay(chronicle: Chronicle, first: int, last: int,
     """
     oldest, newest = chronicle.reach()
     if not newest or not 0 <= last <= newest:
-        raise ConfigError(f'{chronicle.path}: entry {last} is not here; it holds {oldest} to '
+        raise ConfigError(f'{chronicle.path}: entry {last} is not stored; the log has entries '
+                          f'{oldest} to '
                           f'{newest}')
     # The state after `last` may be a snapshot itself; what is watched begins before `first`.
     snapshot = chronicle.snapshot_before(last if watch is None else min(first - 1, last))
@@ -67,5 +68,5 @@ def first_entry(chronicle: Chronicle) -> int:
 
 def _ways_out(chronicle, last):
     later = [index for index in chronicle.snapshots() if index > last]
-    hint = f'it can at {later[0]}, and ' if later else ''
-    return hint + 'another coordinator may have what this one lacks'
+    hint = f'the next state that can be rebuilt is at {later[0]}, and ' if later else ''
+    return hint + 'another coordinator may have the missing entries'

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The file of a year's reports: sums for each hour, folded from the event log beside it.
+The report database: a year of hourly sums, aggregated from the event log.
 
 `sums` holds them, a row for the fleet and for each station, robot and kind of order that had any,
 and the same again for each day of UTC, so that a year is summed up soon; `fold` how far the event
@@ -96,8 +96,8 @@ class ReportStore:
         """
         hours = [-(-time_s // HOUR_S) for time_s in bounds]
         if group not in ('', *GROUPS) or len(hours) < 2 or hours != sorted(hours):
-            return Report(reason=f'a report is by one of {", ".join(GROUPS)}, between times that '
-                          'ascend')
+            return Report(reason=f'group a report by one of {", ".join(GROUPS)}, and give a '
+                          'start before the end')
         query, rows = self._query(), []
         for span, (first, last) in enumerate(zip(hours, hours[1:])):
             begin, end = -(-first // _DAY) * _DAY, last // _DAY * _DAY  # of the whole days in it
@@ -106,8 +106,8 @@ class ReportStore:
             rows += [Row(span, name, sums) for name, *sums in self._rows(
                 query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last)]
             if len(rows) > ROWS_MAX:
-                return Report(reason=f'that is more than {ROWS_MAX} rows: ask for a shorter time, '
-                              'or for days instead of hours')
+                return Report(reason=f'the report has more than {ROWS_MAX} rows: request a '
+                              'shorter period, or days instead of hours')
         oldest = self._rows(
             "SELECT min(hour) FROM sums WHERE dimension = '' AND hours = 1")[0][0] or 0
         began_s, newest_s = self._reach_s()

@@ -11,6 +11,7 @@ import json
 from typing import Dict
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.node_names import lane_name, node_label, node_labels, with_node_names
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.raft import CONFIG, NORMAL
@@ -51,11 +52,12 @@ class _Other:
 
 
 def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes,
-            details=None) -> LogLine:
+            details=None, site=None) -> LogLine:
     """
     Return the line of an event of an entry; `changes` is what it did to orders.
 
-    details: by order id, the full status after the entry (`order_details.py`).
+    details: by order id, the full status after the entry (`order_details.py`). site: names the
+    nodes in the text; the JSON has their numbers.
     """
     values = dict(_plain(event)) if is_dataclass(event) else {}
     if why_not:
@@ -71,21 +73,21 @@ def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes
         order_id, robot = order_id or change.order_id, robot or change.robot
     return LogLine(
         entry.index, position, 0.001 * ros_time_ms, entry.term, kind_of(event),
-        _shortened(_sentence(event, why_not, changes)), order_id, robot, who_of(event),
+        _shortened(_sentence(event, why_not, changes, site)), order_id, robot, who_of(event),
         text if 0 < len(text) <= _JSON_MAX else json.dumps(values))
 
 
 def gap_line(first: int, last: int) -> LogLine:
     """Return the line that says that entries are missing."""
     return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} are missing here: this '
-                   'replica received a snapshot instead, or could not write them down',
+                   'replica received a snapshot instead, or could not store them',
                    json=json.dumps({'first': first, 'last': last}))
 
 
 def pending_line(first: int, last: int) -> LogLine:
     """Return the line that reports entries which this replica may be able to give later."""
-    return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} cannot be read now: the '
-                   'event log is not written. `swarm doctor` shows why',
+    return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} cannot be read now: '
+                   'writing the event log has failed. `swarm doctor` shows why',
                    json=json.dumps({'first': first, 'last': last, 'pending': True}))
 
 
@@ -112,13 +114,19 @@ def _jsonable(value):
     return _plain(value) if is_dataclass(value) else value
 
 
-def _sentence(event, why_not, changes):
+def rejection_text(event, why_not: str, site) -> str:
+    """Return why the fleet state rejected an event, with nodes by name."""
+    return with_node_names(site, why_not) if type(event) in _ABOUT_NODES else why_not
+
+
+def _sentence(event, why_not, changes, site):
     """Return an event and what came of it in words."""
     if isinstance(event, _Other):
         return event.text
-    words = _WORDS.get(type(event), _any_words)(event)
+    words = (_ABOUT_NODES[type(event)](event, site) if type(event) in _ABOUT_NODES
+             else _WORDS.get(type(event), _any_words)(event))
     if why_not:
-        return f'{words}: without effect, {why_not}'
+        return f'{words}: no effect, {rejection_text(event, why_not, site)}'
     told = [f'order {change.order_id} {OrderState(change.state).name}' for change in changes
             if not isinstance(event, events.OrderPlaced)]
     return '; '.join([words, *told])
@@ -146,9 +154,9 @@ def _named(names) -> str:
     return ', '.join(map(str, names))
 
 
-def _ways(event) -> str:
-    told = [f'node {node}' for node in event.nodes]
-    told += [f'street {first}-{second}' for first, second in event.edges]
+def _ways(event, site) -> str:
+    told = [node_label(site, node) for node in event.nodes]
+    told += [f'lane {lane_name(site, *edge)}' for edge in event.edges]
     return _named(told)
 
 
@@ -161,19 +169,15 @@ def _placed(event) -> str:
     return f'order {event.order_id} is accepted: {_name(OrderKind, event.kind)} {way}'.rstrip()
 
 
-def _cleared(event) -> str:
-    still = f'; its body is on {_ways_of(event.occupied)}' if event.occupied else ''
-    return f'{event.robot} is cleared away{still}'
-
-
-def _ways_of(nodes) -> str:
-    return f'node{"s" * (len(nodes) > 1)} {_named(nodes)}'
+def _cleared(event, site) -> str:
+    still = f'; it still blocks {node_labels(site, event.occupied)}' if event.occupied else ''
+    return f'{event.robot} is cleared{still}'
 
 
 def _amended(event) -> str:
     told = [f'priority {event.priority}'] * (event.priority >= 0)
     if event.deadline_s >= 0.0:
-        told.append('another deadline' if event.deadline_s else 'no deadline')
+        told.append('new deadline' if event.deadline_s else 'no deadline')
     return f'order {event.order_id} is amended: {_named(told) or "nothing"}'
 
 
@@ -184,65 +188,68 @@ def _slot_set(event) -> str:
 
 def _pause_set(event) -> str:
     whom = event.robot or (f'area {event.area}' if event.area else 'the fleet')
-    return f'{whom} is paused' if event.is_paused else f'{whom} goes on'
+    return f'{whom} is paused' if event.is_paused else f'{whom} is resumed'
 
+
+_ABOUT_NODES = {
+    events.Enrolled: lambda e, site: f'{e.robot} is enrolled at {node_label(site, e.node)}',
+    events.Cleared: _cleared,
+    events.WayBlocked: lambda e, site: f'blocked: {_ways(e, site)}',
+    events.WayUnblocked: lambda e, site: f'unblocked: {_ways(e, site)}',
+}
 
 _WORDS = {
-    events.SiteLaid: lambda e: f'the roadmap is laid: {e.node_count} nodes',
-    events.Enrolled: lambda e: f'{e.robot} is enrolled at node {e.node}',
-    events.Cleared: _cleared,
-    events.BootRegistered: lambda e: f'{e.robot} has started anew',
-    events.RobotLost: lambda e: f'{e.robot} is silent, and counts as lost',
-    events.RobotFound: lambda e: f'{e.robot} is heard again',
+    events.SiteLaid: lambda e: f'the roadmap is initialized: {e.node_count} nodes',
+    events.BootRegistered: lambda e: f'{e.robot} has started',
+    events.RobotLost: lambda e: f'{e.robot} timed out and is marked as lost',
+    events.RobotFound: lambda e: f'{e.robot} is back online',
     events.OrderPlaced: _placed,
-    events.TaskAssigned: lambda e: f'order {e.order_id} goes to {e.robot}{_because(e.why)}',
+    events.TaskAssigned: lambda e: f'order {e.order_id} is assigned to {e.robot}{_because(e.why)}',
     events.CommandSent: lambda e: (
-        f'{e.robot} is told to {_name(CommandKind, e.kind)} at {e.place}'),
+        f'{e.robot} is sent the command {_name(CommandKind, e.kind)} at {e.place}'),
     events.CommandAcked: lambda e: (
-        f'{e.robot} answers {_name(Outcome, e.outcome)}{_because(e.reason)}'),
+        f'{e.robot} reports {_name(Outcome, e.outcome)}{_because(e.reason)}'),
     events.Settled: lambda e: (
-        f'the step in doubt of {e.robot} {"took" if e.happened else "did not take"} place'),
-    events.WayBlocked: lambda e: f'closed to robots: {_ways(e)}',
-    events.WayUnblocked: lambda e: f'open again: {_ways(e)}',
-    events.OrdersForgotten: lambda e: 'ids of old orders are forgotten',
-    events.OrderCancelled: lambda e: f'order {e.order_id} is to be cancelled',
+        f'settled: the step of {e.robot} {"happened" if e.happened else "did not happen"}'),
+    events.OrdersForgotten: lambda e: 'ids of old orders have expired',
+    events.OrderCancelled: lambda e: f'cancellation of order {e.order_id} is requested',
     events.OrderAmended: _amended,
     events.SlotsLaid: lambda e: f'{len(e.places)} places take one load each',
     events.SlotSet: _slot_set,
     events.OrderRedirected: lambda e: (
-        f'order {e.order_id} goes on to {e.place}{_because(e.reason)}'),
+        f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}'),
     events.OrderHeld: lambda e: (
-        f'order {e.order_id} ' + (f'is held up: {e.reason}' if e.reason else 'can go on')),
-    events.OrderGivenUp: lambda e: f'order {e.order_id} is given up{_because(e.reason)}',
+        f'order {e.order_id} ' + (f'is on hold: {e.reason}' if e.reason else 'can continue')),
+    events.OrderGivenUp: lambda e: f'order {e.order_id} is aborted{_because(e.reason)}',
     events.LoadHandedOver: lambda e: (
         f'the load of order {e.order_id} is handed over at {e.place}{_because(e.reason)}'),
-    events.TaskPreempted: lambda e: f'{e.robot} leaves order {e.order_id} for order {e.by}',
+    events.TaskPreempted: lambda e: f'order {e.by} preempts order {e.order_id} on {e.robot}',
     events.PauseSet: _pause_set,
     events.DrainSet: lambda e: (
-        f'{e.robot} gets {"no new orders" if e.is_drained else "orders again"}'),
+        f'{e.robot} is {"drained" if e.is_drained else "no longer drained"}'),
     events.ManualSet: lambda e: (
-        f'{e.robot} is {"driven by hand" if e.is_manual else "given back to the fleet"}'),
-    events.LoadStranded: lambda e: f'the load of {e.robot} stands at {e.place}',
-    events.OrderRepeated: lambda e: f'order {e.order_id} is due, and its next one waits',
-    events.OrderSplit: lambda e: f'order {e.order_id} is done in {len(e.parts)} parts',
+        f'{e.robot} is {"in manual mode" if e.is_manual else "back in automatic mode"}'),
+    events.LoadStranded: lambda e: f'the load of {e.robot} was left at {e.place}',
+    events.OrderRepeated: lambda e: f'order {e.order_id} is due; its next repetition is scheduled',
+    events.OrderSplit: lambda e: f'order {e.order_id} is split into {len(e.parts)} parts',
     events.DeadlinesMissed: lambda e: (
         f'deadline missed: order{"s" * (len(e.order_ids) > 1)} {_named(e.order_ids)}'),
     events.AlarmRaised: lambda e: (
-        f'ALARM: {e.text}{_because(e.why)}, raised by {e.source or "somebody"}: robots go to '
+        f'ALARM: {e.text}{_because(e.why)}, raised by {e.source or "unknown"}: robots go to '
         'refuges'),
-    events.AlarmEnded: lambda e: f'the alarm is over{_because(e.why)}: work goes on',
-    events.PanelsHeard: lambda e: f'fire panels speak again: {_named(e.panels)}',
-    events.Noted: lambda e: f'tried: {e.what}; {e.result}',
+    events.AlarmEnded: lambda e: f'the alarm has ended{_because(e.why)}: work resumes',
+    events.PanelsHeard: lambda e: f'fire panels are back online: {_named(e.panels)}',
+    events.Noted: lambda e: f'attempted: {e.what}; {e.result}',
     events.RobotsDrove: lambda e: (
-        f'{len(e.robots)} robots drove {0.001 * sum(one[1] for one in e.robots):.1f} km in all '
-        f'lately, and had to stop {sum(sum(one[2:]) for one in e.robots)} times'),
+        f'{len(e.robots)} robots drove {0.001 * sum(one[1] for one in e.robots):.1f} km in total '
+        f'since the last record, and stopped {sum(sum(one[2:]) for one in e.robots)} times'),
     events.SiteProposed: lambda e: (
-        f'the site is to change{_because(e.note)}: {len(e.gone)} nodes and {len(e.closing)} ways '
-        'go' + (f', and with them {_named(e.places)}' if e.places else '')),
-    events.SiteTold: lambda e: 'robots are told how the site changes',
+        f'site change proposed{_because(e.note)}: it removes {len(e.gone)} nodes and '
+        f'{len(e.closing)} lanes' + (f', and the places {_named(e.places)}' if e.places else '')),
+    events.SiteTold: lambda e: 'the site change is sent to the robots',
     events.SiteTaken: lambda e: (
-        f'gone over to the changed site: {_named(robot for robot, _ in e.robots)}'),
-    events.SiteOpened: lambda e: 'all robots know the changed site: it is open',
-    events.PlacesRenamed: lambda e: 'as the site file writes them: ' + _named(
+        f'switched to the new site version: {_named(robot for robot, _ in e.robots)}'),
+    events.SiteOpened: lambda e: 'all robots have the new site version: it is active',
+    events.PlacesRenamed: lambda e: 'renamed to match the site file: ' + _named(
         f'{before} is {name}' for before, name in e.places + e.areas),
 }

@@ -32,7 +32,7 @@ class DiskWatch:
             2.0 * self._wait_s, RETRY_S_MAX)
         self._due_s = now_s + self._wait_s
         self.refusals += 1
-        self.refusal = f'{error}. It looks again in {self._wait_s:.0f} s and goes on by itself'
+        self.refusal = f'{error}. Retrying automatically in {self._wait_s:.0f} s'
 
     def is_due(self, now_s):
         """Return True if it is time to look again."""

@@ -19,10 +19,11 @@ from robot_swarm_orch.types import GroupVerb
 
 _KINDS = {GroupVerb.ADD: 'add', GroupVerb.REMOVE: 'remove'}
 _NEXT = {
-    GroupVerb.ADD: '{0} belongs to the group as a learner; it will vote once it has copied the '
-                   'log. Start it with join: true and an empty data_dir, if it does not run yet',
-    GroupVerb.REMOVE: '{0} belongs to the group no more; it may be stopped'}
-LEADER_CHANGED = coded(Refusal.UNDECIDED, 'the leader changed meanwhile: look, then ask again')
+    GroupVerb.ADD: '{0} was added to the group as a learner; it will vote once it has copied the '
+                   'log. Start it with join: true and an empty data_dir, if it is not running yet',
+    GroupVerb.REMOVE: '{0} was removed from the group; it may be stopped'}
+LEADER_CHANGED = coded(Refusal.UNDECIDED, 'the leader changed meanwhile: check the result, then '
+                       'try again')
 """What is said of an act that a leader could not see through."""
 
 
@@ -53,7 +54,7 @@ def check_voters(config, members):
     known, new = ', '.join(members.voters), ', '.join(strangers)
     raise ConfigError(
         f'the log of cluster {config.cluster_id} belongs to a group of {known}, but voters names '
-        f'{new} as well, which would found another group beside it. To grow, start '
+        f'{new} as well, which would bootstrap a second group. To grow, start '
         f'{config.node_id} with voters {known}, and {new} with join and an empty data_dir; then '
         f'`swarm coordinators add {strangers[0]}`. docs/how_to/operate.md has each step')
 
@@ -110,11 +111,11 @@ class GroupActs:
         """Ask Raft to hand over; raises NotLeader, ConfigError or MembershipRefused."""
         if raft.role is Role.LEADER:
             if raft.is_handing_over:
-                raise MembershipRefused('the lead is being handed over already')
+                raise MembershipRefused('a leadership transfer is already in progress')
             heirs = reachable(raft)
             if to in raft.members.voters and to not in heirs or not (to or heirs):
-                raise MembershipRefused(f'{to or "no other voter"} does not answer now, so it '
-                                        'could not take over')
+                raise MembershipRefused(f'{to or "every other voter"} is not responding, so it '
+                                        'cannot take over')
         raft.transfer_leadership(to or None)
         self._transfer = request_id, to, raft.term
 
@@ -137,10 +138,10 @@ class GroupActs:
             if leads and raft.term == term:
                 if not raft.is_handing_over:
                     answers.append((request_id, False, f'{to or "nobody"} did not take over in '
-                                    f'time; {raft.config.node_id} leads on'))
+                                    f'time; {raft.config.node_id} remains the leader'))
             elif raft.leader_id is not None:
                 answers.append((request_id, to in ('', raft.leader_id),
-                                f'{raft.leader_id} leads in term {raft.term}'))
+                                f'{raft.leader_id} is the leader in term {raft.term}'))
             if answers and answers[-1][0] == request_id:
                 self._transfer = None
         return answers
@@ -153,12 +154,12 @@ class GroupActs:
 def _is_so(raft, act):
     """Return in words that what a GroupAct asks for is so already; '' if it is not."""
     if act.verb == GroupVerb.TRANSFER and act.coordinator == raft.config.node_id:
-        return f'{act.coordinator} leads in term {raft.term}'
+        return f'{act.coordinator} is the leader in term {raft.term}'
     if act.verb == GroupVerb.ADD and act.coordinator in raft.members.all:
         part = 'voter' if act.coordinator in raft.members.voters else 'learner'
-        return f'{act.coordinator} belongs to the group already, as a {part}'
+        return f'{act.coordinator} is already in the group, as a {part}'
     if act.verb == GroupVerb.REMOVE and act.coordinator not in raft.members.all:
-        return f'{act.coordinator} does not belong to the group: {", ".join(raft.members.all)}'
+        return f'{act.coordinator} is not in the group: {", ".join(raft.members.all)}'
     return ''
 
 
@@ -175,7 +176,7 @@ def why_foreign(raft) -> str:
         return ''
     return (f'{raft.config.node_id} has the log of another group than the other coordinators '
             f'(group {raft.foreign_group:x}), so it does not vote or replicate. Choose the group '
-            'to keep: docs/how_to/operate.md, "Two groups of one name"')
+            'to keep: docs/how_to/operate.md, "Split brain"')
 
 
 def group_word(raft, applied_index, tick_s, disk_refusal: str = ''):

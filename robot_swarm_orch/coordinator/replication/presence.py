@@ -109,15 +109,15 @@ class Presence:
     def _meet_double(self, now_s, boot_id, age_s):
         """Note another process of this coordinator's id, and give way if that one is the older."""
         mine_s = now_s - self._began_s
-        text = (f'two processes answer as coordinator {self._node_id!r} of cluster '
-                f'{self._cluster_id!r}: the other one runs for {age_s:.1f} s, this one for '
+        text = (f'two processes run as coordinator {self._node_id!r} of cluster '
+                f'{self._cluster_id!r}: the other one has run for {age_s:.1f} s, this one for '
                 f'{mine_s:.1f} s')
         if self._gives_way(now_s, boot_id, age_s - mine_s, boot_id > self._boot_id):
             self._verdict, self._verdict_s = (
-                f'{text}, so this one ends. Give each coordinator a node_id of its own among '
+                f'{text}, so this one exits. Give each coordinator a unique node_id from '
                 '`voters`, or stop the other process'), now_s
             return
-        self._note(now_s, f'{text}; the younger one ends. Give each a node_id of its own')
+        self._note(now_s, f'{text}; the newer one exits. Give each a unique node_id')
 
     def _meet_fleet(self, now_s, other, sender, fleet_age_s):
         """
@@ -127,18 +127,17 @@ class Presence:
         """
         mine, mine_s = (self._cluster_id, self.group_id), now_s - self._fleet_began_s
         text = (f'two fleets on site_id {self._site_id!r}: coordinator {sender!r} of '
-                f'{_named(*other)}, whose fleet runs for {fleet_age_s:.1f} s, and this one of '
+                f'{_named(*other)}, whose fleet has run for {fleet_age_s:.1f} s, and this one of '
                 f'{_named(*mine)}, for {mine_s:.1f} s')
         remedy = ('Give one of them another site_id or ROS domain, or stop the other fleet first'
                   if other[0] != mine[0] else
-                  'Choose the one that is to stay: docs/how_to/operate.md, "Two groups of one '
-                  'name"')
+                  'Choose the one to keep: docs/how_to/operate.md, "Split brain"')
         if self.may_speak(now_s) and self._gives_way(now_s, other, fleet_age_s - mine_s,
                                                      other < mine):
-            self._verdict, self._verdict_s = f'{text}, so this one ends. {remedy}', now_s
+            self._verdict, self._verdict_s = f'{text}, so this one exits. {remedy}', now_s
             self._may_return = True
             return
-        self._note(now_s, f'{text}; the younger one ends. {remedy}')
+        self._note(now_s, f'{text}; the newer one exits. {remedy}')
 
     def _gives_way(self, now_s, other, older_by_s, loses_ties):
         """Return whether this one gives way to another that is older by some seconds."""
@@ -166,5 +165,5 @@ def _read(word):
     if not (isinstance(values, tuple) and len(values) == 4 and values[0] == _VERSION
             and all(type(value) is int and 0 <= value < 1 << 62 for value in values)
             and max(values[2:]) < _AGE_MS_MAX):
-        raise WireError(f'it is no presence of version {_VERSION}')
+        raise WireError(f'not a presence message of version {_VERSION}')
     return values[1], 1e-3 * values[2], 1e-3 * values[3]

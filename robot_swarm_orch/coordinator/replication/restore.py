@@ -28,8 +28,8 @@ from robot_swarm_orch.util.codec import unpack
 _TERMS = 1 << 20
 _COMMANDS = 1 << 20
 _INCARNATIONS = 1 << 16
-WHY_FAILED = ('the fleet was restored from an older backup: hand it in again under a new id, if '
-              'it was not done since')
+WHY_FAILED = ('the fleet was restored from an older backup: submit the order again with a new '
+              'id, unless it was completed after the backup')
 
 
 @dataclass(frozen=True)
@@ -59,7 +59,7 @@ def restored(hard_state, snapshot, entries, voters) -> Restored:
             state.skip(entry.index)
         term = entry.term
     if not state.keeper.site_hash:
-        raise ConfigError('the backup holds no fleet: its log is empty. Take a copy of a '
+        raise ConfigError('the backup contains no fleet: its log is empty. Take a copy of a '
                           "coordinator's whole data_dir")
     given_up = _fence(state)
     return Restored(

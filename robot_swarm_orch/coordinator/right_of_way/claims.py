@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Who has which node once the rows that a traffic decision has made so far are applied."""
+"""Tentative node reservations while one traffic decision is being made."""
 
 from typing import Dict, Iterable, List, Optional, Set
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Rings of robots that wait each for the place of the next, and would for ever.
+Deadlock prevention: detects grants that would close a cycle of waiting robots.
 
 A robot in motion frees what lies behind the end of its base, so only that end counts as its place.
 While a leader is new, a robot that it has not heard yet might want anything, so it counts as

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Doors, gates and lifts on the way of robots, as the leader's traffic policy has them opened.
+Requests doors, gates and lifts to open for approaching robots, and tracks their state.
 
 A node in a doorway is given only while the newest word of its door says that it is open, and that
 word is fresh (`coordinator/device_polling.py`). A door that is silent, faulty or unknown is shut.
@@ -121,17 +121,19 @@ class Devices:
     def _in_words(self, now_s: float, name: str) -> str:
         door = self._doors[name]
         if door.state is None:
-            return 'was never heard'
+            return 'never connected'
         if not self._is_fresh(now_s, door):
-            return f'silent for {now_s - door.heard_s:.0f} s'
+            return f'offline for {now_s - door.heard_s:.0f} s'
         if door.state.fault:
             return f'fault: {door.state.fault}'
         is_lift, is_at = self._devices[name].is_lift, _opening(door.state)
         if is_at and is_at == door.asked or is_at == OPEN:
             return f'open at {is_at}' if is_lift else 'open'
-        asked = (f', asked to open {f"at {door.asked} " * is_lift}for {now_s - door.asked_s:.0f} s'
+        asked = (f', requested to open {f"at {door.asked} " * is_lift}for '
+                 f'{now_s - door.asked_s:.0f} s'
                  if door.asked else '')
-        return ('moving' if door.state.moving else f'open at {is_at}' if is_at else 'shut') + asked
+        position = f'open at {is_at}' if is_at else 'closed'
+        return ('moving' if door.state.moving else position) + asked
 
     def shut_before(self, now_s: float,
                     nodes: Iterable[int]) -> Optional[Tuple[int, str, str]]:
@@ -154,7 +156,7 @@ class Devices:
         ago_s = now_s - door.faulty_s
         if ago_s >= FAULT_COUNTS_S or door.state is None or door.state.fault:
             return ''
-        return f'; it told of a fault {ago_s:.0f} s ago'
+        return f'; it reported a fault {ago_s:.0f} s ago'
 
     # What they are asked for
 

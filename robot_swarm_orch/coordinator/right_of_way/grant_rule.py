@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What keeps a robot from its next unit: the one rule by which nodes are given, and people are told.
+The rule that decides whether a robot may reserve its next nodes, and if not, why.
 
 The numbered policy behind it stands in `traffic.py`.
 """

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Conveyors and dispensers, as the leader asks them before a robot hands a load over or takes one.
+Checks that a conveyor or dispenser is ready before a robot picks or drops a load there.
 
 One is asked from when the robot stands at its place until the robot's payload device has said that
 the pick or drop is done: all of that stands in the log, so a new leader asks for the same at once.
@@ -161,8 +161,8 @@ class Handovers:
         if now_s - device.faulty_s < FAULT_COUNTS_S:
             return f'fault: {device.fault}'
         if now_s - max(device.heard_s, self._since_s) > _PATIENCE_S:
-            return 'silent' if device.state else 'was never heard'
-        return 'did not get ready' if now_s - device.late_s < _AGAIN_S else ''
+            return 'offline' if device.state else 'never connected'
+        return 'timed out getting ready' if now_s - device.late_s < _AGAIN_S else ''
 
     def says(self, now_s: float) -> Dict[str, str]:
         """Return what each device says, in words for people."""
@@ -170,14 +170,14 @@ class Handovers:
 
     def _in_words(self, now_s: float, device: _Device) -> str:
         if device.state is None:
-            return 'was never heard'
+            return 'never connected'
         if now_s - device.heard_s > self._config.device_silent_s:
-            return f'silent for {now_s - device.heard_s:.0f} s'
+            return f'offline for {now_s - device.heard_s:.0f} s'
         if device.state.fault:
             return f'fault: {device.state.fault}'
         if self._is_ready(now_s, device):
             return 'ready'
         if now_s - device.late_s < _AGAIN_S:
-            return 'did not get ready'
+            return 'timed out getting ready'
         return 'not ready' + ('' if device.act is None else
-                              f', asked for {now_s - device.asked_s:.0f} s')
+                              f', requested for {now_s - device.asked_s:.0f} s')

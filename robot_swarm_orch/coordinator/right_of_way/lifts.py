@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-At which level a lift is to stand open.
+Chooses the level at which a lift should open.
 
 For who owns the cabin: where that robot is, until it stands in there and holds a way out; then at
 the level of that way. A robot that is not heard may be anywhere in the door, so the lift stays.

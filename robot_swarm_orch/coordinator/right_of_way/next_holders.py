@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Whom the leader names the heir of a node, so that it can move up behind the node's owner.
+Chooses the next holder of a node, which may advance behind the current one (moving block).
 
 An heir is named only behind a robot that owns the way on, so it will not wait long. For all other
 rules of the policy the node then counts as given.

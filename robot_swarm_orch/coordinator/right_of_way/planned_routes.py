@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where robots go next, by what they hold and want: for loads of streets, and for each other."""
+"""Predicts each robot's route from its base and horizon, for congestion and look-ahead."""
 
 from math import atan2
 from typing import Collection, Dict, Iterator, List, Tuple

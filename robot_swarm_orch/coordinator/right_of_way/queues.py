@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Who waits for whom: which queues move, and whose turn it is where queues join.
+Queues of waiting robots: which ones are moving, and whose turn it is where they merge.
 
 A robot sees its neighbours stand, but not why. The leader knows who waits for whom up to the head
 of the queue, and whether that one drives, or has just begun to work at its place. Those in a queue

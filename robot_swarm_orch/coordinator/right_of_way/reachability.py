@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where robots can get to while ways are closed, so that none is sent to stand before a barrier.
+Computes which nodes are reachable while lanes are blocked.
 
 One barrier cuts off more than its own node: in a one-way aisle all that lies behind it. Asked is
 whether an open way leads from one node to another; who stands on a closed node may leave it. Nodes

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What one robot wants of the roadmap, as the leader's traffic policy remembers it."""
+"""One robot's pending request for nodes, as stored by the leader's traffic control."""
 
 from typing import Any, NamedTuple, Optional, Tuple
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where a robot may not go, whoever holds what: by people's word, and by the rules of the site."""
+"""Nodes that a robot may not enter because of operator commands or site rules."""
 
 from typing import Collection, Dict, FrozenSet, List
 

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the log says: events, the fleet's state that they make, and each order's saga."""
+"""The replicated state machine: log events, the fleet state, and the saga of each order."""

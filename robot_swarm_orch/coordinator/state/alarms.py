@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Alarms in the fleet state: what was raised, and by whom or what.
+Active alarms in the fleet state, with their sources.
 
 While one stands no order gets on. Robots are told to go to refuges (`assignment/evacuation.py`)
 and keep their orders and loads; where they were about to pick, drop or work, they go there again
@@ -35,7 +35,7 @@ class Alarms:
     def in_words(self, ros_s: float) -> str:
         """Return what was raised, by whom or what, and when; ros_s: ROS time. '': no alarm."""
         return '; '.join(
-            one.text + f' ({one.why})' * bool(one.why) + f', raised by {one.source or "somebody"}'
+            one.text + f' ({one.why})' * bool(one.why) + f', raised by {one.source or "unknown"}'
             + (f' {max(0.0, ros_s - one.raised_s) / 60.0:.0f} min ago' if one.raised_s else '')
             for one in self.standing.values())
 

@@ -23,27 +23,27 @@ class Bar(NamedTuple):
 
 
 NOT_ENROLLED = Bar('is not enrolled', 'are not enrolled')
-UNHEARD = Bar('was never heard', 'were never heard')
+UNHEARD = Bar('has never connected', 'have never connected')
 LOST = Bar('is lost', 'are lost')
 WORKS = Bar(*AT_WORK)
-AT_DEVICE = Bar('waits for its payload device', 'wait for their payload devices')
-CARRIES = Bar('carries a load of no order', 'carry loads of no order')
+AT_DEVICE = Bar('is waiting for its payload device', 'are waiting for their payload devices')
+CARRIES = Bar('carries a load without an order', 'carry loads without an order')
 DRAINED = Bar('is drained', 'are drained')
 PAUSED = Bar('is paused', 'are paused')
-SILENT = Bar('does not report', 'do not report')
+SILENT = Bar('is offline', 'are offline')
 STOPPED = Bar('is latched by an emergency stop', 'are latched by an emergency stop')
-MANUAL = Bar('is driven by hand', 'are driven by hand')
-ALARM = Bar('stands because of the alarm', 'stand because of the alarm')
-JOINING = Bar('joins', 'join')
-UNFIT = Bar('is not fit', 'are not fit')
+MANUAL = Bar('is in manual mode', 'are in manual mode')
+ALARM = Bar('is stopped by the alarm', 'are stopped by the alarm')
+JOINING = Bar('is joining', 'are joining')
+UNFIT = Bar('is not ready', 'are not ready')
 JUST_ENDED = Bar('has just ended a command', 'have just ended a command')
 CHARGES = Bar(*CHARGING)
-BATTERY = Bar('has not the battery for it', 'have not the battery for it')
-CUT_OFF = Bar('cannot get there past what is blocked', 'cannot get there past what is blocked')
-BARRED = Bar('may not be there', 'may not be there')
-NO_DEVICE = Bar('has no payload device that answers', 'have no payload device that answers')
+BATTERY = Bar('has too little battery', 'have too little battery')
+CUT_OFF = Bar('has no open route there', 'have no open route there')
+BARRED = Bar('is not allowed there', 'are not allowed there')
+NO_DEVICE = Bar('has no responding payload device', 'have no responding payload device')
 TOO_HEAVY = Bar('cannot carry {mass} kg', 'cannot carry {mass} kg')
-TOOLS = Bar('is without the tools for it ({tools})', 'are without the tools for it ({tools})')
+TOOLS = Bar('lacks the tools ({tools})', 'lack the tools ({tools})')
 
 
 def words(bars, lane) -> str:
@@ -78,7 +78,7 @@ def behind(ahead, due) -> str:
     if not due:
         return told
     some = '' if due == ahead else f'{due} of them '
-    return f'{told}, {some}for {"its deadline" if due == ahead == 1 else "their deadlines"}'
+    return f'{told}, {some}due to {"its deadline" if due == ahead == 1 else "their deadlines"}'
 
 
 def with_words(reason, more) -> str:

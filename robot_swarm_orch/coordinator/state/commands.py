@@ -86,7 +86,7 @@ def send(state, event, effects) -> str:
             return 'the robot may not park there now'
         record.parking = event.place
     elif (event.kind, event.place) != due(state, event.robot):
-        return 'the robot is not to have this command now'
+        return 'this command is not due for the robot'
     elif event.kind == CommandKind.CANCEL:
         target_seq, order_id = record.open.seq, ''
     elif order_id != record.order_id:
@@ -119,13 +119,13 @@ def _is_kept(state, event):
 def _why_not_in_alarm(state, event, record) -> str:
     """Return why a robot can't be told this while there is an alarm, '' if it can."""
     if event.order_id or event.kind not in (CommandKind.PARK, CommandKind.CANCEL):
-        return 'there is an alarm: no order gets on'
+        return 'orders are suspended during an alarm'
     command = record.open
     if event.kind == CommandKind.CANCEL:
-        return '' if command is not None and may_break_off(command) else 'nothing is to be stopped'
+        return '' if command is not None and may_break_off(command) else 'no command to stop'
     if not state.can_leave(event.robot):
-        return 'the robot can not leave now'
-    return 'another robot goes there' if _is_kept(state, event) else ''
+        return 'the robot cannot leave now'
+    return 'another robot is going there' if _is_kept(state, event) else ''
 
 
 def may_break_off(command) -> bool:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Orders that ended: the newest whole, the others as no more than their idempotency keys need.
+Ended orders: recent ones in full, older ones reduced to their idempotency data.
 
 An id must answer for its order long after the order ended, so that handing it in again does no
 harm. A whole record is ten times what that takes, and each snapshot holds them all: so only the

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The facts that the Raft log holds: one `Batch` an entry, whatever the leader decided in one go.
+The events stored in the Raft log, one `Batch` per entry.
 
 An event says what the leader wants to be true. Whether it becomes true is for `fleet_state.py` to
 say when the entry is applied: each replica checks each event against the state by then, and

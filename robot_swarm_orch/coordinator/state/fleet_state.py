@@ -241,7 +241,7 @@ class FleetState(OrderBook):
             ended = (), ended
         elif version > _VERSION:
             raise InvariantError(f'the snapshot has version {version}, not {_VERSION}: it is from '
-                                 'a newer release; install that here, too')
+                                 'a newer release; install that release here too')
         state = cls()
         (state.index, state.time_ms, state.done, state.failed, keeper, robots, live,
          waiting) = plain[:8]
@@ -271,7 +271,7 @@ def _compare(state, event, effects) -> str:
     if own is not None and own != event.digest:
         raise InvariantError(
             f'after entry {event.index} the fleet state of this replica differs from that of '
-            'the leader. Stop it, keep its files for analysis, and start it anew with an '
+            'the leader. Stop it, keep its files for analysis, and restart it with an '
             'empty data directory')
     return ''
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-For how long ended orders answer for their ids, and who comes too late to be known.
+How long the ids of ended orders are retained, and when a submission is too old.
 
 An id that is forgotten is a new order's: handed in again, the same pallet would be moved twice.
 Clients that say when an order was made are safe from that. Orders are forgotten in the order in
@@ -66,9 +66,10 @@ class IdRetention:
         if age_s < known_s or age_s > SIMULATED_S:  # the latter: a clock that was never set
             return ''
         return coded(Refusal.TOO_OLD, (
-            f'too old: it was made {_ago(age_s)} ago, and orders are known for {_ago(known_s)} '
-            'after their end, so it may have been carried out. Look, and hand it in as a new '
-            'order if it was not'))
+            f'too old: it was created {_ago(age_s)} ago, and orders are remembered for '
+            f'{_ago(known_s)} '
+            'after they end, so it may have been executed. Check, and submit it as a new order '
+            'if it was not'))
 
 
 def _ago(seconds: float) -> str:

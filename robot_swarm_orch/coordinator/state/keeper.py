@@ -180,7 +180,7 @@ class Keeper:
         if self.site_hash == 0:
             self.site_hash, self.node_count = site_hash, node_count
         if (site_hash, node_count) != (self.site_hash, self.node_count):
-            return f'the log was laid for the roadmap {self.site_hash}, not {site_hash}'
+            return f'the log was created for roadmap {self.site_hash}, not {site_hash}'
         return ''
 
     def register_boot(self, name, boot_id):
@@ -207,14 +207,15 @@ class Keeper:
         if number is not None and self.enrolled[number]:
             if self.owned[number] == {node}:
                 return ''
-            return f'{name} is enrolled and holds {list(self.nodes_of(number))}: clear it first'
+            nodes = ', '.join(f'node {one}' for one in self.nodes_of(number))
+            return f'{name} is already enrolled and has reserved {nodes}: clear it first'
         if node in self.owner:
-            return f'node {node} is held by {self.names[self.owner[node]]}'
+            return f'node {node} is reserved by {self.names[self.owner[node]]}'
         if self.blocked.get(node, number) != number:
             return f'node {node} is blocked by {self.names[self.blocked[node]]}'
         if node in self.heirs:
-            return (f'{self.names[self.heirs[node][0]]} has moved up to node {node}: wait until '
-                    'it has gone back, or take it away and clear it without that node')
+            return (f'{self.names[self.heirs[node][0]]} has advanced toward node {node}: wait '
+                    'until it has moved back, or remove it and clear it without that node')
         if number is None:
             number = self._add(name)
         self._renounce(number, ())
@@ -250,7 +251,7 @@ class Keeper:
             if not 0 <= node < self.node_count:
                 return f'there is no node {node}: the roadmap has {self.node_count}'
             if self.owner.get(node, number) != number:
-                return f'node {node} is held by {self.names[self.owner[node]]}'
+                return f'node {node} is reserved by {self.names[self.owner[node]]}'
             if self.blocked.get(node, number) != number:
                 return f'node {node} is blocked by {self.names[self.blocked[node]]}'
         self._renounce(number, occupied)

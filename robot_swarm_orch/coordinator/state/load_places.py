@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where loads are, as the fleet state knows it: from what stands where, and from the orders.
+Derives the location of each load from storage places and orders.
 
 A load that no place of storage holds and no order moves is not in the state: where it was last is
 in the event log, for which each move is noted here.

@@ -5,6 +5,7 @@
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.order_acts import unknown_words
+from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import (
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
@@ -21,7 +22,7 @@ def event_of(act, site):
     why_not = _WHY_NOT.get(type(act), _nothing)(act, site)
     make = _EVENTS.get(type(act))
     if make is None:
-        why_not = f'{type(act).__name__} is not known to this coordinator'
+        why_not = f'{type(act).__name__} is not supported by this coordinator'
     return (None, why_not) if why_not else (make(act), '')
 
 
@@ -53,7 +54,9 @@ def _nothing(act, site):
 
 def _why_no_street(act, site):
     wrong = [edge for edge in act.edges if not site.is_edge(*edge)]
-    return f'no street leads from node {wrong[0][0]} to node {wrong[0][1]}' if wrong else ''
+    if not wrong:
+        return ''
+    return f'no lane leads from {node_label(site, wrong[0][0])} to {node_label(site, wrong[0][1])}'
 
 
 def _why_no_area(act, site):
@@ -74,7 +77,7 @@ def _block(act):
 def _why_not_there(act, site):
     if act.node not in site.barred_to(act.robot):
         return ''
-    return (f'{act.robot} may not be at {site.node_names[act.node]}, which is only for '
+    return (f'{act.robot} is not allowed at {site.node_names[act.node]}, which is only for '
             f'{" and ".join(sorted(site.only[act.node]))}: put it elsewhere')
 
 

@@ -22,9 +22,8 @@ from robot_swarm_orch.types import Leg, OrderKind
 def unknown_words(state, order_id) -> str:
     """Return the answer to who wants to change an order that is not known."""
     if order_id in state.ties.groups or order_id in state.ties.ended:
-        return (f'no order {order_id} is known, but a group: with `--group {order_id}` it is '
-                'meant as one')
-    return f'no order {order_id} is known: it was never accepted, or ended long ago'
+        return (f'{order_id} is a group, not an order: use `--group {order_id}`')
+    return f'unknown order {order_id}: it was never accepted, or ended long ago'
 
 
 def place(state, event, effects) -> str:
@@ -43,7 +42,7 @@ def assign(state, event, effects) -> str:
     order = state.live.get(event.order_id)
     why_not = ''
     if order is None or order.state != State.WAITING:
-        why_not = 'the order does not wait'
+        why_not = 'the order is not waiting'
     elif not state.is_idle(event.robot):
         why_not = 'the robot is not idle'
     elif event.robot in state.pauses.drained:
@@ -69,7 +68,7 @@ def settle(state, event, effects) -> str:
     record = state.robots.get(event.robot)
     order = state.live.get(record.order_id) if record else None
     if order is None or order.state not in saga.IN_DOUBT:
-        return f'nothing that {event.robot} did is in doubt'
+        return f'no step of {event.robot} is in doubt'
     state.move(order, Event.HAPPENED if event.happened else Event.DID_NOT_HAPPEN, effects)
     state.refresh_due(event.robot)
     return ''
@@ -104,7 +103,7 @@ def amend(state, event, effects) -> str:
         ended = state.ended.get(event.order_id)
         return unknown_words(state, event.order_id) if ended is None else state.ended_words(ended)
     if event.priority > 255:
-        return f'priority {event.priority} must lie in 0 to 255'
+        return f'priority {event.priority} must be between 0 and 255'
     for one in (order, *state.parts_of(order)):
         if event.priority >= 0:
             one.priority = event.priority
@@ -130,7 +129,7 @@ def redirect(state, event, effects) -> str:
     """Apply an OrderRedirected."""
     order = state.live.get(event.order_id)
     if order is None or Event.REDIRECTED not in saga.TRANSITIONS[order.state]:
-        return 'the order is not on its way with a load, or to its work'
+        return 'the order is not en route with a load or to a work place'
     why_not = state.slots.why_taken(event.place, order.order_id)
     if why_not:
         return why_not
@@ -148,7 +147,7 @@ def hold(state, event, effects) -> str:
     """Apply an OrderHeld."""
     order = state.live.get(event.order_id)
     if order is None or order.state not in (State.WAITING, State.TO_DROP, State.AT_DROP):
-        return 'the order waits for no place'
+        return 'the order is not waiting for a place'
     if event.reason:
         order.held_ms = order.held_ms or max(1, state.time_ms)
     else:
@@ -162,7 +161,7 @@ def give_up(state, event, effects) -> str:
     """Apply an OrderGivenUp."""
     order = state.live.get(event.order_id)
     if order is None or Event.GAVE_UP not in saga.TRANSITIONS[order.state]:
-        return 'the order can no longer be given up'
+        return 'the order can no longer be aborted'
     order.why = event.reason
     state.move(order, Event.GAVE_UP, effects, event.reason)
     state.refresh_due(order.robot)
@@ -173,7 +172,7 @@ def hand_over(state, event, effects) -> str:
     """Apply a LoadHandedOver."""
     order = state.live.get(event.order_id)
     if order is None or Event.HAND_OVER not in saga.TRANSITIONS[order.state]:
-        return 'no load of this order is on its way'
+        return 'no load of this order is in transit'
     why_not = state.slots.why_taken(event.place, order.order_id)
     if why_not:
         return why_not
@@ -190,7 +189,7 @@ def preempt(state, event, effects) -> str:
             or Event.PREEMPTED not in saga.TRANSITIONS[order.state]):
         return 'the order can no longer be taken from this robot'
     if other is None or other.state != State.WAITING or other.priority <= order.priority:
-        return 'no more urgent order waits'
+        return 'no order of higher priority is waiting'
     state.move(order, Event.PREEMPTED, effects,
                f'{event.robot} was taken away for the more urgent order {event.by}')
     state.refresh_due(event.robot)
@@ -202,7 +201,7 @@ def strand(state, event, effects) -> str:
     record = state.robots.get(event.robot)
     order = state.live.get(record.order_id) if record is not None else None
     if order is None:
-        return f'{event.robot} carries out no order'
+        return f'{event.robot} has no order'
     if Event.STRANDED not in saga.TRANSITIONS[order.state]:
         return (f'order {order.order_id} of {event.robot} is {State(order.state).name}: no load '
                 'of it is on the robot or in doubt. If its device hangs, clear the robot first')
@@ -244,7 +243,7 @@ def _rescue_of(state, order, place):
 def set_slot(state, event, effects) -> str:
     """Apply a SlotSet."""
     if event.place not in state.slots.places:
-        return f'{event.place} is no storage place of this site'
+        return f'{event.place} is not a storage place of this site'
     if event.is_occupied:
         state.put_load(event.place, event.load_id)
         note_word(effects, event.load_id, LoadState.STANDS, event)
@@ -264,10 +263,10 @@ def split(state, event, effects) -> str:
     """Apply an OrderSplit: the parts are orders of their own."""
     order = state.live.get(event.order_id)
     if order is None or order.state != State.WAITING or order.kind != OrderKind.INSPECT:
-        return 'no such inspection waits'
+        return 'no such inspection is waiting'
     if order.parent or order.leg or len(event.parts) < 2 or not all(event.parts) or sorted(
             place for part in event.parts for place in part) != sorted(order.places):
-        return 'the parts are not the whole'
+        return 'the parts do not add up to the order'
     order.parts = len(event.parts)
     state.move(order, Event.SPLIT_UP, effects)
     for number, places in enumerate(event.parts, 1):
@@ -284,7 +283,7 @@ def repeat(state, event, effects) -> str:
     """Apply an OrderRepeated."""
     order = state.live.get(event.order_id)
     if order is None or not order.repeat:
-        return 'no such order is to be repeated'
+        return 'no such repeating order'
     order.repeat = ''
     state.touch(order, effects)
     return ''

@@ -181,20 +181,20 @@ class OrderBook:
                 return self.ended_words(order)
             after = sum(order_id in other.after for other in map(self.order, changed))
             more = f', and so {"is" if after == 1 else "are"} {after} that came after it'
-            load = (f'; its load stands at {order.place("pick")}'
+            load = (f'; its load is at {order.place("pick")}'
                     if order.leg_kind == OrderKind.MOVE else '')
             return f'{name} is CANCELLED{more if after else ""}{load}'
         if order.state == State.SPLIT:
             return f'the parts of {name} end one by one'
         if order.state == State.DROP_IN_DOUBT:
-            return (f'nobody can tell whether the load of {name} was set down: once that is '
-                    'settled, it is put back if it was not; if it was, that leg stays done')
+            return (f'the drop of {name} is in doubt: after it is settled, the load is put back '
+                    'if it was not set down; otherwise that leg stays done')
         if order.state == State.PICK_IN_DOUBT:
-            return (f'nobody can tell whether the load of {name} was picked up: once that is '
-                    'settled, it is put back if it was')
+            return (f'the pick of {name} is in doubt: after it is settled, the load is put back '
+                    'if it was picked up')
         if order.state in (State.ACTING, State.ACT_IN_DOUBT):
-            return (f'{robot} is at a step of {name} that must not be broken off: what is left '
-                    'after it is not done')
+            return (f'{robot} is at a step of {name} that cannot be interrupted: the remaining '
+                    'steps are skipped')
         if order.state == State.PICKING:
             return f'{robot} is picking up the load of {name}: it puts it back, and the order ends'
         return f'{robot} puts the load of {name} back at {order.refuge}, and the order ends'

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What orders have to do with each other: who comes after whom, and who belongs to one group.
+Dependencies between orders (`after`), and order groups.
 
 An order that comes after another one waits until that is DONE. If the other one fails, it fails,
 too; if the other one is cancelled, so is it: what it was to build on is not there. Where a rescue

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The forms that an order takes in a coordinator, side by side: handed in, in the log, in the state.
+Converts an order between its submitted form, its log event and its state record.
 
 A new field of `types.Order` goes through all three. Outside there are its message
 (`nodes/messages/order_wire.py`), what HTTP takes and tells (`gateway/schemas/given.py`,

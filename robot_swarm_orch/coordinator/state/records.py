@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the fleet state is made of: orders, robots, open commands; and what a batch changed."""
+"""The records of the fleet state (orders, robots, open commands) and the effects of a batch."""
 
 from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Tuple, Union

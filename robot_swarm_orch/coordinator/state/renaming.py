@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Places and areas that a log knows by other names than its site does.
+Renames places and areas in the fleet state to match the site file.
 
 Earlier releases let YAML take the place 010 for 8, and kept a name in the Unicode form in which it
 was typed. Their logs have these names. Who begins to lead with such a log first writes into it

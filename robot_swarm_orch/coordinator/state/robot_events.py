@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What happens to robots, ways and the site, as the fleet state applies it.
+Applies events about robots, lanes and the site to the fleet state.
 
 Each function takes the FleetState, the event and the Effects, and returns '' when done, else why
 not; what is refused changes nothing. What happens to orders stands in `order_acts.py`.
@@ -56,7 +56,7 @@ def register_boot(state: Any, event: Any, effects: Any) -> str:
     if number is not None and state.keeper.boots[number] == event.boot_id != NOBODY:
         return ''
     if event.site_hash and event.site_hash not in state.versions.hashes(state.keeper):
-        return 'it drives by another version of the site'
+        return 'it uses another version of the site'
     why_not = state.keeper.register_boot(event.robot, event.boot_id)
     if not why_not:
         record = state.robots[event.robot]
@@ -83,7 +83,7 @@ def lose(state: Any, event: Any, effects: Any) -> str:
     """Apply a RobotLost."""
     record = state.robots.get(event.robot)
     if record is None or record.lost:
-        return 'unknown or lost already'
+        return 'unknown or already lost'
     record.lost = True
     order = state.live.get(record.order_id)
     if order is not None and Event.SILENT in saga.TRANSITIONS[order.state]:

@@ -358,8 +358,7 @@ REMEMBERS = SETTING_DOWN | {State.PICKING, State.PICK_IN_DOUBT, State.DROP_IN_DO
 """States in which a cancellation is remembered, to take effect later."""
 
 TOO_LATE = {
-    State.DROPPING: 'its load is being set down where it was ordered to: that must not be broken '
-                    'off',
+    State.DROPPING: 'its load is being set down at its destination, which cannot be interrupted',
 }
 """States in which a cancellation is refused, and why."""
 
@@ -372,7 +371,7 @@ def next_state(state, event):
     """Return the state that an event leads to; raise RefusedEvent if there is none."""
     following = TRANSITIONS[state].get(event)
     if following is None:
-        raise RefusedEvent(f'{event.name} does not fit an order in {state.name}')
+        raise RefusedEvent(f'{event.name} is not valid for an order in state {state.name}')
     return following
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How a fleet goes over from one version of its site to the next while it drives, in four steps.
+The four steps by which a running fleet switches to a new version of its site.
 
 *Proposed*: places that go, or come to lie elsewhere, take no new orders. *Told*: no order needs
 them any more, and streets that go are closed, so that robots leave them; robots are told of what
@@ -85,15 +85,15 @@ def propose(state: Any, event: events.SiteProposed, effects: Effects) -> str:
     """Apply a SiteProposed."""
     versions = state.versions
     if versions.coming is not None:
-        return (f'the site is changing to version {versions.number + 1} already: '
-                f'{"; ".join(in_the_way(state)) or "it is about to be open"}')
+        return (f'the site is already changing to version {versions.number + 1}: '
+                f'{"; ".join(in_the_way(state)) or "it is about to become active"}')
     if versions.now not in (None, event.now):
-        return f'it was made for another version than {versions.number}, which is in force'
+        return f'the change is not based on the current version, {versions.number}'
     loads = [f'{state.slots.loads[place] or "a load"} at {place}'
              for place in event.places if place in state.slots.loads]
     if loads:
-        return (f'loads stand where the site changes: {_named(loads)}. Bring them elsewhere '
-                'first, or say that they are gone')
+        return (f'the change affects places with loads: {_named(loads)}. Move the loads first, '
+                'or mark the places as empty')
     versions.now, versions.coming = event.now, event
     return ''
 
@@ -103,10 +103,10 @@ def tell(state: Any, event: events.SiteTold, effects: Effects) -> str:
     versions, keeper = state.versions, state.keeper
     coming = versions.coming
     if coming is None or versions.is_told:
-        return 'no site is to be told'
+        return 'no site change is pending'
     orders = list(orders_there(state))
     if orders:
-        return f'orders still need what goes: {_named(orders)}'
+        return f'orders still use affected places: {_named(orders)}'
     versions.is_told, versions.taken = True, {}
     keeper.node_count = max(keeper.node_count, coming.coming.count)
     for robot in state.robots.values():
@@ -121,7 +121,7 @@ def tell(state: Any, event: events.SiteTold, effects: Effects) -> str:
 def take(state: Any, event: events.SiteTaken, effects: Effects) -> str:
     """Apply a SiteTaken."""
     if not state.versions.is_told:
-        return 'no site is told'
+        return 'no site change was announced'
     state.versions.taken.update(event.robots)
     return ''
 
@@ -131,7 +131,7 @@ def open_up(state: Any, event: events.SiteOpened, effects: Effects) -> str:
     versions, keeper = state.versions, state.keeper
     coming, reasons = versions.coming, list(in_the_way(state))
     if coming is None or not versions.is_told or reasons:
-        return '; '.join(reasons) or 'no site is told'
+        return '; '.join(reasons) or 'no site change was announced'
     gone = frozenset(coming.gone)
     keeper.reopen(gone, [edge for edge in keeper.shut_edges
                          if edge in coming.closing or not gone.isdisjoint(edge)])
@@ -172,7 +172,7 @@ def in_the_way(state: Any) -> List[str]:
         return []
     if not versions.is_told:
         orders = list(orders_there(state))
-        return [f'orders need what goes: {_named(orders)}'] if orders else []
+        return [f'orders use affected places: {_named(orders)}'] if orders else []
     return list(_robots_in_the_way(state))
 
 
@@ -184,12 +184,12 @@ def _robots_in_the_way(state: Any) -> Iterator[str]:
         boot_id = keeper.boots[number]
         if keeper.enrolled[number] and boot_id != NOBODY:
             if versions.taken.get(name) != boot_id:
-                yield (f'{name} is silent: start it, or switch it off and clear it'
-                       if state.robots[name].lost else f'{name} has not gone over yet')
+                yield (f'{name} is offline: start it, or switch it off and clear it'
+                       if state.robots[name].lost else f'{name} has not switched yet')
         elif not gone.isdisjoint(keeper.owned[number]):
             yield f'{name} is enrolled where the site changes, and has never joined'
     for node in sorted(gone.intersection(keeper.blocked)):
-        yield f'the body of {keeper.names[keeper.blocked[node]]} lies where the site changes'
+        yield f'cleared robot {keeper.names[keeper.blocked[node]]} blocks a node to be removed'
 
 
 def _named(things: List[str]) -> str:

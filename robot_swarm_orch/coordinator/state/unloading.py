@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Robots that carry a load of no order: a person says where it goes, and they bring it there.
+Sends a robot that carries a load without an order to a place chosen by an operator.
 
 So it is with a robot that comes back after its load was said to stand elsewhere, or that somebody
 loaded by hand. It gets no order, since it could not pick, and no order calls for its drop.
@@ -34,8 +34,8 @@ def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site:
     if record is None:
         return f'{robot} is unknown'
     if record.order_id:
-        return (f'{robot} carries out order {record.order_id}: cancel that, and it sets its load '
-                'down')
+        return (f'{robot} is executing order {record.order_id}: cancel the order to make it set '
+                'its load down')
     report, bar = reports.report_of(state.keeper.numbers[robot]), state.why_not_idle(robot)
     if bar is None and report is None:
         bar = bars.SILENT
@@ -44,7 +44,7 @@ def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site:
     if bar is not None:
         return f'{robot} {bar.one}'
     if not report.carrying:
-        return f'{robot} says that it carries nothing'
+        return f'{robot} reports no load'
     return why_no_load_place(act.place, site) or state.slots.why_taken(act.place)
 
 

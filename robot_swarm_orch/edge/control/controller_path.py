@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a controller of somebody else's is to follow: the straight part of what the robot holds.
+The path given to a third-party controller: the straight part of the reserved route.
 
 Such a controller cuts corners, which would leave the nodes held. So a path ends at the first bend,
 facing the way that goes on from there, and the next one begins when the robot has arrived. A path

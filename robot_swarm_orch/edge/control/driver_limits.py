@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Hands the limiter's word to a driver that the robot's builder brought (`seams.MotionDriver`).
+Passes the safety limiter's output to a motion driver plugin (`plugins.MotionDriver`).
 
 Our own follower asks for a velocity, and the limiter cuts it before the base hears of it. Another
 driver may move the robot by other means, where nothing can be cut afterwards. So the limiter first

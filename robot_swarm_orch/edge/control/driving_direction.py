@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which end of a robot leads: one that can drive backwards leaves a dead end without turning round.
+Chooses forward or reverse, so that a robot can back out of a dead end without turning.
 
 The agent knows forwards alone. While the back leads, it sees the world as if the back were the
 front, and what it commands is turned round on its way out: so authority, limiter and follower hold

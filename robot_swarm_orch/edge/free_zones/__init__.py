@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Driving where there are no streets: the floor, the neighbours, and collision avoidance."""
+"""Driving in free zones, which have no lanes: geometry, neighbors, collision avoidance."""

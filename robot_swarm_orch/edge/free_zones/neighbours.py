@@ -46,21 +46,22 @@ class AvoidanceConfig:
     """How a robot avoids others where there is no roadmap."""
 
     delay_s: float = param(
-        0.25, "the promptest of a neighbour's words take at most this long, from its sensors to "
-        'the tick that reads them [s]', 0.0, 10.0)
+        0.25, 'maximum latency of the fastest messages of a neighbor, from its sensors to the '
+        'tick that reads them [s]', 0.0, 10.0)
     listen_s: float = param(
-        2.0, 'a robot listens for this long before it first moves in a free zone [s]', 0.0, 60.0)
+        2.0, 'time that a robot listens before it first moves in a free zone [s]', 0.0, 60.0)
     margin_m: float = param(
-        0.05, 'gap that the gate keeps, beyond footprints and errors [m]', 0.01, 2.0)
+        0.05, 'gap kept by the stopping-distance check, in addition to footprints and errors '
+        '[m]', 0.01, 2.0)
     horizon_s: float = param(
-        4.0, 'avoidance looks this far ahead for conflicts [s]', 0.5, 30.0)
+        4.0, 'time horizon of collision avoidance [s]', 0.5, 30.0)
     range_m: float = param(
-        6.0, 'avoidance looks at neighbours within this distance [m]', 1.0, 100.0)
-    nearest: int = param(8, 'avoidance looks at so many of the nearest neighbours', 1, 100)
+        6.0, 'range within which collision avoidance considers neighbors [m]', 1.0, 100.0)
+    nearest: int = param(8, 'number of neighbors that collision avoidance considers', 1, 100)
     lead_m: float = param(
-        0.15, 'the point that is steered lies this far ahead of the axle [m]', 0.02, 2.0)
+        0.15, 'distance of the control point ahead of the axle [m]', 0.02, 2.0)
     bias_rad: float = param(
-        0.3, 'a robot that meets others keeps to the right by this angle [rad]', 0.0, 1.5)
+        0.3, 'angle by which a robot veers right when it meets others [rad]', 0.0, 1.5)
 
     def __post_init__(self):
         """Check ranges."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Finds odometry that is frozen: the same values for ever, with new stamps.
+Detects frozen odometry: unchanging values with new timestamps.
 
 A driver whose encoders are dead, or a filter without input, may go on to publish what it knew
 last. A robot that believed it would drive on blindly, out of all that it holds. So values that

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where a laser sees nothing at all: sectors without a measurement, and a laser that is frozen.
+Detects lidar faults: blind sectors and frozen scans.
 
 By REP-117 a beam of NaN measured nothing: nobody knows what is there. A lone one passes, since a
 beam is lost now and then. Several in a row are a *blind sector*: the wider it is, the nearer

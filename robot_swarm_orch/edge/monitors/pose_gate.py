@@ -72,8 +72,8 @@ class PoseGate:
                    abs(last.motion.yaw_rate_radps))
         if (way_m > 2.0 * config.position_error_m + _FASTER * speed * time_s
                 or turn > _TURN_RAD + _FASTER * rate * time_s):
-            self.jump = (f'its pose jumped by {way_m:.2f} m and {turn:.2f} rad: it stands until '
-                         f'the pose is steady for {SETTLE_S:.0f} s')
+            self.jump = (f'its pose jumped by {way_m:.2f} m and {turn:.2f} rad: it stays stopped '
+                         f'until the pose is stable for {SETTLE_S:.0f} s')
             self._doubt_m = max(way_m, 2.0 * config.position_error_m + 0.01)
             self._since_s = seen.taken_s
         elif self.jump and passed_s < 0.0:

@@ -158,7 +158,7 @@ class AuthorityBook:
     def set_mode(self, mode: Mode) -> None:
         """Change between AUTOMATIC, MANUAL and LOST; JOINING ends by a grant only."""
         if self.mode == Mode.JOINING or mode not in (Mode.AUTOMATIC, Mode.MANUAL, Mode.LOST):
-            raise InvariantError(f'no way from mode {self.mode.name} to {mode.name}')
+            raise InvariantError(f'no transition from mode {self.mode.name} to {mode.name}')
         self.mode = mode
         if mode != Mode.AUTOMATIC:
             self.wanted = tuple(self.heir_of)

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a robot owes to the heirs of its nodes, who move up behind it by its word.
+The clearance that a robot guarantees to the next holders of its nodes (moving block).
 
 A vow says how far the robot is on its way out of a node. From then on it uses that node for
 nothing but to drive on there, so the vow is true however late it is heard. It binds until a later

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Doors that shut before a robot that was already given the doorway: it stops in front of them.
+Stops a robot in front of a door that closes after the doorway was granted.
 
 What is given is never taken back, but a door may shut by itself: fire doors do when there is a
 fire. So a robot enters a doorway only while the newest lease names it as open, and lease or door

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Moving block: a robot moves up into a node by as much as the one ahead has left it.
+Moving block: a robot advances into a node as far as the robot ahead has cleared it.
 
 The log names an *heir* of a node that is being left (`coordinator/state/keeper.py`). Nobody else
 can get that node, so towards all others the heir is as one who holds it. Its owner *vows* how far

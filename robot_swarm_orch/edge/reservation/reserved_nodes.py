@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which nodes a robot keeps, gives back and asks for, and so where it may drive.
+The nodes that a robot keeps, releases and requests, which determine where it may drive.
 
 Here geometry (`edge/track/track_geometry.py`) meets the rules of movement authority
 (`authority.py`).

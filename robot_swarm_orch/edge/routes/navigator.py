@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-One robot's route, by what its leader tells of the others: how full streets are, and who comes.
+Plans one robot's route using the congestion and traffic forecast from the leader.
 
 Where the leader tells the ways of all, the robot looks ahead (`routing/look_ahead.py`) when it
 sets out, and again each time that it has got somewhat nearer to its goal. So while it drives it

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What lies in the way, as one robot sees it and hears of it from others.
+Tracks the obstacles that a robot detects itself or that other robots report.
 
 Who stands before something for long goes back to the node behind it, so that those can pass who
 cross here, and goes round it from there. Who finds no way round waits, and looks by its laser

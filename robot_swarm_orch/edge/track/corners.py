@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The corners of a roadmap: where a robot may drive round by a curve, and where on it a body is.
+Roadmap corners that a robot may take as a curve, and its position on that curve.
 
 `routing/corner_curves.py` has the shape of such a curve, its speeds, and why it is safe;
 `rounded_track.py` leads a robot through. Doorways, lifts and free zones have no curves, nor do

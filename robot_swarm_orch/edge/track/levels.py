@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-On which level a robot is, whose localisation has a map for each.
+Determines the level of a robot whose localization has one map per level.
 
 All levels of a site lie in one plane. A localisation knows nothing of that: it says where on one
 map the robot is, and that map's origin lies somewhere in the plane. So the level has to be known
@@ -97,8 +97,8 @@ class LevelMaps:
         before, fits = self.level, self._fitting(agent, seen)
         is_in_cabin = all(len(nodes) == 1 and nodes[0] in site.guards for nodes in fits.values())
         self.trouble = '' if len(fits) < 2 or is_in_cabin else (
-            f'it owns nodes before a lift at {" and ".join(sorted(fits))}, and may stand on '
-            'either level: clear it, and enrol it at the node where it stands')
+            f'it has reserved nodes in front of a lift at {" and ".join(sorted(fits))}, and '
+            'could be on either level: clear it, and enrol it at its current node')
         owned = [site.levels[node] for node in self._owned if node in site.levels]
         if self.level not in (fits or owned):
             self.level = next(iter((*fits, *owned, *site.levels.values())))

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where on the roadmap a robot stands, by its pose and the nodes that it holds."""
+"""Finds a robot's node on the roadmap from its pose and its reserved nodes."""
 
 from typing import Iterable, List, Tuple
 

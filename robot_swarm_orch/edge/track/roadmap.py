@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A site seen as edges, each with what is needed of it at every tick."""
+"""The edges of a site, with the precomputed data that each tick needs."""
 
 from functools import cached_property, lru_cache
 from math import atan2, hypot, isfinite, sqrt

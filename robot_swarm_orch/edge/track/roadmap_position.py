@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where on the roadmap a robot is: its track, whether it is inside what it holds, where it can stop.
+A robot's position on the roadmap: its track, whether it is in its base, where it can stop.
 
 What the body has left behind is judged by the odometry as it was measured: a base that did not
 follow its commands is never believed to be further than it was seen. What lies ahead is judged by

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A track on which a robot drives round corners, where it holds the lock sets of both edges.
+A track with rounded corners, used where the lock sets of both edges are reserved.
 
 Between the begin of a curve and its end the body is on neither edge. So there the curve says how
 far the robot is, which nodes it touches and whether it is inside; the node of the corner counts as
