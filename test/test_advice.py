@@ -22,8 +22,8 @@ DOCS = [ROOT / 'README.md', *sorted(ROOT.glob('docs/**/*.md'))]
 OF_CHECKOUT = {'setup', 'env', 'test', 'docs'}  # what ./swarm itself does
 
 _IN_TICKS = re.compile(r'`((?:\./)?swarm(?: [^`]*)?)`')
-_BLOCK = re.compile(r'(?ms)^```\w*\n(.*?)^```')
-_IN_BLOCK = re.compile(r'(?m)^((?:[A-Z_]+=\S+ )*(?:\./|ros2 run robot_swarm_orch )?swarm\b.*?)'
+_BLOCK = re.compile(r'(?ms)^ *```\S*\n(.*?)^ *```')
+_IN_BLOCK = re.compile(r'(?m)^ *((?:[A-Z_]+=\S+ )*(?:\./|ros2 run robot_swarm_orch )?swarm\b.*?)'
                        r'(?: > \S+)?$')
 _READERS_OWN = re.compile(r'\b[A-Z][A-Z_]*\b|\{\w*\}')
 _INSTEAD = ('1', 'r001', 'a=b', 'random')
@@ -38,7 +38,7 @@ def why_not(command, is_name_enough=True):
     words = shlex.split(command, comments=True)
     words = words[next(at for at, word in enumerate(words) if word.endswith('swarm')) + 1:]
     words = [word for word in words if word != '...']
-    if not words or words[0] in OF_CHECKOUT or words in (['COMMAND'], ['{}']):
+    if not words or words[0] in OF_CHECKOUT or words[0] == 'COMMAND' or words == ['{}']:
         return ''
     for instead in _INSTEAD:
         with contextlib.redirect_stdout(io.StringIO()), \

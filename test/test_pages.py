@@ -32,7 +32,7 @@ CITING = [path for pattern in ('*', '.ci/*', '.github/**/*', 'bootstrap/*', 'con
 OTHERS_OPTIONS = {'--build-arg', '--user', '--break-system-packages', '--show-args',
                   '--times', '--keep-alive'}
 
-_FENCE = re.compile(r'(?ms)^```.*?^```')
+_FENCE = re.compile(r'(?ms)^ *```.*?^ *```')
 _LINK = re.compile(r'\]\(([^)\s]+)\)')
 _TICKS = re.compile(r'`([^`]+)`')
 _PATH = re.compile(r'(?<![\w/.<{~*-])((?:[\w.-]+/)*[\w-]+(?:\.launch)?'
@@ -172,7 +172,7 @@ def test_what_a_page_names_is_there(path):
 
 
 def test_the_index_links_every_page_in_the_order_of_its_toctrees():
-    """GitHub shows the links, Sphinx the toctrees."""
+    """The links are for GitHub, the toctrees for Sphinx."""
     index = (DOCS / 'index.md').read_text('utf-8')
     linked = re.findall(r'\]\(([\w/]+)\.md\)', index)
     listed = re.findall(r'(?m)^[\w/]+$', ''.join(_FENCE.findall(index)))

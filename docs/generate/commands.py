@@ -3,11 +3,11 @@
 """The page of `swarm` commands, from the argument parser."""
 
 from argparse import _SubParsersAction, Action, ArgumentParser, HelpFormatter, SUPPRESS
-import re
-from typing import Dict, Iterator, List
+from typing import Dict, Iterator
 
 from docs.generate.markdown import code, fenced, inline, prose, sentence, table, wrapped
 from robot_swarm_orch.cli import parser
+from robot_swarm_orch.cli.commands import commands_in, GROUPS
 
 INTRODUCTION = """
 Run these as `./swarm COMMAND` in a checkout, as `swarm COMMAND` after `pip install`, or as
@@ -26,17 +26,6 @@ def subcommands(command: ArgumentParser) -> Dict[str, ArgumentParser]:
             found.update(action.choices)
             for entry in action._choices_actions:
                 found[entry.dest].description = found[entry.dest].description or entry.help
-    return found
-
-
-def groups(root: ArgumentParser) -> Dict[str, List[str]]:
-    """Return the commands under each heading of `swarm --help`."""
-    commands, found = subcommands(root), {}
-    for title, body in re.findall(r'(?m)^(\S.*):\n((?: .*\n)+)', root.format_help()):
-        names = [name for name in re.findall(r'(?m)^ {2,4}(\w+)(?:  |$)', body)
-                 if name in commands]
-        if names:
-            found[title[0].upper() + title[1:]] = names
     return found
 
 
@@ -71,11 +60,10 @@ def section(words: str, command: ArgumentParser, level: int) -> Iterator[str]:
 
 def blocks() -> Iterator[str]:
     """Yield the page."""
-    root = parser()
-    commands = subcommands(root)
+    commands = subcommands(parser())
     yield '# Commands'
     yield wrapped(INTRODUCTION)
-    for title, names in groups(root).items():
-        yield f'## {title}'
-        for name in names:
+    for group, title in GROUPS.items():
+        yield f'## {title[0].upper()}{title[1:]}'
+        for name in commands_in(group):
             yield from section(f'swarm {name}', commands[name], 3)

@@ -6,6 +6,8 @@ import re
 import textwrap
 from typing import Iterable, Sequence
 
+from docs.generate import ROOT
+
 WIDTH = 120
 _CODE = re.compile(r'(`[^`]+`)')
 _SPECIAL = re.compile(r'[\\<*]|(?<!\w)_|\](?=\()')
@@ -18,10 +20,15 @@ def code(text: object) -> str:
     return f'`{text}`' if text != '' else ''
 
 
+def _link(path: re.Match[str]) -> str:
+    """Return a link for the path of a page. test/test_pages.py reports paths that are wrong."""
+    return f'[{path[1]}](../{path[1]})' if (ROOT / path[0]).exists() else path[1]
+
+
 def inline(text: str) -> str:
     """Return text on one line: code spans are kept, and paths of pages become links."""
     parts = _CODE.split(' '.join(text.split()))
-    parts[::2] = [_PAGE.sub(r'[\1](../\1)', _SPECIAL.sub(r'\\\g<0>', part)) for part in parts[::2]]
+    parts[::2] = [_PAGE.sub(_link, _SPECIAL.sub(r'\\\g<0>', part)) for part in parts[::2]]
     return ''.join(parts)
 
 

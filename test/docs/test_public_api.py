@@ -44,8 +44,9 @@ def test_a_public_module_exports_everything_that_it_defines(name):
         if isinstance(node, (ast.ClassDef, ast.FunctionDef)):
             defined.add(node.name)
         elif isinstance(node, (ast.Assign, ast.AnnAssign)):
-            defined |= {part.id for part in ast.walk(node)
-                        if isinstance(part, ast.Name) and isinstance(part.ctx, ast.Store)}
+            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
+            defined |= {part.id for target in targets for part in ast.walk(target)
+                        if isinstance(part, ast.Name)}
     assert {word for word in defined if word[0] != '_'} <= set(module.__all__) <= set(vars(module))
 
 

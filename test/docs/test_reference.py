@@ -52,8 +52,8 @@ def test_the_released_table_writers_restore_a_page(tmp_path, module, page):
 
 
 def test_plain_text_is_not_taken_for_markup():
-    assert inline('/fleet/<site>, *.py, `<a>`, docs/a/b.md') == (
-        r'/fleet/\<site>, \*.py, `<a>`, [a/b.md](../a/b.md)')
+    assert inline('/fleet/<site>, *.py, `<a>`, docs/index.md') == (
+        r'/fleet/\<site>, \*.py, `<a>`, [index.md](../index.md)')
     assert table(['A'], [['`a|b`']]) == '| A |\n|---|\n| `a\\|b` |'
     assert '\n-' not in wrapped('a' * 60 + ' ' + 'b' * 59 + ' - c')
 

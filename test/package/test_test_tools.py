@@ -95,7 +95,7 @@ def test_the_manual_is_built_without_ros_and_its_status_is_returned(swarm, tmp_p
     assert (tmp_path / 'runs').read_text().split() == ['mermaid', 'docs']
     assert {path.name for path in (tmp_path / '.swarm').iterdir()} == {'docs', 'mermaid', 'tools'}
     with pytest.raises(SystemExit, match='2'):
-        swarm.main(['docs', '--generat'])
+        swarm.main(['docs', '--pdf'])
 
 
 @pytest.mark.parametrize('argument, expected', [
