@@ -25,7 +25,9 @@ def passages(section: nodes.section) -> Iterator[Tuple[str, str]]:
     for table in (child for child in section if isinstance(child, nodes.table)):
         header, *rows = table.findall(nodes.row)
         for row in rows:
-            yield row[0].astext(), ' '.join(cell.astext() for cell in (*header, *row[1:]))
+            yield row[0].astext(), '; '.join(
+                f'{name.astext()}: {cell.astext()}' for name, cell in zip(header[1:], row[1:])
+                if cell.astext())
 
 
 def write_index(app: Sphinx, error: Optional[Exception]) -> None:

@@ -33,7 +33,9 @@
 
   // For a query that is a page's whole title, and for the parameters when it asks for one.
   const LOOKUP_BOOST = 1.6;
+  const NEAR = 0.75, EXCERPT_LENGTH = 200;
 
+  const escape = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
   const stemmer = new Stemmer();
   const synonyms = new Map(SYNONYMS.flatMap(
     (group) => group.map((word) => [stemmer.stemWord(word), stemmer.stemWord(group[0])])));
@@ -75,8 +77,9 @@
     whole: bagOf(...page.sections.map((one) => [[one.title, ...one.passages.flat()].join(" "), 1])),
     passages: page.sections.flatMap((section) => {
       const heading = bagOf([section.title, 1]);
-      return section.passages.map(([key, text]) => (
-        { section, heading, body: bagOf([section.title, 1], [key, WEIGHT.key], [text, 1]) }));
+      return section.passages.map(([key, text]) => ({
+        section, heading, key, text, body: bagOf([section.title, 1], [key, WEIGHT.key], [text, 1]),
+      }));
     }),
   }));
   const passages = pages.flatMap((page) => page.passages);
@@ -100,26 +103,37 @@
   const scoreSectionTitle = scorer(WEIGHT.sectionTitle, 6);
   const scorePageTitle = scorer(WEIGHT.pageTitle, 6);
 
-  // Returns one result for each page, linked to its best section; the best comes last.
+  // Returns HTML for the part of a passage from its first sentence that has one of the terms.
+  function excerptOf({ key, text }, terms) {
+    const sentences = text.split(/(?<=\.)\s+/);
+    const matches = (sentence) => termsOf(sentence).some((term) => terms.includes(term));
+    const first = key ? 0 : sentences.findIndex(matches);
+    const rest = `${key} ${sentences.slice(Math.max(first, 0)).join(" ")}`.trim();
+    return escape(rest.length > EXCERPT_LENGTH ? `${rest.slice(0, EXCERPT_LENGTH)}...` : rest);
+  }
+
+  // Returns one result for each page, linked to a matching section; the best comes last.
   Search._performSearch = (query) => {
     document.getElementById("search-progress")?.replaceChildren();
     const terms = [...new Set(termsOf(query))];
-    const asksForParameter = /\bdefault|\bparam/i.test(query)
-      || parameterNames.has(query.trim());
-    const escape = (text) => text.replace(/&/g, "&amp;").replace(/</g, "&lt;");
+    const asksForParameter = /\bdefault|\bparam/i.test(query) || parameterNames.has(query.trim());
     return pages.filter((page) => terms.some((term) => page.whole.counts.has(term))).map((page) => {
-      const [best, section] = page.passages
-        .map(({ section, heading, body }) => (
-          [scorePassage(body, terms) + scoreSectionTitle(heading, terms), section]))
-        .reduce((first, second) => second[0] > first[0] ? second : first);
+      const scores = page.passages.map(
+        ({ heading, body }) => scorePassage(body, terms) + scoreSectionTitle(heading, terms));
+      const best = Math.max(...scores);
       const isLookup = String([...page.heading.counts.keys()]) === String(terms)
         || (page.name === "reference/parameters" && asksForParameter);
-      const score = (PRIOR[page.name] ?? PRIOR[page.name.split("/")[0]] ?? 1)
-        * (isLookup ? LOOKUP_BOOST : 1)
+      const prior = PRIOR[page.name] ?? PRIOR[page.name.split("/")[0]] ?? 1;
+      const score = prior * (isLookup ? LOOKUP_BOOST : 1)
         * (best + scorePage(page.whole, terms) + scorePageTitle(page.heading, terms));
-      const isTop = section === page.sections[0];
-      return [page.name, escape(isTop ? page.title : `${page.title} > ${section.title}`),
-              isTop ? "" : `#${section.anchor}`, null, score, page.name, "text"];
+      // Prose introduces a subject before it details it, so an earlier near match is shown instead.
+      const top = page.passages[scores.indexOf(best)];
+      const passage = top.key ? top : page.passages[scores.findIndex((one) => one >= NEAR * best)];
+      const { title, anchor } = passage.section;
+      const isFirst = passage.section === page.sections[0];
+      return [page.name, escape(isFirst ? title : `${page.title} > ${title}`),
+              isFirst ? "" : `#${anchor}`, excerptOf(passage, terms) || escape(title), score,
+              page.name, "text"];
     }).sort((first, second) => first[4] - second[4]);
   };
 })();
