@@ -67,14 +67,14 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
         out.send(newer)
         out.send(torn)
         said = fleet.said('coordinator_c1')
-        return ('speaks version 9' in said and 'RaftMessage.payload' in said
+        return ('uses protocol version 9' in said and 'RaftMessage.payload' in said
                 and 'refused' in stage.health['/coordinator_c1'].message)
     stage.until(lambda: '/coordinator_c1' in stage.health, 'c1 is heard')
     stage.until(told, 'c1 has said it')
-    message = stage.warned('/coordinator_c1', ["'c2' speaks version 9", 'the same release'])
+    message = stage.warned('/coordinator_c1', ["'c2' uses protocol version 9", 'the same release'])
     assert 'RaftMessage.payload' in message
     said = fleet.said('coordinator_c1')
-    assert said.count('speaks version 9') == 1, said
+    assert said.count('uses protocol version 9') == 1, said
     assert submit(stage, 'after-versions') == OrderState.ACCEPTED
 
 
@@ -82,7 +82,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
     ('another fleet', {'cluster_id': 'other', 'voters': ['c1']},
      ["two fleets on site_id 'ring'", "cluster 'demo'", 'another site_id']),
     ('another c2', {'node_id': 'c2'},
-     ["two processes answer as coordinator 'c2'", 'node_id of its own'])])
+     ["two processes run as coordinator 'c2'", 'unique node_id'])])
 def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name, changes, words):
     """It ends with the code for configuration, before it has voted; the first ones go on."""
     process = run_again(fleet, 'coordinator_c1', 'intruder', data_dir=str(tmp_path), **changes)
@@ -96,10 +96,10 @@ def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name
     # All may notice another fleet; discovery decides who does before it ends.
     incumbents = ['coordinator_c2'] if 'node_id' in changes else [
         f'coordinator_{coordinator}' for coordinator in IDS]
-    stage.until(lambda: any('the younger one ends' in fleet.said(incumbent)
+    stage.until(lambda: any('the newer one exits' in fleet.said(incumbent)
                             for incumbent in incumbents), 'the first ones say it')
     incumbent = next(incumbent for incumbent in incumbents
-                     if 'the younger one ends' in fleet.said(incumbent))
+                     if 'the newer one exits' in fleet.said(incumbent))
     assert words[0] in fleet.said(incumbent)
     stage.warned(f'/{incumbent}', [words[0]])
     assert submit(stage, f'after-{changes.get("node_id", "fleet")}') == OrderState.ACCEPTED
@@ -122,15 +122,16 @@ def test_a_leader_whose_disk_is_full_falls_silent_and_comes_back_when_there_is_r
         submit(stage, accepted[-1])
         if 'disk_refused' in fleet.said(name):
             break
-    said = said_within(fleet, name, ['disk_refused', 'File too large', 'Free or mend the disk'])
+    said = said_within(fleet, name, ['disk_refused', 'File too large', 'Free or repair the disk'])
     assert 'stops leading and voting' in said and 'Traceback' not in said
     message = stage.warned(f'/{name}', ['follower, silent', 'File too large'])
-    assert 'goes on by itself' in message
+    assert 'recovers automatically' in message
     for order_id in ['first', *accepted]:
         assert submit(stage, order_id) == OrderState.ACCEPTED
     assert process.poll() is None and log.stat().st_size <= full
     resource.prlimit(process.pid, resource.RLIMIT_FSIZE, limits)
     said_within(fleet, name, ['disk_recovered'])
-    stage.until(lambda: 'silent' not in stage.health[f'/{name}'].message, 'its health is good')
+    stage.until(lambda: 'storage failed' not in stage.health[f'/{name}'].message,
+                'its health is good')
     assert submit(stage, 'last') == OrderState.ACCEPTED
     stage.until(lambda: segments.scan(log.read_bytes())[1] > full, 'its log grows again')

@@ -126,6 +126,6 @@ def test_a_directory_that_cannot_be_written_is_said_at_the_start(fleet, tmp_path
         env=bringup.one_host_environment(os.environ, fleet.domain), stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT, preexec_fn=_without_override)
     assert done.returncode == 3, done.stdout
-    assert f'cannot keep a log in {folder}' in done.stdout and 'denied' in done.stdout
+    assert f'cannot store a log in {folder}' in done.stdout and 'denied' in done.stdout
     assert 'data_dir' in done.stdout and len(done.stdout.splitlines()) == 1, done.stdout
     assert list(folder.iterdir()) == []

@@ -28,7 +28,7 @@ FILES = {
         RING.replace('[b, c]]', '[b, c]'), 'site', ['open_bracket.yaml:4:1:', 'line 3']),
     'site_with_a_node_twice.yaml': (
         'name: ring\nnodes:\n  a: [0, 0]\n  b: [2, 0]\n  a: [4, 0]\nedges: [[a, b]]\n', 'site',
-        ['node_twice.yaml:5:3:', "'a' stands twice, first in line 3"]),
+        ['node_twice.yaml:5:3:', "duplicate key 'a', first used in line 3"]),
     'site_with_an_isolated_node.yaml': (
         RING.replace('c: [2, 2]', 'c: [2, 2], lost: [8, 8]'), 'site',
         ['isolated_node.yaml: ', 'drive both to and from the nodes lost:', 'add edges']),
@@ -37,7 +37,7 @@ FILES = {
         ['unknown_node.yaml: ', "edge ['a', 'b']", 'unknown is a']),
     'site_that_is_a_list.yaml': ('- a\n- b\n', 'site', ['is_a_list.yaml: it must hold a mapping']),
     'site_that_is_a_picture.yaml': (b'\x89PNG\r\n\x1a\n', 'site',
-                                    ['is_a_picture.yaml', 'no text in UTF-8: byte 0 is 0x89']),
+                                    ['is_a_picture.yaml', 'not valid UTF-8 text: byte 0 is 0x89']),
     'model_that_is_none.onnx': (
         b'not a model', 'camera', ['model_that_is_none.onnx is no ONNX model']),
     'parameters_with_a_bad_indent.yaml': (

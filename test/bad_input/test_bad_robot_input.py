@@ -114,7 +114,7 @@ def test_a_pose_that_jumps_is_not_believed_and_nothing_is_given_back(stage):
     stage.base.spoil_odometry = spoiled_pose(5.0)
     stage.until_it_stands(Reason.POSE)
     assert held & set(stage.reports['r001'].held)
-    stage.warned(EDGE, ['r001: its pose jumped by 5.', 'stands until the pose is steady'])
+    stage.warned(EDGE, ['r001: its pose jumped by 5.', 'until the pose is stable'])
     assert metres_apart(there, (stage.base.x_m, stage.base.y_m)) < 2.0
     stage.base.spoil_odometry = lambda msg: msg
     stage.until_it_drives()
@@ -202,7 +202,7 @@ def test_a_base_whose_clock_differs_is_told_from_a_dead_one(stage):
     stage.until_it_drives()
     stage.base.spoil_odometry = an_hour_ahead
     stage.until_it_stands(Reason.STALE_ODOM)
-    stage.warned(EDGE, ['odometry is stamped 3', 'in the future', 'set the clocks'])
+    stage.warned(EDGE, ['odometry is stamped 3', 'in the future', 'synchronize the clocks'])
     stage.base.spoil_odometry = lambda msg: msg
     stage.until_it_drives()
 
@@ -212,12 +212,12 @@ def test_a_second_robot_of_the_same_name_is_refused_and_both_sides_say_it(fleet,
     stage.until_it_drives()
     boot_id = stage.reports['r001'].boot_id
     run_again(fleet, 'edge_r001', 'double', data_dir=str(tmp_path))
-    stage.until(lambda: "two boots speak as robot 'r001'" in fleet.said('coordinator_c1'),
+    stage.until(lambda: "two processes report as robot 'r001'" in fleet.said('coordinator_c1'),
                 'the coordinator says it', again=stage.place)
-    stage.until(lambda: 'another process wants to join as r001' in fleet.said('edge_r001'),
+    stage.until(lambda: 'another process tried to join as r001' in fleet.said('edge_r001'),
                 'the first robot says it', again=stage.place)
-    stage.until(lambda: 'r001 may not join' in fleet.said('double')
-                and 'another boot of it is alive' in fleet.said('double'),
+    stage.until(lambda: 'r001 cannot join' in fleet.said('double')
+                and 'another boot of it is running' in fleet.said('double'),
                 'the second robot says it', again=stage.place)
     stage.until_it_has_driven(3.0)
     assert fleet.end('double')[0] == 0

@@ -80,7 +80,7 @@ def test_the_bound_on_the_safe_stop_is_the_sum_of_its_parts():
 
 def test_a_robot_may_only_be_called_lost_when_it_must_stand():
     robot, slow = RobotConfig(), CoordinatorConfig(lease_s=1.0, robot_silent_s=1.5)
-    with pytest.raises(ConfigError, match='a robot that is lost stands'):
+    with pytest.raises(ConfigError, match='a lost robot is assumed to have stopped'):
         check_fleet(robot, slow)
 
 

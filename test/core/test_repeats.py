@@ -46,10 +46,10 @@ def test_the_next_moment_is_the_first_one_after(rule, after_s):
 
 
 @pytest.mark.parametrize('text, wrong', [
-    ('mon 06:00', 'time zone'), ('', 'time zone'), ('moonday 06:00 UTC', "'moonday' is no day"),
-    ('mon 6 UTC', "'6' is no time"), ('mon 24:00 UTC', "'24:00' is no time"),
-    ('mon 06:00 Europe/Berlim', "'Europe/Berlim' is no time zone"),
-    ('mon 06:00 ../../etc/passwd', 'is no time zone')])
+    ('mon 06:00', 'time zone'), ('', 'time zone'), ('moonday 06:00 UTC', "'moonday' is not a day"),
+    ('mon 6 UTC', "'6' is not a time"), ('mon 24:00 UTC', "'24:00' is not a time"),
+    ('mon 06:00 Europe/Berlim', "'Europe/Berlim' is not a known time zone"),
+    ('mon 06:00 ../../etc/passwd', 'is not a known time zone')])
 def test_what_is_no_rule_is_named_with_the_way_out(text, wrong):
     with pytest.raises(ValueError, match='mon-fri 06:00,14:00 Europe/Berlin') as error:
         rule_of(text)

@@ -54,7 +54,7 @@ def test_in_a_file_of_one_line_the_words_around_the_byte_are_shown(tmp_path):
 def test_a_picture_is_no_text_and_gets_no_advice_on_saving(tmp_path):
     path = tmp_path / 'hall.yaml'
     path.write_bytes(b'\x89PNG\r\n\x1a\n')
-    with pytest.raises(ConfigError, match=r'is no text in UTF-8: byte 0 is 0x89$'):
+    with pytest.raises(ConfigError, match=r'is not valid UTF-8 text: byte 0 is 0x89$'):
         read_text(path, 'site file')
 
 

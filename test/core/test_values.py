@@ -28,5 +28,5 @@ def test_a_quick_value_is_made_compared_copied_and_frozen_as_any():
     {'__post_init__': lambda self: None}, {'x': field(default_factory=tuple)},
     {'x': field(default=0, init=False)}, {'x': field(kw_only=True)}])
 def test_a_class_whose_making_does_more_than_set_fields_is_refused(more):
-    with pytest.raises(TypeError, match='leave out @quick'):
+    with pytest.raises(TypeError, match='remove @quick'):
         quick(dataclass(frozen=True)(type('Odd', (), {'__annotations__': {'x': int}, **more})))

@@ -75,13 +75,13 @@ def test_orders_that_differ_in_a_parameter_alone_are_two_orders():
     (Work('a' * 65), 'must be 1 to 64'),
     (Work(parameters=tuple((f'p{number}', 1) for number in range(17))),
      'it has 17 parameters; at most 16 are allowed'),
-    (Work(parameters=(('lane', 1), ('lane', 2))), "parameter 'lane' is there twice"),
+    (Work(parameters=(('lane', 1), ('lane', 2))), "parameter 'lane' is given twice"),
     (Work(pick_parameters=(('code', 'x' * 257),)), 'has 257 characters; at most 256 are allowed'),
     (Work(drop_parameters=(('code', 'a\nb'),)), 'without control characters'),
     (Work(parameters=(('far', inf),)), 'must be a finite number'),
     (Work(parameters=(('far', nan),)), 'must be a finite number'),
     (Work(parameters=(('far', 1 << 63),)), 'must fit 64 bits'),
-    (Work(parameters=(('far', None),)), 'must be a text, a number, true or false')])
+    (Work(parameters=(('far', None),)), 'must be a string, a number, true or false')])
 def test_what_no_robot_could_be_told_is_named(work, words):
     (told, where), = faults_of(work)
     assert words in told and (where == 'action' or getattr(work, where))

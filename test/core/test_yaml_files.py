@@ -58,7 +58,7 @@ def test_the_same_letters_in_another_unicode_form_are_the_same_name():
     one, decomposed = '\u00dcbergabe', 'U\u0308bergabe'
     found, = parse(f'- {decomposed}', str)
     assert found == one and name_before(found) == decomposed
-    with pytest.raises(yaml.YAMLError, match='stands twice, first in line 1'):
+    with pytest.raises(yaml.YAMLError, match='duplicate key .*, first used in line 1'):
         parse(f'{one}: 1\n{decomposed}: 2\n', {})
 
 
@@ -90,17 +90,17 @@ def test_an_empty_file_holds_nothing():
 
 
 @pytest.mark.parametrize('text, place, words', [
-    ('a: 1\nb: 2\na: 3\n', '3:1', "the key 'a' stands twice, first in line 1"),
+    ('a: 1\nb: 2\na: 3\n', '3:1', "duplicate key 'a', first used in line 1"),
     ('a:\n\tb: 1\n', '2:1', 'indent with spaces'),
     ('```yaml\na: 1\n```\n', '1:1', "the character '`' that cannot start"),
     ('a: [1,\n  2\nb: 3\n', '3:2', 'that begins in line 1'),
     ('a: 1\n---\nb: 2\n', '2:1', 'a second document'),
-    ('a: *b\n', '1:4', 'stands for nothing'),
-    ('a: !mine 1\n', '1:4', '!mine means nothing here'),
-    ('[a]: 1\n', '1:1', 'can be no key'),
-    ('a: {<<: 3}\n', '1:5', 'mappings only'),
+    ('a: *b\n', '1:4', '*b is undefined'),
+    ('a: !mine 1\n', '1:4', 'unsupported tag !mine'),
+    ('[a]: 1\n', '1:1', 'cannot be a key'),
+    ('a: {<<: 3}\n', '1:5', 'only mappings'),
     ('a: 2026-13-45\n', '1:4', "'2026-13-45': month"),
-    ('image: "C:\\maps\\hall.pgm"\n', '1:11', "take 'single quotes' for paths of Windows")])
+    ('image: "C:\\maps\\hall.pgm"\n', '1:11', "use 'single quotes' for Windows paths")])
 def test_what_is_wrong_is_told_with_its_line_and_column(tmp_path, text, place, words):
     path = tmp_path / 'hall.yaml'
     path.write_text(text)

@@ -28,7 +28,7 @@ def check(kind, **parameters):
     ('edge', {'fleet_keys': '/no/keys'}, 'no such folder'),
     ('coordinator', {'data_dir': f'{__file__}/log'}, 'can write to'),
     ('gateway', {'tls_cert_file': '/no/cert.pem', 'tls_key_file': '/no/key.pem'}, 'no such file'),
-    ('gateway', {'keys_file': __file__}, 'no JSON Web Key Set')])
+    ('gateway', {'keys_file': __file__}, 'not a JSON Web Key Set')])
 def test_an_unusable_input_is_rejected_with_the_name_of_the_process(kind, parameters, reason):
     with pytest.raises(ConfigError, match=f'^{kind}: .*{reason}'):
         check(kind, **parameters)

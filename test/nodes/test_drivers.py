@@ -36,7 +36,7 @@ def test_cmd_vel_is_the_agents_own_business():
 
 
 @pytest.mark.parametrize('name, words', [
-    ('rmf', 'neither cmd_vel nor nav2, nor written as package.module:Class'),
+    ('rmf', 'neither cmd_vel nor nav2, nor of the form package.module:Class'),
     ('somebodys', 'package.module:Class'), (':Wheels', 'package.module:Class'),
     ('nobodys:Wheels', "No module named 'nobodys'.*must be installed"),
     ('somebodys:Legs', "no attribute 'Legs'"),

@@ -116,7 +116,7 @@ def test_two_sources_of_odometry_make_the_robot_stand(robot, nav2):
 def test_a_robot_of_another_site_with_the_same_name_is_found(robot):
     """Both edge nodes send to both bases: neither may drive."""
     twin = robot.start('twin', '-p', 'site_id:=south')
-    robot.stands_for(Reason.RIVAL, 'two programs called /r001/edge')
+    robot.stands_for(Reason.RIVAL, 'two nodes named /r001/edge')
     twin.kill()
     twin.wait()
     began_s = time.monotonic()
@@ -151,8 +151,8 @@ def test_a_running_robot_may_be_made_more_careful_and_nothing_else(robot):
     assert robot.set('speed_mps', 0.4).successful
     assert robot.set('speed_mps', 1.5).successful
     faster, weaker = robot.set('speed_mps', 1.6), robot.set('brake_mps2', 0.5)
-    assert not faster.successful and 'lower than 1.5, with which it started' in faster.reason
-    assert not weaker.successful and 'start the node again' in weaker.reason
+    assert not faster.successful and 'lower than its initial value 1.5' in faster.reason
+    assert not weaker.successful and 'restart the node' in weaker.reason
 
 
 @pytest.mark.parametrize('state', SHUTDOWN)
@@ -189,7 +189,7 @@ def test_simulated_time_that_nobody_tells_is_no_matter_of_ntp(tmp_path):
     try:
         robot.rig.end('edge')
         robot.start('edge', '-p', 'use_sim_time:=true')
-        robot.complains('use_sim_time is true, but no time comes on /clock')
+        robot.complains('use_sim_time is true, but nothing is published on /clock')
     finally:
         robot.close()
 

@@ -97,7 +97,7 @@ def test_a_damaged_state_passes_only_if_its_message_does(state, draws):
         try:
             assert found == wire.read_state(read_message(bytes(data), RobotState), 3.0)
         except WireError as error:  # the middleware takes only 0 and 1 for a bool
-            assert 'no such message' in str(error) and found == replace(
+            assert 'not a message of this type' in str(error) and found == replace(
                 wire.read_state_bytes(wire.state_to_send(state), 3.0), carrying=True)
 
 

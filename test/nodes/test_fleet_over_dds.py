@@ -138,7 +138,7 @@ def test_who_hands_in_orders_that_no_coordinator_can_hear_is_named(watcher):
         topics.ORDER.message, topics.ORDER.name(site='ring'),
         QoSProfile(depth=1, reliability=ReliabilityPolicy.BEST_EFFORT))
     try:
-        watcher.until(lambda: any('it is best effort, and has to be reliable' in status.message
+        watcher.until(lambda: any('it is best effort, but must be reliable' in status.message
                                   for status in watcher.health.values()), 'somebody names it')
     finally:
         watcher.node.destroy_publisher(deaf)

@@ -6,7 +6,7 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.msg import TaskOrder  # noqa: E402,I100
-from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk  # noqa: E402
+from robot_swarm_orch.nodes.coordinator.front_desk import AGAIN, FrontDesk  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.srv import Operate, SubmitOrder  # noqa: E402
 
@@ -69,12 +69,16 @@ def test_what_is_malformed_is_refused_with_the_field_and_the_reason():
     FrontDesk(Leader(), Wire('warehouse'), orders, acts).serve(1.0, 1)
     status = orders.answers[0].status
     assert (orders.answers[0].accepted, status.state) == (False, status.STATE_REFUSED)
-    assert status.reason.startswith("malformed: TaskOrder.order_id: 'o 1' is no id: 1 to 64 of")
+    assert status.reason.startswith("malformed: TaskOrder.order_id: 'o 1' is not a valid id")
     assert acts.answers[0].reason == (
-        "malformed: Operate_Request.robot_id: '1' is no robot id [malformed]")
+        "malformed: Operate_Request.robot_id: '1' is not a valid robot id [malformed]")
 
 
 def test_an_order_typed_by_hand_may_leave_out_the_site():
     order = Wire('warehouse').read_order(
         TaskOrder(order_id='o1', kind=TaskOrder.KIND_GO, drop='desk'))
     assert (order.order_id, order.priority) == ('o1', TaskOrder.PRIORITY_LOW)
+
+
+def test_an_undecided_call_keeps_the_prefix_that_release_0_1_matches():
+    assert AGAIN.startswith('not decided here: ')

@@ -287,7 +287,7 @@ def test_a_latch_that_cannot_be_written_is_a_trouble_for_people():
     latch.hear(t.EmergencyStop('hall', 1, True))
     latch.failed(StorageError('no space left on device'), 9.0)
     (level, words), = rig.robot.troubles(9.0)
-    assert level == 2 and words.startswith('r001 cannot write its emergency stop down: no space')
+    assert level == 2 and words.startswith('r001 cannot store its emergency stop: no space')
 
 
 def test_a_stop_is_counted_by_its_reason_when_it_begins():

@@ -145,7 +145,7 @@ def test_a_healthy_fleet_has_no_finding_and_an_idle_robot_says_so(ask, fleet, wa
             break
     assert not wrong
     remark, = remarks
-    assert 'this fleet is open' in str(remark)
+    assert 'authentication is off' in str(remark)
 
 
 def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
@@ -154,11 +154,11 @@ def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
     assert code == 0
     text = until_said(ask, watcher, 'nearest of 2 idle robots, ', 'why', 'w1')
     assert text.startswith('order w1 is') and 'runner-up r00' in text
-    until_said(ask, watcher, 'neither a robot nor an order', 'why', 'w2', code=1)
+    until_said(ask, watcher, 'no robot or order has this id', 'why', 'w2', code=1)
 
 
 def test_the_table_shows_leader_work_and_robots(ask, watcher):
-    text = until_said(ask, watcher, ' leads, term ', 'top', '--once',
+    text = until_said(ask, watcher, ': leader ', 'top', '--once',
                       also=(' cores in ', '\nr001', '\nr002'))
     lines = text.splitlines()
     assert 'orders: ' in lines[0] and ' cores in ' in lines[0]
@@ -186,7 +186,7 @@ def test_a_wrong_domain_is_told_with_the_right_one(ask, fleet):
     assert code == 1
     # Another test on this machine may run a fleet of the same name on a domain of its own.
     text, = found['fleet']
-    start = f'wrong domain: nothing of site ring is heard on domain {other}, but it is on domain '
+    start = f'wrong domain: site ring was not found on domain {other}, but it is on domain '
     assert text.startswith(start) and str(fleet.domain) in text[len(start):].split(', ')
 
 
@@ -202,15 +202,15 @@ def test_two_robots_of_one_name_are_found(ask, fleet, watcher):
     watcher.until(lambda: 'r002' in watcher.reports, 'r002 reports')
     twin = replace(watcher.reports['r002'], boot_id=99, mode=Mode.JOINING, held=(), wanted=())
     with chatter(watcher, twin):
-        until_found(ask, fleet, 'one_name', 'two programs report under one name: r002')
-        until_said(ask, watcher, 'two programs report under this one name', 'why', 'r002')
+        until_found(ask, fleet, 'one_name', 'under the same name: r002')
+        until_said(ask, watcher, 'two processes report under this name', 'why', 'r002')
 
 
 def test_a_base_that_falls_silent_is_told_from_a_dead_robot(ask, fleet, watcher):
     fleet.processes['sim'].send_signal(signal.SIGSTOP)
     try:
         text = until_said(ask, watcher, 'no fresh odometry since', 'why', 'r001')
-        assert 'look after its base driver' in text
+        assert 'check its base driver' in text
     finally:
         fleet.processes['sim'].send_signal(signal.SIGCONT)
     watcher.until(lambda: all(report.safety != Reason.STALE_ODOM
@@ -222,11 +222,11 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
         fleet.end(f'coordinator_{name}', signal.SIGKILL)
     watcher.until(lambda: all(report.safety == Reason.LEASE
                               for report in watcher.reports.values()), 'all robots stand')
-    text = until_said(ask, watcher, 'of 3 only c3 is heard', 'why', 'r001',
-                      also=('r001 stands: safe stop, no lease since ',))
-    assert text.startswith('r001 stands: safe stop, no lease since ')
+    text = until_said(ask, watcher, 'only c3 is online', 'why', 'r001',
+                      also=('r001 is stopped: safe stop, no lease since ',))
+    assert text.startswith('r001 is stopped: safe stop, no lease since ')
     assert 'last leader c' in text and 'start c1, c2' in text
-    until_found(ask, fleet, 'consensus', 'of 3 only c3 is heard')
+    until_found(ask, fleet, 'consensus', 'only c3 is online')
     fleet.start('coordinator_c1', 'coordinator_c2')
     watcher.until(lambda: all(report.safety != Reason.LEASE
                               for report in watcher.reports.values()), 'the robots go on')
@@ -234,6 +234,6 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
 
 def test_dead_robots_are_told_with_how_long(ask, fleet, watcher):
     fleet.end('edge', signal.SIGKILL)
-    text = until_said(ask, watcher, 'counts as lost', 'why', 'r002')
-    assert text.startswith('r002 is silent for ') and 'look after its power' in text
-    assert '(and r002)' in until_found(ask, fleet, 'robots', 'r001 is silent')
+    text = until_said(ask, watcher, 'marked as lost', 'why', 'r002')
+    assert text.startswith('r002 has been offline for ') and 'check its power' in text
+    assert '(and r002)' in until_found(ask, fleet, 'robots', 'r001 has been offline')

@@ -212,7 +212,7 @@ def test_a_frame_that_tf_does_not_connect_to_the_base_is_refused():
     """Soon after the start TF may have yet to tell; then the scan is of nobody knows what."""
     one = laser(Tree(base_link=STILL, scanner=STILL))
     assert one.read_bytes(scan_of('scaner'), False, 5.0) is None
-    with pytest.raises(WireError, match="header: TF does not connect its frame 'scaner'"):
+    with pytest.raises(WireError, match="header: TF does not connect the frame 'scaner'"):
         one.read_bytes(scan_of('scaner'), False, 5.0 + TF_COMES_S)
     assert one.read_bytes(scan_of('scanner'), False, 9.0) is not None
 

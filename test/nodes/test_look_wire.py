@@ -30,7 +30,7 @@ def test_an_answer_arrives_as_it_was_sent():
 
 
 @pytest.mark.parametrize('wrong, word', [
-    ({'label': ''}, 'is nothing'), ({'x_max': 1.0}, 'is nothing'), ({'confidence': 1.5}, '1.5')])
+    ({'label': ''}, 'not a valid detection'), ({'x_max': 1.0}, 'not a valid detection'), ({'confidence': 1.5}, '1.5')])
 def test_an_answer_that_means_nothing_is_refused(wrong, word):
     msg = write_answer(ANSWER, Header())
     for name, value in wrong.items():
@@ -45,7 +45,7 @@ def test_a_question_is_heard_with_its_picture():
 
 
 @pytest.mark.parametrize('wrong, word', [
-    ({'picture': b'no picture'}, 'JPEG'), ({'robot_id': 'a b'}, 'no robot id'),
+    ({'picture': b'no picture'}, 'JPEG'), ({'robot_id': 'a b'}, 'not a valid robot id'),
     ({'time_left': float('nan')}, 'time_left')])
 def test_a_question_that_cannot_be_looked_at_is_refused(wrong, word):
     with pytest.raises(WireError, match=word):

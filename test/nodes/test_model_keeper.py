@@ -173,5 +173,5 @@ def test_robots_say_what_they_look_with(tmp_path):
     hall.until(lambda: hall.all_use('good') and hall.known.said)
     hall.robots['r1'].keeper.step()
     word = read_model_word(hall.air.said['r1'])
-    assert word.said == {'r1': ''} and word.does['r1'].startswith('goes by good')
+    assert word.said == {'r1': ''} and word.does['r1'].startswith('uses good')
     assert Rollout(hall.known.plan, word.said) == hall.known

@@ -98,19 +98,19 @@ def test_a_good_model_gets_everywhere_and_a_bad_one_is_undone(tmp_path):
     try:
         floor.until(lambda: floor.does.keys() == set(ROBOTS), 'both take models')
         assert 'good' in floor.swarm('push', good, *trial)
-        floor.until(lambda: all(does.startswith('goes by good') for does in floor.does.values()),
+        floor.until(lambda: all(does.startswith('uses good') for does in floor.does.values()),
                     'both go by the good one')
         assert floor.said == {'r001': ''}
         floor.swarm('push', bad, *trial)
-        floor.until(lambda: floor.said.get('r001') and 'goes by good' in floor.does['r001'],
+        floor.until(lambda: floor.said.get('r001') and 'uses good' in floor.does['r001'],
                     'the bad one is undone')
         assert 'differs from the old one' in floor.said['r001']
-        assert floor.does['r002'].startswith('goes by good')
+        assert floor.does['r002'].startswith('uses good')
         floor.fleet.end('edge')
         good.unlink()  # robots have kept it
         floor.does.clear()
         floor.start('edge')
-        floor.until(lambda: floor.does.get('r002', '').startswith('goes by good'),
+        floor.until(lambda: floor.does.get('r002', '').startswith('uses good'),
                     'it is there after a restart')
         told = json.loads(floor.swarm('status', '--json'))
         assert told['stage'] == 'undone' and told['robots'].keys() == set(ROBOTS)

@@ -91,7 +91,7 @@ def test_a_malformed_order_is_refused_alone_unless_all_or_none_are_wanted(
     door.serve(0.0, 100)
     assert door.replica.each == taken and door.replica.together == []
     assert [status.order_id for status in door._status_out] == refused
-    assert all('kind: 99 means nothing here' in status.reason for status in door._status_out)
+    assert all('kind: unknown value 99' in status.reason for status in door._status_out)
 
 
 def test_whoever_no_longer_leads_forgets_a_message_that_was_half_read(door):

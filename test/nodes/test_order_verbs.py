@@ -62,9 +62,9 @@ def test_who_follows_an_order_reads_no_line_twice(capsys):
 
 
 @pytest.mark.parametrize('sites, advice', [
-    (['hall'], 'There is hall, though: ask for it with --site hall'),
-    ([], 'Does the fleet run, with this site id, on ROS domain 7'),
-    (['warehouse'], 'Does the fleet run, with this site id, on ROS domain 7')])
+    (['hall'], 'Found site hall instead: select it with --site hall'),
+    ([], 'Is the fleet running with this site id, on ROS domain 7'),
+    (['warehouse'], 'Is the fleet running with this site id, on ROS domain 7')])
 def test_who_asks_for_a_site_that_is_not_heard_is_told_of_another_one(sites, advice):
     node = SimpleNamespace(
         get_topic_names_and_types=lambda: [(f'/fleet/{site}/lease', []) for site in sites],

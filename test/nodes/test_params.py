@@ -45,7 +45,7 @@ def test_defaults_descriptions_and_ranges_come_from_the_class(make_node):
     node = make_node()
     assert params.declare(node, RobotConfig) == RobotConfig()
     shown = node.describe_parameter('speed_mps')
-    assert 'cruising speed' in shown.description and shown.read_only
+    assert 'speed of the robot' in shown.description and shown.read_only
     assert (shown.floating_point_range[0].from_value,
             shown.floating_point_range[0].to_value) == (0.05, 5.0)
     assert node.describe_parameter('horizon').integer_range[0].to_value == 64

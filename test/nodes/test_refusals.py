@@ -57,8 +57,8 @@ def test_refusals_are_logged_once_counted_and_over_when_none_come(troubles, wire
     refuse(wire, 'Ack.site', 'Ack.site is "north", this is "depot"')
     level, current, news = troubles.look(0.0, [])
     assert (level, len(current), len(news)) == (WARN, 1, 1)
-    assert 'refused 1 times' in current[0] and 'Ack.site is "north"' in news[0]
+    assert 'rejected 1 times' in current[0] and 'Ack.site is "north"' in news[0]
     refuse(wire, 'Ack.site', 'Ack.site is "north", this is "depot"')
     level, current, news = troubles.look(1.0, [])
-    assert (level, news) == (WARN, []) and 'refused 2 times' in current[0]
+    assert (level, news) == (WARN, []) and 'rejected 2 times' in current[0]
     assert troubles.look(1.0 + QUIET_S, []) == (0, [], [])

@@ -50,7 +50,7 @@ def test_an_order_with_a_list_takes_the_long_way(name):
 
 
 def test_an_order_is_refused_in_the_words_of_its_message():
-    with pytest.raises(WireError, match='TaskOrder.kind: 99'):
+    with pytest.raises(WireError, match='TaskOrder.kind: unknown value 99'):
         WIRE.read_order(ORDER.fields(WIRE.order_to_send(replace(USUAL, kind=99))))
 
 

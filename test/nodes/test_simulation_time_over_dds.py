@@ -151,4 +151,4 @@ def test_a_real_robot_rejects_simulation_time(tmp_path):
     process = fleet.run('robot', 'edge_node', [
         '--ros-args', '-r', '__ns:=/r001', '-p', 'simulation_time:=true'])
     assert process.wait(60.0) == 2
-    assert 'must not depend on a clock from outside' in fleet.said('robot')
+    assert 'must not depend on an external clock' in fleet.said('robot')

@@ -105,7 +105,7 @@ def test_while_nobody_looks_it_does_not_even_listen(stand):
     stand.health = None
     stand.until(lambda: stand.health is not None, 'the viz node told its health again')
     word, metrics = stand.health
-    assert word.startswith('nobody looks')
+    assert word.startswith('no viewers')
     assert stand.listeners() == 0
     counters = metrics.get('counters', metrics)
     assert counters.get('scenes', 0) == 0 and counters['messages_received'] == 0

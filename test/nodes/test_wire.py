@@ -271,5 +271,5 @@ def test_operations_name_their_verb(wire):
 
 def test_streets_that_do_not_pair_are_refused(wire):
     """Half a street is no street."""
-    with pytest.raises(WireError, match='3 nodes do not pair'):
+    with pytest.raises(WireError, match='3 nodes; expected pairs'):
         wire.read_operation(Operate.Request(verb=Operate.Request.BLOCK, edges=[1, 2, 3]))

@@ -90,18 +90,18 @@ def test_a_robot_that_is_alone_says_which_topics_lack_whom(robot):
     """With name and type: nothing else tells a first robot from a broken one."""
     assert robot.wiring.look(100.0) == {}, 'DDS may have yet to find them'
     found = robot.found('odom', 'scan', 'cmd_vel')
-    assert found['odom'] == ('nobody publishes /r001/odom (nav_msgs/msg/Odometry); it stands '
-                             'without odometry')
-    assert found['cmd_vel'] == ('nobody listens on /r001/cmd_vel (geometry_msgs/msg/TwistStamped)'
-                                '; its base does not move')
+    assert found['odom'] == ('no node publishes /r001/odom (nav_msgs/msg/Odometry); the robot '
+                             'cannot move without odometry')
+    assert found['cmd_vel'] == ('no node subscribes to /r001/cmd_vel (geometry_msgs/msg/'
+                                'TwistStamped); the mobile base receives no commands')
 
 
 def test_whoever_comes_close_is_named(robot):
     """A base that takes another type, and odometry outside of the robot's namespace."""
     robot.others.create_subscription(Twist, 'cmd_vel', print, 1)
     robot.others.create_publisher(Odometry, '/odom', 1)
-    found = robot.found('odom', 'scan', 'cmd_vel', word='but somebody does on /odom: start that')
-    assert 'listens for geometry_msgs/msg/Twist on /r001/cmd_vel' in found['cmd_vel']
+    found = robot.found('odom', 'scan', 'cmd_vel', word='but one does on /odom: start that')
+    assert 'subscribes to geometry_msgs/msg/Twist on /r001/cmd_vel' in found['cmd_vel']
 
 
 def test_a_robot_with_everything_lacks_nothing(robot):
@@ -119,13 +119,14 @@ def test_a_publisher_that_is_not_heard_is_named_with_the_reason(robot, topic):
     robot.others.create_publisher(topic.message, topic.name(site='north'), BEST_EFFORT)
     word = robot.found('odom', 'scan', 'cmd_vel', topic.key)[topic.key]
     assert f'publishes on {robot.others.resolve_topic_name(topic.name(site="north"))}' in word
-    assert word.endswith('is not heard: it is best effort, and has to be reliable')
+    assert word.endswith('incompatible QoS: it is best effort, but must be reliable')
 
 
 def test_a_payload_device_that_is_missing_or_does_not_answer_is_named(robot):
     robot.runner.lacks_device = True
     word = robot.found('odom', 'scan', 'cmd_vel', 'load_state')['load_state']
-    assert 'nobody publishes /r001/load_state' in word and '0 listen on /r001/load_comm' in word
+    assert 'no node publishes /r001/load_state' in word
+    assert '0 subscribe to /r001/load_comm' in word
     robot.others.create_publisher(topics.LOAD_STATE.message, 'load_state', 10)
     robot.others.create_subscription(topics.LOAD_COMMAND.message, 'load_command', print, 10)
     robot.found('odom', 'scan', 'cmd_vel')
@@ -133,5 +134,5 @@ def test_a_payload_device_that_is_missing_or_does_not_answer_is_named(robot):
     robot.runner.lacks_device = False
     robot.runner.unanswered_s = lambda now_s: ANSWER_S + 1.0
     word = robot.found('odom', 'scan', 'cmd_vel', 'load_state')['load_state']
-    assert word == ('its payload device does not answer: it was asked to cancel pick at shelf on '
-                    '/r001/load_command, and /r001/load_state has said nothing of it for 6 s')
+    assert word == ('the payload device does not respond: it was asked to cancel pick at shelf on '
+                    '/r001/load_command, but has not confirmed on /r001/load_state for 6 s')

@@ -61,4 +61,4 @@ def test_a_coordinator_that_aborts_and_one_that_raises_are_named_by_the_doctor(t
         text=True, timeout=120.0, check=False)
     finding, = next(check['findings'] for check in json.loads(doctor.stdout)['checks']
                     if check['name'] == 'crashes')
-    assert 'the last of 2 times: RuntimeError' in finding['text'], finding
+    assert 'the latest of 2 crashes: RuntimeError' in finding['text'], finding

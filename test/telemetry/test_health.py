@@ -62,7 +62,7 @@ def test_a_coordinator_is_judged_by_its_leader_and_its_disk(leaderless_s, sync_s
     ({'lease_left_s': 0.1}, WARN, 'lease'), ({'lease_left_s': -inf}, ERROR, 'no lease'),
     ({'reason': 'EMERGENCY', 'stopped': True, 'emergency': 'button 3'}, ERROR, 'button 3'),
     ({'reason': 'POSE', 'stopped': True}, ERROR, 'nodes'),
-    ({'reason': 'IN_DOUBT', 'stopped': True}, ERROR, 'person'),
+    ({'reason': 'IN_DOUBT', 'stopped': True}, ERROR, 'in doubt'),
     ({'reason': 'JOINING', 'stopped': True, 'lease_left_s': -inf}, WARN, 'joining'),
     ({'reason': 'PAYLOAD', 'stopped': True}, OK, ''),
     ({'battery': 0.1}, WARN, '10 %'), ({'battery': 0.01}, ERROR, '1 %'),

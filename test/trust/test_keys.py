@@ -39,12 +39,14 @@ def test_keys_are_made_listed_changed_and_revoked_by_command(tmp_path, capsys, m
     assert main(['keys', 'list']) == 0
     told = capsys.readouterr().out.splitlines()
     assert told[0] == 'site hall, roster 4'
-    assert [line.split()[0] for line in told[1:]] == ['r1', 'r1'] and 'ends in 120 min' in told[1]
+    assert [line.split()[0] for line in told[1:]] == ['r1', 'r1']
+    assert 'expires in 120 min' in told[1]
     assert not (tmp_path / 'keys' / 'r2.key').exists()
 
 
 @pytest.mark.parametrize('act, why', (
-    (['issue', 'robot', 'r1'], 'swarm keys rotate r1'), (['issue', 'robot', 'r-1'], 'can be no'),
+    (['issue', 'robot', 'r1'], 'swarm keys rotate r1'),
+    (['issue', 'robot', 'r-1'], 'not a valid name'),
     (['rotate', 'bob'], 'not on the roster'), (['revoke', 'ann', 'bob'], 'not on the roster'),
     (['init'], 'already')))
 def test_a_wrong_act_changes_nothing_and_says_what_to_do(folder, capsys, act, why):
@@ -76,7 +78,7 @@ def test_openssh_confirms_who_signed_the_roster(folder, tmp_path):
 def test_a_roster_that_somebody_changed_does_not_count(folder):
     path = folder / 'roster'
     path.write_text(path.read_text().replace('"robot"', '"coordinator"', 1))
-    with pytest.raises(ConfigError, match='does not count'):
+    with pytest.raises(ConfigError, match='is rejected'):
         KeyFiles(str(folder), 'hall', ['r1'])
 
 
@@ -85,7 +87,7 @@ def test_a_process_finds_its_key_or_says_which_one_is_missing(folder):
     assert KeyFiles(str(folder), 'hall', usual='ann').ring.own[0].name == 'ann'
     assert KeyFiles(str(folder / 'ann.key'), 'hall').ring.roles == {'operator'}
     for names, site, why in ((['r3'], 'hall', 'no key for the robot r3'),
-                             ([], 'hall', 'name the file'), (['r1'], 'attic', "for site 'hall'")):
+                             ([], 'hall', 'name the key file'), (['r1'], 'attic', "for site 'hall'")):
         with pytest.raises(ConfigError, match=why):
             KeyFiles(str(folder), site, names)
 
@@ -127,7 +129,7 @@ def test_files_that_are_half_copied_change_nothing(folder):
     (folder / 'roster').write_text(new[:len(new) // 2])
     assert files.look(10.0) and 'new keys are not used' in files.trouble
     (folder / 'roster').write_text(text)
-    assert files.look(11.0) and 'an old one' not in files.trouble
+    assert files.look(11.0) and 'older rosters' not in files.trouble
     (folder / 'roster').write_text(new)
     assert files.look(12.0) and files.ring.roster.of('r3') and not files.trouble
 

@@ -95,7 +95,7 @@ def test_of_what_all_must_know_alike_an_older_word_never_follows_a_newer_one():
     opener(ring('r1'), 'site').open(new, NOW_NS + hour_ns)
     ear = opener(ring('r1'), 'site')
     ear.open(new, NOW_NS + hour_ns)
-    with pytest.raises(Refused, match='before what was heard'):
+    with pytest.raises(Refused, match='already received'):
         ear.open(old, NOW_NS + hour_ns)
 
 
@@ -156,7 +156,7 @@ def test_the_common_key_changes_while_all_go_on():
     old = replace(ROSTER, common=ROSTER.common[:1])
     late = sealer(ring('r1', roster=old), 'state').seal(b'here', 1100 * 10 ** 9)
     assert refused(ring('r2'), 'state', late, 1100 * 10 ** 9) == 'forged'
-    with pytest.raises(ConfigError, match='for robots and coordinators'):
+    with pytest.raises(ConfigError, match='only robots and coordinators'):
         ring('ann').common_now(0.0)
 
 
@@ -169,7 +169,7 @@ def test_a_key_that_has_ended_is_one_of_a_stranger():
 
 def test_a_ring_takes_no_older_roster_none_of_others_and_none_without_itself():
     ours = ring('r1', roster=replace(ROSTER, number=5))
-    for roster, why in ((ROSTER, 'an old one'), (replace(ROSTER, fleet='f2'), 'another fleet'),
+    for roster, why in ((ROSTER, 'older rosters'), (replace(ROSTER, fleet='f2'), 'another fleet'),
                         (replace(ROSTER, number=6, members=MEMBERS[:1]), 'revoked')):
         with pytest.raises(ConfigError, match=why):
             ours.renew(ours.own, roster)

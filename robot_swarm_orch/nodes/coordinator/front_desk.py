@@ -19,8 +19,8 @@ from robot_swarm_orch.types import OrderState
 
 PATIENCE_S = 5.0
 WAITING_MAX = 10_000
-AGAIN = coded(Refusal.UNDECIDED,
-              'not decided: a leader election is in progress; retry')
+# Gateways of release 0.1 recognize this reason by its prefix, `not decided here`.
+AGAIN = coded(Refusal.UNDECIDED, 'not decided here: a leader election is in progress; retry')
 
 
 class FrontDesk:

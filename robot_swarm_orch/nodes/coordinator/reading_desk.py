@@ -243,9 +243,10 @@ class ReadingDesk:
 
     def _look_log(self, ticket, request, leads=True):
         limit = min(request.limit & ~ANY_REPLICA or _PAGE, LINES_MAX)
+        site = self._replica.site
         self._scribe.ask(
             lambda chronicle: (*chronicle.lines(request.after, limit, request.order_id,
-                                                request.robot_id), chronicle.reach()[0]),
+                                                request.robot_id, site), chronicle.reach()[0]),
             partial(self._tell_log, ticket, request.after, leads))
 
     def _tell_log(self, ticket, after, leads, found):
