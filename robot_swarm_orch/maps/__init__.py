@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Roadmaps from what people have: each reader turns one format into a `Drawing`, a site on paper.
+Map importers: each reader converts one format into a `Drawing`, an unvalidated site.
 
     movingai.py     MovingAI benchmark grids (.map) and scenarios (.scen)
     map_file.py     Nav2 occupancy grids (map.yaml and its image)

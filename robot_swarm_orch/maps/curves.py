@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Curves of other formats, NURBS and line strings, as the points that a street leads through."""
+"""Converts curves of other formats (NURBS, line strings) into the via points of a lane."""
 
 from math import dist
 from typing import Any, Dict, List, Mapping, Sequence, Tuple
@@ -28,12 +28,12 @@ def nurbs_line(trajectory: Mapping[str, Any]) -> np.ndarray:
     except (KeyError, TypeError, ValueError, OverflowError) as error:
         raise SiteError('it needs a knotVector, and controlPoints with x and y') from error
     need(0 < degree < len(control) and len(knots) == len(control) + degree + 1,
-         f'{len(control)} controlPoints, {len(knots)} knots and degree {degree} do not fit')
+         f'{len(control)} controlPoints, {len(knots)} knots and degree {degree} are inconsistent')
     need(len(control) <= _CONTROL_POINTS_MAX and degree <= _DEGREE_MAX,
          f'it has more than {_CONTROL_POINTS_MAX} controlPoints, or a degree above {_DEGREE_MAX}')
     spans = np.unique(knots[degree:-degree])
     need(len(spans) > 1 and bool(np.isfinite(knots).all() and (np.diff(knots) >= 0.0).all()),
-         'its knots must rise')
+         'its knots must be in ascending order')
     need(bool((control[:, 2] > 0.0).all()), 'its weights must be above 0')
     control[:, :2] *= control[:, 2:]
     points = BSpline(knots, control, degree)(
@@ -52,14 +52,14 @@ class Curves:
 
     def add(self, ends: Tuple[str, str], line: np.ndarray) -> None:
         """Take a line from one end to the other, either way round; raises SiteError."""
-        need(bool((abs(line) < 10.0 * FAR_M).all()), 'its points are not in the hall')
+        need(bool((abs(line) < 10.0 * FAR_M).all()), 'its points are outside the site')
         start, end = (self._drawing.nodes[name] for name in ends)
 
         def gap(points: np.ndarray) -> float:
             return max(dist(points[0], start), dist(points[-1], end))
         line = min(line, line[::-1], key=gap)
         need(gap(line) <= _ENDS_SHARE * np.hypot(*np.diff(line, axis=0).T).sum(),
-             'it does not lead from the one node to the other')
+             'it does not connect its two nodes')
         via = tuple((x, y) for x, y in line.tolist())
         if self._drawing.curves.setdefault(ends, via) != via:
             self._several[' - '.join(ends)] = None
@@ -71,13 +71,13 @@ class Curves:
     def remarks(self) -> List[str]:
         """Return what people should know."""
         unread = [why for ends, why in self._unread.items() if ends not in self._drawing.curves]
-        return [*_remark(unread, 'have points between their ends that make no curve, and are '
-                         'driven straight: correct them, if the way is not free'),
-                *_remark(list(self._several), 'have several curves, of which the first is taken')]
+        return [*_remark(unread, 'have an invalid curve and are driven straight: correct them if '
+                         'the straight line is obstructed'),
+                *_remark(list(self._several), 'have several curves, and the first is used')]
 
 
 def _remark(streets: Sequence[str], words: str) -> List[str]:
-    return [f'{len(streets)} streets {words}: {some(streets)}'] if streets else []
+    return [f'{len(streets)} lanes {words}: {some(streets)}'] if streets else []
 
 
 def allow_tight_curves(mapping: Dict[str, Any]) -> List[str]:
@@ -93,5 +93,6 @@ def allow_tight_curves(mapping: Dict[str, Any]) -> List[str]:
             tight.append(curve)
     return _remark([f'{curve.name} by {curve.off_m:.2f} m'
                     for curve in sorted(tight, key=lambda curve: -curve.off_m)],
-                   f'are curves that robots leave by more than {WITHIN_M:g} m (within_m), for '
-                   'want of room for nodes: see that the floor on their inner side is free')
+                   f'are curves from which robots deviate by more than {WITHIN_M:g} m (within_m), '
+                   'because there is no room for more nodes: check that the floor on their inner '
+                   'side is free')

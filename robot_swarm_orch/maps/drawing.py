@@ -120,7 +120,7 @@ class Drawing:
             self, nodes=kept,
             streets={(a, b) for a, b in self.streets if a in kept and b in kept},
             places={name: place for name, place in self.places.items() if place[1] in kept},
-            remarks=[*self.remarks, f'{len(names) - len(kept)} nodes are left out: nothing leads '
+            remarks=[*self.remarks, f'{len(names) - len(kept)} nodes are omitted: no route leads '
                      'from them to the rest' + (' and back' if both_ways else '')])
 
     def moved(self, transform: Transform) -> 'Drawing':
@@ -132,7 +132,7 @@ class Drawing:
             racks.append((min(ax, bx), min(ay, by), max(ax, bx), max(ay, by)))
         remarks, turned = list(self.remarks), abs(sin(2.0 * transform.yaw_rad)) > 1e-6
         if racks and turned:
-            remarks.append(f'{len(racks)} racks are left out: they would not be parallel to the '
+            remarks.append(f'{len(racks)} racks are omitted: they would not be parallel to the '
                            'axes of the map frame')
         walls = self.walls and replace(self.walls, corners=tuple(
             transform.apply(*corner) for corner in self.walls.corners))
@@ -162,8 +162,8 @@ class Drawing:
             kind = '' if node in taken else kind_of(node)
             if kind:
                 places.setdefault(node, (kind, node))
-        useless = [f'--kind {pattern}={kind} changes nothing: it fits no place, and no node '
-                   'without one' for pattern, kind in rules if (pattern, kind) not in used]
+        useless = [f'--kind {pattern}={kind} has no effect: it matches neither a place nor a node '
+                   'without a place' for pattern, kind in rules if (pattern, kind) not in used]
         return replace(self, places=places, remarks=[*self.remarks, *useless])
 
     def mapping(self, name: str, footprint_radius_m: float, pose_error_m: float) -> dict:
@@ -188,7 +188,7 @@ def read_rule(text: str) -> Tuple[str, str]:
     """Read `PATTERN=KIND`; raises ValueError for anything else."""
     pattern, equals, kind = text.rpartition('=')
     if not equals or not pattern or kind not in KINDS:
-        raise ValueError(f'it must be PATTERN=KIND with a kind of {", ".join(KINDS)}')
+        raise ValueError(f'it must be PATTERN=KIND, where KIND is one of {", ".join(KINDS)}')
     return pattern, kind
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Counts what a format says of streets and nodes and a site file has no place for."""
+"""Counts the attributes of lanes and nodes that an import drops."""
 
 from typing import Dict, List, Union
 
@@ -26,7 +26,7 @@ class DroppedAttributes:
         """Return the remark, in a list; none if nothing was left out."""
         if not self._told:
             return []
-        return ['a site file has no place for these, so robots will take no notice of them: '
+        return ['these attributes are not imported, so robots will ignore them: '
                 + '; '.join(_words(what, values) for what, values in self._told.items())]
 
 
@@ -37,7 +37,7 @@ def _words(what: str, values: list) -> str:
     names = sorted({str(value) for value in values if isinstance(value, str)})
     more = []
     if numbers:
-        more.append(f'the lowest {min(numbers):g} {unit.rstrip("]")}'.rstrip())
+        more.append(f'lowest {min(numbers):g} {unit.rstrip("]")}'.rstrip())
     if names:
         more.append(', '.join(names[:_NAMED_AT_MOST])
                     + (' and more' if len(names) > _NAMED_AT_MOST else ''))

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Mends what graphs of other programs have and a site cannot have, and says so.
+Repairs imported graphs (duplicate nodes, loops, lanes through nodes) and reports each fix.
 
 Nodes on one point become one, streets from a node to itself go, and a street that leads through
 other nodes is cut there. A curve keeps the points that make its shape.
@@ -28,8 +28,8 @@ def mended(drawing: Drawing) -> Drawing:
     drawing = _cut_at_nodes(_with_plain_curves(_without_loops(_joined(drawing))))
     lengths = [dist(drawing.nodes[a], drawing.nodes[b]) for a, b in drawing.streets]
     if lengths and median(lengths) > _LONG_M:
-        drawing.remarks.append(f'half of the streets are longer than {median(lengths):.0f} m: if '
-                               'these are millimetres, give --transform 0,0,0,0.001')
+        drawing.remarks.append(f'half of the lanes are longer than {median(lengths):.0f} m: if '
+                               'the unit is millimeters, pass --transform 0,0,0,0.001')
     return drawing
 
 
@@ -45,11 +45,11 @@ def _joined(drawing: Drawing) -> Drawing:
     gone = [name for name in names if now[name] != name]
     places: Dict[str, Tuple[str, str]] = {}
     at: Dict[str, str] = {}  # node -> the place there
-    remarks = [f'{len(gone)} nodes lie where others do and are one with them (such as {gone[0]} '
-               f'with {now[gone[0]]})']
+    remarks = [f'{len(gone)} nodes coincide with others and are merged (such as {gone[0]} with '
+               f'{now[gone[0]]})']
     for place, (kind, node) in drawing.places.items():
         if now[node] in at:
-            remarks.append(f'place {place} is left out: {at[now[node]]} is at the same point')
+            remarks.append(f'place {place} is omitted: {at[now[node]]} is at the same point')
             continue
         at[now[node]], places[place] = place, (kind, now[node])
     return replace(
@@ -65,8 +65,8 @@ def _without_loops(drawing: Drawing) -> Drawing:
     if not loops:
         return drawing
     return replace(drawing, streets={(a, b) for a, b in drawing.streets if a != b},
-                   remarks=[*drawing.remarks, f'{len(loops)} streets that lead from a node to '
-                            f'itself are left out (at {", ".join(loops[:5])})'])
+                   remarks=[*drawing.remarks, f'{len(loops)} lanes that lead from a node to '
+                            f'itself are omitted (at {", ".join(loops[:5])})'])
 
 
 def _with_plain_curves(drawing: Drawing) -> Drawing:
@@ -91,7 +91,7 @@ def _with_plain_curves(drawing: Drawing) -> Drawing:
             if to_line_m(line, line[[0, -1]]).max() > SAME_WAY_M:
                 curves[a, b] = tuple((x, y) for x, y in line[1:-1].tolist())
     return replace(drawing, streets=streets, curves=curves, remarks=drawing.remarks + [
-        f'curves lead through other nodes and are cut there (such as {one})' for one in cut[:1]])
+        f'curves pass through other nodes and are split there (such as {one})' for one in cut[:1]])
 
 
 def _cut_at_nodes(drawing: Drawing) -> Drawing:
@@ -119,5 +119,5 @@ def _cut_at_nodes(drawing: Drawing) -> Drawing:
         streets.update(zip(way, way[1:]))
     (one, two), (node, *_) = next(iter(on.items()))
     return replace(drawing, streets=streets, remarks=[
-        *drawing.remarks, f'{len(on)} streets lead through other nodes and are cut there (such as '
+        *drawing.remarks, f'{len(on)} lanes pass through other nodes and are split there (such as '
         f'{names[one]} - {names[two]} at {names[node]})'])

@@ -79,8 +79,8 @@ def format_of(path) -> str:
             return LIF
         if 'features' in told:
             return NAV2_ROUTE
-    raise SiteError(stranger(path, told) or f'{path}: its format is not known by its name: say '
-                    f'which of {", ".join(FORMATS)} it is with --format')
+    raise SiteError(stranger(path, told) or f'{path}: cannot detect the format from the file '
+                    f'name: pass --format with one of {", ".join(FORMATS)}')
 
 
 def read_mapping(path, options: ImportOptions) -> Tuple[dict, list]:
@@ -98,17 +98,18 @@ def read_any(path, options: ImportOptions) -> Found:
     kind = options.format or format_of(path)
     for field, kinds in _USED_BY.items():
         if getattr(options, field) and kind not in kinds:
-            raise SiteError(f'{path}: --{field.replace("_", "-")} is of no use for the format '
-                            f'{kind}, only for ' + ', '.join(kinds))
+            raise SiteError(f'{path}: --{field.replace("_", "-")} does not apply to the format '
+                            f'{kind}, only to ' + ', '.join(kinds))
     if kind == SITE:
         return Found(written_out(read_site(path)), [])
     if kind in _GRIDS and options.transform is not None and options.transform.scale != 1.0:
-        raise SiteError(f'{path}: a scale is for graphs only: it would change how far streets '
-                        'keep from walls; use --spacing, or the resolution of the map')
+        raise SiteError(f'{path}: only graphs can be scaled, because scaling a grid would change '
+                        'the distance of lanes from walls; use --spacing, or change the '
+                        'resolution of the map')
     drawing = _read_drawing(path, kind, options)
     if options.straight and drawing.curves:
-        drawing.remarks.append(f'{len(drawing.curves)} streets are curves and are driven '
-                               'straight: put nodes there, if the way is not free')
+        drawing.remarks.append(f'{len(drawing.curves)} curved lanes are driven straight: add '
+                               'nodes where the straight line is obstructed')
         drawing.curves = {}
     if options.transform is not None:
         drawing = drawing.moved(options.transform)

@@ -21,8 +21,8 @@ def read_json(path) -> dict:
     try:
         told = json.loads(text, object_pairs_hook=_object)
     except (ValueError, RecursionError) as error:
-        raise SiteError(f'{path}: this is no JSON: {error}') from error
-    need(isinstance(told, dict), f'{path}: it must hold a JSON object, {{...}}')
+        raise SiteError(f'{path}: invalid JSON: {error}') from error
+    need(isinstance(told, dict), f'{path}: it must contain a JSON object, {{...}}')
     _check_depth(path, told)
     return told
 
@@ -42,7 +42,7 @@ def _object(pairs):
     if len(result) < len(pairs):
         counts = Counter(name for name, _ in pairs)
         twice = next(name for name, count in counts.items() if count > 1)
-        raise ValueError(f'{twice!r} stands twice in one object')
+        raise ValueError(f'{twice!r} appears twice in one object')
     return result
 
 
@@ -66,7 +66,8 @@ def point_of(where, x, y):
     try:
         point = as_number(x), as_number(y)
     except (TypeError, ValueError) as error:
-        raise SiteError(f'{where}: ({x!r}, {y!r}) is no point: it takes two numbers, with decimal '
-                        'points') from error
-    need(all(abs(value) < 1e7 for value in point), f'{where}: {point} is no point in metres')
+        raise SiteError(f'{where}: ({x!r}, {y!r}) is not a point: it needs two numbers, with '
+                        'decimal points') from error
+    need(all(abs(value) < 1e7 for value in point), f'{where}: {point} is not a valid point in '
+         'meters')
     return point

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Lays streets over a floor that is given as a grid of cells: along its aisles, and side by side.
+Generates lanes from an occupancy grid: along its aisles, in parallel where there is room.
 
 A *lane* is a straight row or column of free cells. Lanes of one direction keep a distance, the
 gap, wherever they run side by side, and before and behind their ends. So where lanes of the two

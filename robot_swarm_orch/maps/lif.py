@@ -25,8 +25,8 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _TYPES_MAX = 200
-_LIMITS = {'maxSpeed': 'speed limits [m/s]', 'maxRotationSpeed': 'limits of turning speed [rad/s]',
-           'maxHeight': 'limits of height [m]', 'minHeight': 'heights to lift loads to [m]'}
+_LIMITS = {'maxSpeed': 'speed limits [m/s]', 'maxRotationSpeed': 'rotation speed limits [rad/s]',
+           'maxHeight': 'height limits [m]', 'minHeight': 'minimum load heights [m]'}
 
 
 def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
@@ -40,10 +40,10 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
     path, drawing = Path(path), Drawing()
     told = read_json(path)
     layouts = told.get('layouts')
-    need('origins' not in told, f'{path}: this is LIF 2, and only LIF 1 can be read: have it '
-         'exported so')
+    need('origins' not in told, f'{path}: this is LIF 2, and only LIF 1 is supported: export it '
+         'as LIF 1')
     need(isinstance(layouts, list) and layouts and all(isinstance(one, dict) for one in layouts),
-         f'{path}: this is no LIF file: it has no list `layouts`')
+         f'{path}: this is not a LIF file: it has no list `layouts`')
     layouts, chosen = _chosen_map(path, layouts, layout_id)
     nodes = _nodes(path, chosen)
     taken = set(map(id, chosen))
@@ -109,10 +109,10 @@ def _chosen(path, layouts, layout_id):
              for name, level in zip(ids, levels)]
     if not layout_id:
         need(len(layouts) == 1 or levels[0] and len(set(levels)) == 1,
-             f'{path}: there are the layouts {", ".join(names)}: choose one of them')
+             f'{path}: the file has the layouts {", ".join(names)}: choose one with --layout')
         return layouts
     known = names if layout_id in names else levels
-    need(layout_id in known, f'{path}: there is no layout {layout_id!r}: there are '
+    need(layout_id in known, f'{path}: there is no layout {layout_id!r}; available: '
          + ', '.join(names))
     return [one for one, name in zip(layouts, known) if name == layout_id]
 
@@ -122,7 +122,7 @@ def _nodes(path, layouts):
     found = {}
     for where, node in _items(path, layouts, 'nodes'):
         name, at = name_in(where, node, 'nodeId'), node.get('nodePosition')
-        need(name not in found, f'{where}: node {name} stands twice')
+        need(name not in found, f'{where}: node {name} is defined twice')
         need(isinstance(at, dict), f'{where}: node {name} has no nodePosition')
         found[name] = point_of(where, at.get('x'), at.get('y')), _told(
             node, 'vehicleTypeNodeProperties')
@@ -141,7 +141,7 @@ def _edges(path, layouts, nodes, away, remarks):
             need(end in nodes, f'{where}: there is no node {end}')
         found.setdefault(ends, []).extend(_told(edge, 'vehicleTypeEdgeProperties'))
     if leaving:
-        remarks.append(f'{len(leaving)} streets to other layouts are left out, such as a lift '
+        remarks.append(f'{len(leaving)} lanes to other layouts, such as lifts, are omitted '
                        f'({" - ".join(leaving[0])})')
     return found
 
@@ -152,12 +152,12 @@ def _types(path, every, vehicle_type, remarks):
     need(len(types) <= _TYPES_MAX, f'{path}: there are {len(types)} vehicle types, and the limit '
          f'is {_TYPES_MAX}')
     if vehicle_type:
-        need(vehicle_type in types, f'{path}: there is no vehicle type {vehicle_type!r}: there '
-             f'are {", ".join(types)}{did_you_mean(vehicle_type, types)}')
+        need(vehicle_type in types, f'{path}: there is no vehicle type {vehicle_type!r}; '
+             f'available: {", ".join(types)}{did_you_mean(vehicle_type, types)}')
         return [vehicle_type]
     if len(types) > 1:
-        remarks.append(f'only what all vehicle types may use is taken ({", ".join(types)}): '
-                       'choose one with --vehicle-type')
+        remarks.append('only nodes and lanes that all vehicle types may use are imported '
+                       f'({", ".join(types)}): choose one type with --vehicle-type')
     return types
 
 
@@ -179,10 +179,10 @@ def _without_closed(path, drawing, nodes, edges):
     """Return what robots can drive round on, and remark on what is closed to them."""
     closed = [ends for ends in edges if ends not in drawing.streets]
     drawing.remarks.append(
-        f'{len(closed)} of {len(edges)} streets are left out: robots may not drive them, or only '
-        f'with a load, or only without one (such as {" - ".join(closed[0])})' if closed else
-        f'{len(nodes) - len(drawing.nodes)} nodes are left out: robots may not go there')
-    need(drawing.streets, f'{path}: no street is left: ' + '; '.join(drawing.remarks))
+        f'{len(closed)} of {len(edges)} lanes are omitted: robots may not use them, or only when '
+        f'loaded, or only when empty (such as {" - ".join(closed[0])})' if closed else
+        f'{len(nodes) - len(drawing.nodes)} nodes are omitted: robots may not use them')
+    need(drawing.streets, f'{path}: no lane is left: ' + '; '.join(drawing.remarks))
     return drawing.largest_part(both_ways=True)
 
 
@@ -196,10 +196,10 @@ def _not_held(drawing, edges, types):
             if told.get(key) is not None:
                 unheld.add(what, told[key])
         for word in _actions(told):
-            unheld.add('actions on streets', word)
+            unheld.add('actions on lanes', word)
         heading = told.get('vehicleOrientation')
         if isinstance(heading, (int, float)) and heading % (2.0 * pi) > 1e-3:
-            unheld.add('streets to be driven backwards or sideways')
+            unheld.add('lanes to be driven backward or sideways')
     return unheld.remarks()
 
 
@@ -227,14 +227,14 @@ def _add_stations(drawing, path, layouts, nodes):
         need(at[0] in nodes, f'{where}: station {name} is at the unknown node {at[0]}')
         node = next((node for node in at if node in drawing.nodes), None)
         if node is None or node in taken:
-            drawing.remarks.append(f'station {name} is left out: ' + (
-                'no street leads to it that robots may drive' if node is None
+            drawing.remarks.append(f'station {name} is omitted: ' + (
+                'no usable lane leads to it' if node is None
                 else f'{taken[node]} is at node {node}'))
             continue
         taken[node] = name
         if len(at) > 1:
-            drawing.remarks.append(f'of the {len(at)} nodes of station {name} the first '
-                                   f'{"" if node == at[0] else "open one "}is used, {node}')
+            drawing.remarks.append(f'station {name} has {len(at)} nodes: the first '
+                                   f'{"" if node == at[0] else "usable "}one is used, {node}')
         drawing.places[name] = _kind({word for one in nodes[node][1] for word in _actions(one)}), \
             node
 

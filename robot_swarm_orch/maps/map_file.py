@@ -94,14 +94,14 @@ def read_floor(path: Union[str, Path]) -> Floor:
     """Return the floor of a map.yaml; raises SiteError that names file and key."""
     path = Path(path)
     told = read_yaml(path, 'map')
-    need(isinstance(told, dict) and 'image' in told, f'{path}: this is no map of Nav2: it must '
-         'name an `image`, a `resolution` and an `origin`')
+    need(isinstance(told, dict) and 'image' in told, f'{path}: this is not a Nav2 map: it needs '
+         '`image`, `resolution` and `origin`')
     resolution_m = _number(path, told, 'resolution', None)
-    need(0.0 < resolution_m < 100.0, f'{path}: resolution is {resolution_m}: it must be metres '
-         'a pixel, such as 0.05')
+    need(0.0 < resolution_m < 100.0, f'{path}: resolution is {resolution_m}: it must be meters '
+         'per pixel, such as 0.05')
     seen = _image(_beside(path, str(told['image'])), _meanings(path, told))
     free = seen == _FLOOR
-    need(free.any(), f'{path}: no pixel is free: look at free_thresh, negate and the image')
+    need(free.any(), f'{path}: no pixel is free: check free_thresh, negate and the image')
     floor = Floor(free, resolution_m, _origin(path, told))
     return replace(floor, walls=_walls(floor, seen))
 
@@ -121,7 +121,7 @@ def _origin(path: Path, told: dict) -> Tuple[float, float, float]:
     need(isinstance(origin, list) and len(origin) in (2, 3),
          f'{path}: origin is {origin!r}: it must be [x, y, yaw], with decimal points')
     x, y, yaw = (_number(path, {'origin': value}, 'origin', None) for value in (*origin, 0.0)[:3])
-    need(max(abs(x), abs(y)) < 1e7, f'{path}: origin is {origin!r}: no point in metres')
+    need(max(abs(x), abs(y)) < 1e7, f'{path}: origin is {origin!r}: not a valid point in meters')
     need(abs(yaw) <= 2.0 * pi, f'{path}: the yaw of origin is {yaw:g}: it must be in radians')
     return x, y, yaw
 
@@ -130,11 +130,11 @@ def _meanings(path: Path, told: dict) -> np.ndarray:
     """Return what each grey value from 0 to 255 means: _WALL, _GREY or _FLOOR."""
     mode = told.get('mode', 'trinary')
     need(str(mode).lower() in ('trinary', 'scale'),
-         f'{path}: mode is {mode!r}: trinary and scale can be read')
+         f'{path}: mode is {mode!r}: only trinary and scale are supported')
     occupied = _number(path, told, 'occupied_thresh', 0.65)
     free = _number(path, told, 'free_thresh', min(0.25, occupied))
     for key, value in (('occupied_thresh', occupied), ('free_thresh', free)):
-        need(value <= 1.0, f'{path}: {key} is {value:g}: it must be a share, from 0 to 1')
+        need(value <= 1.0, f'{path}: {key} is {value:g}: it must be between 0 and 1')
     grey = np.arange(256)
     dark = grey if _is_set(path, told, 'negate') else 255 - grey
     return np.where((dark <= 255.0 * free) & (dark < _UNKNOWN - _OFF), _FLOOR,
@@ -158,8 +158,8 @@ def _beside(path: Path, name: str) -> Path:
               if file.is_file()}
     if wanted in beside:
         return beside[wanted]
-    raise SiteError(f'{path}: the image of the map is missing: there is neither {there} nor a '
-                    'file of its name beside the map' + did_you_mean(wanted, [
+    raise SiteError(f'{path}: the map image is missing: found neither {there} nor a file of that '
+                    'name next to the map' + did_you_mean(wanted, [
                         file.name for file in beside.values() if file != path]))
 
 
@@ -188,7 +188,7 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     except cv2.error as error:
         raise SiteError(f'{path}: OpenCV cannot read this image: {error}') from error
     need(image is not None and image.dtype in (np.uint8, np.uint16),
-         f'{path}: this is no image that OpenCV reads (PGM, PNG, BMP, ...)')
+         f'{path}: this is not an image that OpenCV can read (PGM, PNG, BMP, ...)')
     if image.dtype == np.uint16:
         image = (image // 257).astype(np.uint8)
     if image.ndim == 2:

@@ -49,23 +49,23 @@ def read_map(path) -> GridMap:
         words = line.split()
         if len(words) == 2 and words[0] in ('height', 'width') and words[1].isdecimal():
             sizes[words[0]] = int(words[1][:18])
-    need(len(sizes) == 2 and start, f'{path}: this is no MovingAI map: it must begin with `type`, '
-         '`height H`, `width W` and `map`, each on a line of its own')
+    need(len(sizes) == 2 and start, f'{path}: this is not a MovingAI map: it must begin with '
+         '`type`, `height H`, `width W` and `map`, each on its own line')
     rows = [line.rstrip() for line in lines[start:start + sizes['height']]]
     need(sizes['height'] * sizes['width'] <= _CELLS_MAX, f'{path}: {sizes["width"]} x '
-         f'{sizes["height"]} cells are more than the limit of {_CELLS_MAX:,}')
+         f'{sizes["height"]} cells exceed the limit of {_CELLS_MAX:,}')
     free, marks = np.zeros((sizes['height'], sizes['width']), dtype=bool), []
-    need(len(rows) == sizes['height'], f'{path}: {len(rows)} rows follow line {start}, not the '
-         f'{sizes["height"]} of its head')
+    need(len(rows) == sizes['height'], f'{path}: {len(rows)} rows follow line {start}, but the '
+         f'header declares {sizes["height"]}')
     for row, line in enumerate(rows):
         need(len(line) == sizes['width'], f'{path}: line {start + row + 1} has {len(line)} cells, '
-             f'not the {sizes["width"]} of its head')
+             f'but the header declares {sizes["width"]}')
         for column, letter in enumerate(line):
             if letter in _MARKS:
                 marks.append((column, row, letter))
             elif letter not in _FREE and letter not in _BLOCKED:
-                raise SiteError(f'{path}: line {start + row + 1}, column {column + 1}: '
-                                f'{letter!r} is no cell: known are {_FREE + _BLOCKED}')
+                raise SiteError(f'{path}: line {start + row + 1}, column {column + 1}: {letter!r} '
+                                f'is not a valid cell: use one of {_FREE + _BLOCKED}')
             free[row, column] = letter not in _BLOCKED
     return GridMap(free, tuple(marks))
 
@@ -87,12 +87,12 @@ def read_scenario(path, size: Optional[Tuple[int, int]] = None
             need(len(words) == _SCEN_COLUMNS, 'not nine columns')
             wide, high, x0, y0, x1, y1 = map(int, words[2:8])
         except (SiteError, ValueError) as error:
-            raise SiteError(f'{path}: line {number + 1} is no robot of a MovingAI scenario '
-                            f'({error}): bucket, map, width, height, start x, start y, goal x, '
-                            'goal y, length, with tabs between') from error
+            raise SiteError(f'{path}: line {number + 1} is not a MovingAI scenario entry '
+                            f'({error}); expected, separated by tabs: bucket, map, width, height, '
+                            'start x, start y, goal x, goal y, length') from error
         need(size in (None, (wide, high)), f'{path}: line {number + 1} is for a map of {wide} x '
-             f'{high} cells, and this one has {size and " x ".join(map(str, size))}: take the '
-             'scenario that belongs to it')
+             f'{high} cells, but this map has {size and " x ".join(map(str, size))}: use the '
+             'matching scenario')
         pairs.append(((x0, y0), (x1, y1)))
     return pairs
 
@@ -121,10 +121,11 @@ def draw_grid(grid: GridMap, cell_m: float, pairs=(), robots: int = 0) -> Drawin
         place(_MARKS[letter], number + 1, _MARKS[letter], (x, y))
     chosen = list(pairs)[:robots or None]
     for number, (start, _) in enumerate(chosen):
-        need(start in free, f'the start {start} of robot {number + 1} is no free cell of the map')
+        need(start in free, f'the start {start} of robot {number + 1} is not a free cell of the '
+             'map')
         place('start', number + 1, 'parking', start)
     for number, (_, goal) in enumerate(chosen):
-        need(goal in free, f'the goal {goal} of robot {number + 1} is no free cell of the map')
+        need(goal in free, f'the goal {goal} of robot {number + 1} is not a free cell of the map')
         place('goal', number + 1, ('storage', 'station')[number % 2], goal)
     return drawing.largest_part()
 

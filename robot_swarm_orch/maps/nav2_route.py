@@ -31,12 +31,12 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
     told = read_json(path)
     features = told.get('features')
     need(isinstance(features, list),
-         f'{path}: this is no GeoJSON graph: it has no list `features`')
+         f'{path}: this is not a GeoJSON graph: it has no list `features`')
     drawing, edges, unheld = Drawing(), [], DroppedAttributes()
     for number, feature in enumerate(features):
         where = f'{path}: features[{number}]'
         if isinstance(feature, dict) and feature.get('geometry', feature) is None:
-            drawing.remarks.append(f'features[{number}] is left out: it is nowhere on the map')
+            drawing.remarks.append(f'features[{number}] is omitted: it has no geometry')
             continue
         shape, facts = _parts(where, feature)
         if shape.get('type') == 'Point':
@@ -45,8 +45,8 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
         elif shape.get('type') in ('MultiLineString', 'LineString'):
             edges.append((where, shape, facts))
         else:
-            drawing.remarks.append(f'features[{number}] is left out: a {shape.get("type")} is '
-                                   'neither a node nor a street')
+            drawing.remarks.append(f'features[{number}] is omitted: a {shape.get("type")} is '
+                                   'neither a node nor a lane')
     drawing.remarks += _several_frames(features)
     curves = Curves(drawing)
     for where, shape, facts in edges:
@@ -55,11 +55,11 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
             need(end in drawing.nodes, f'{where}: it joins {ends[0]} and {ends[1]}, but there is '
                  f'no node {end}')
         drawing.streets.add((ends[0], ends[1]))
-        _note(unheld, facts, 'on streets')
+        _note(unheld, facts, 'on lanes')
         _add_curve(curves, (ends[0], ends[1]), shape)
     _turn_into_metres(drawing, path, told.get('crs'))
     need(not edges or any(a != b for a, b in drawing.streets),
-         f'{path}: the only street leads from node {ends[0]} to itself' if edges else '')
+         f'{path}: the only lane leads from node {ends[0]} to itself' if edges else '')
     drawing.remarks += unheld.remarks() + curves.remarks()
     return drawing
 
@@ -69,7 +69,7 @@ def _several_frames(features: list) -> list:
     points = [one for one in features if str((one.get('geometry') or {}).get('type')) in (
         'Point', 'MultiPoint')]
     frames = sorted({str(one['properties'].get('frame') or 'map') for one in points})
-    return [f'the nodes are in {len(frames)} frames ({some(frames)}), and the one transform is '
+    return [f'the nodes are in {len(frames)} frames ({some(frames)}), and the same transform is '
             'applied to all of them: check their positions'] if len(frames) > 1 else []
 
 
@@ -87,17 +87,17 @@ def _parts(where, feature):
 def _add_node(drawing, where, shape, facts, is_moved):
     need(facts['id'] is not None, f'{where}: a node needs an `id`')
     name, frame = name_in(where, facts, 'id'), str(facts.get('frame') or 'map')
-    need(name not in drawing.nodes, f'{where}: node {name} stands twice')
+    need(name not in drawing.nodes, f'{where}: node {name} is defined twice')
     need(frame == 'map' or is_moved,
-         f'{where}: node {name} is in the frame {frame!r}, not in map: '
-         'give the transform from it to the map frame')
+         f'{where}: node {name} is in the frame {frame!r}, not in map: pass --transform from that '
+         'frame to the map frame')
     at = shape.get('coordinates')
     need(isinstance(at, list) and len(at) >= 2, f'{where}: node {name} has no coordinates [x, y]')
     drawing.nodes[name] = point_of(where, at[0], at[1])
     metadata = facts.get('metadata')
     if isinstance(metadata, dict) and str(metadata.get('kind')) in KINDS:
         place = normal(metadata.get('name') or name)
-        need(place not in drawing.places, f'{where}: two places are called {place}')
+        need(place not in drawing.places, f'{where}: two places are named {place}')
         drawing.places[place] = str(metadata['kind']), name
 
 
@@ -135,16 +135,17 @@ def _turn_into_metres(drawing, path, crs):
     name = (crs.get('properties') or {}).get('name') if isinstance(crs, dict) else None
     named = f' ({name})' if name else ''
     need(max(abs(value) for point in points for value in point) < _SMALL,
-         f'{path}: its coordinates are degrees of longitude and latitude{named}, where Nav2 has '
-         'metres: project them, as QGIS does when it saves a layer with another coordinate '
-         'system, and give --transform from there to the map frame')
+         f'{path}: its coordinates are degrees of longitude and latitude{named}, but Nav2 uses '
+         'meters: project them (in QGIS, save the layer with another coordinate system), and pass '
+         '--transform from there to the map frame')
     drawing.nodes = {node: _in_metres(*point) for node, point in drawing.nodes.items()}
     need(all(np.abs(via).max() < 1.0 for via in drawing.curves.values()),
-         f'{path}: its nodes are in degrees{named} and its lines are not: save both alike')
+         f'{path}: its nodes are in degrees{named} and its lines are not: save both in the same '
+         'coordinate system')
     drawing.curves = {ends: tuple(_in_metres(*point) for point in via)
                       for ends, via in drawing.curves.items()}
-    drawing.remarks.append(f'the coordinates were degrees{named} and are metres again, as in '
-                           'EPSG:3857, with which Nav2 draws its graphs')
+    drawing.remarks.append(f'the coordinates were degrees{named} and are converted to meters with '
+                           'EPSG:3857, which Nav2 uses for its graphs')
 
 
 def _in_metres(east: float, north: float) -> Tuple[float, float]:

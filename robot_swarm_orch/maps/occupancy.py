@@ -85,16 +85,16 @@ def draw_floor(floor: Floor, spacing_m: float, radius_m: float,
     take. Raises SiteError where nothing fits.
     """
     area_m2 = float(np.count_nonzero(floor.free)) * floor.resolution_m ** 2
-    need(area_m2 < _NODES_MAX * spacing_m ** 2, f'{area_m2:.0f} m2 of free floor would get some '
-         f'{area_m2 / spacing_m ** 2:.0f} nodes: look at the resolution, {floor.resolution_m:g} m '
-         'a pixel, or take a larger --spacing')
+    need(area_m2 < _NODES_MAX * spacing_m ** 2, f'{area_m2:.0f} m2 of free floor would need about '
+         f'{area_m2 / spacing_m ** 2:.0f} nodes: check the resolution ({floor.resolution_m:g} m '
+         'per pixel), or use a larger --spacing')
     layout, turn_rad = _Layout(floor, 0.0, spacing_m, radius_m), _turn_of_walls(floor)
     if abs(turn_rad) > radians(0.5):
         turned = _Layout(floor, turn_rad, spacing_m, radius_m)
         if turned.largest > _TURNED_GAIN * layout.largest:
             layout = turned
-    need(layout.streets, f'a robot with {radius_m:.2f} m around its centre fits nowhere on this '
-         'floor: look at the resolution and at footprint and pose error')
+    need(layout.streets, f'a robot with a radius of {radius_m:.2f} m fits nowhere on this floor: '
+         'check the resolution, the footprint radius and the pose error')
     drawing = Drawing(walls=floor.walls)
     chosen = layout.part == _chosen(layout, inside, drawing.remarks)
     column, row = layout.cells.T // ceil(spacing_m / layout.step_m - 1e-9)
@@ -106,10 +106,10 @@ def draw_floor(floor: Floor, spacing_m: float, radius_m: float,
     drawing.streets = {(names[one], names[two])
                        for a, b in streets for one, two in ((a, b), (b, a))}
     drawing.remarks += [
-        f'{len(drawing.nodes)} nodes, {spacing_m:g} m apart or more; streets are both ways: make '
+        f'{len(drawing.nodes)} nodes, at least {spacing_m:g} m apart; all lanes are two-way: make '
         'them one-way where you can',
-        f'{_unreached(layout, streets, spacing_m):.0%} of the free floor lies farther than '
-        f'{spacing_m:g} m from any street']
+        f'{_unreached(layout, streets, spacing_m):.0%} of the free floor is farther than '
+        f'{spacing_m:g} m from any lane']
     return drawing
 
 
@@ -145,11 +145,11 @@ def _chosen(layout, inside, remarks):
     others = np.where(np.arange(len(sizes)) == chosen, 0, sizes)
     if others.max() >= _BUILDING * sizes[chosen] and _is_around(layout, chosen):
         chosen = int(others.argmax())
-        remarks.append('the floor around the building reaches the edges of the picture and is '
-                       'left out: --inside X,Y chooses another part')
+        remarks.append('the floor around the building reaches the edges of the image and is '
+                       'omitted: --inside X,Y selects another part')
     elif len(sizes) > 1:
-        remarks.append(f'{sizes.sum() - sizes[chosen]} nodes are left out: nothing leads from '
-                       'them to the rest; --inside X,Y chooses another part')
+        remarks.append(f'{sizes.sum() - sizes[chosen]} nodes are omitted: no route leads from '
+                       'them to the rest; --inside X,Y selects another part')
     return chosen
 
 
@@ -157,7 +157,7 @@ def _seen_from(layout, inside):
     """Return the nearest node to a point [m; map frame] that no wall hides from it."""
     floor, at = layout.floor, np.asarray(layout.floor.from_map(*inside))
     where = f'--inside {inside[0]:g},{inside[1]:g}'
-    need(floor.at(floor.free, *at), f'{where} is no free floor on this map')
+    need(floor.at(floor.free, *at), f'{where} is not on free floor in this map')
     away_m = np.hypot(*(layout.points - at).T)
     for node in np.argsort(away_m).tolist():
         count = int(away_m[node] / floor.resolution_m * 2.0) + 2

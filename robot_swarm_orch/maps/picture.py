@@ -68,7 +68,7 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     at = [nodes[name] for name in sorted(set(wrong)) if name in nodes]
     if at:
         axes.scatter(*zip(*at), s=140, facecolors='none', edgecolors='red', linewidths=2.0,
-                     zorder=4, label=f'{len(at)} wrong')
+                     zorder=4, label=f'{len(at)} invalid')
     axes.set_aspect('equal')
     axes.set_xlim(shown[:, 0].min() - 2.0, shown[:, 0].max() + 2.0)
     axes.set_ylim(shown[:, 1].min() - 2.0, shown[:, 1].max() + 2.0)

@@ -13,13 +13,13 @@ def facts(site: Site) -> List[str]:
     x0, y0, x1, y1 = site.bounds
     kinds = ', '.join(f'{len(site.names_of(kind))} {kind.name.lower()}' for kind in PlaceKind)
     return [
-        f'{site.name}: {x1 - x0:.0f} x {y1 - y0:.0f} m, {site.real_count} nodes, '
-        f'{one_way} one-way and {two_way} two-way streets',
+        f'{site.name}: {x1 - x0:.0f} x {y1 - y0:.0f} m, {site.real_count} nodes, {one_way} '
+        f'one-way and {two_way} two-way lanes',
         f'places: {kinds}',
-        f'{site.node_count - site.real_count} conflict nodes where streets come closer than '
+        f'{site.node_count - site.real_count} conflict nodes where lanes come closer than '
         f'{site.clearance_m:.2f} m, {site.zone_count} zones, '
-        f'{sum(map(site.is_junction, range(site.real_count)))} junctions, '
-        f'{len(site.stubs)} dead ends', *_curves(site)]
+        f'{sum(map(site.is_junction, range(site.real_count)))} junctions, {len(site.stubs)} dead '
+        'ends', *_curves(site)]
 
 
 def _curves(site: Site) -> List[str]:
@@ -28,8 +28,8 @@ def _curves(site: Site) -> List[str]:
         return []
     worst = max(site.curves, key=lambda curve: curve.off_m)
     laid = {name for curve in site.curves for name in curve.nodes[1:-1]}
-    return [f'{len(site.curves)} curves with {len(laid)} nodes laid on them: robots leave them by '
-            f'up to {worst.off_m:.2f} m ({worst.name})']
+    return [f'{len(site.curves)} curves with {len(laid)} generated nodes: robots deviate from '
+            f'them by up to {worst.off_m:.2f} m ({worst.name})']
 
 
 def hints(site: Site, remedy: str = '') -> List[str]:
@@ -37,35 +37,35 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     found = []
     one_way, two_way = _streets(site)
     if two_way - len(site.bridges) > one_way:  # a street that is the only way can't be one-way
-        found.append('most streets are both ways: a direction was derived for each, which robots '
-                     'seldom drive against (against_cost_s); streets drawn one-way flow better')
+        found.append('most lanes are two-way: each gets a derived direction that robots rarely '
+                     'drive against (against_cost_s); traffic flows better on lanes drawn one-way')
     only = [(a, b) for a, b in site.bridges if a not in site.stubs and b not in site.stubs]
     if only:
         one, two = (site.node_names[node] for node in only[0])
-        found.append(f'{len(only)} edges are the only way between two parts of the map (such as '
-                     f'{one} - {two}): robots that meet there have to back out; where they load '
-                     'or set down behind it, an area with robots_max: 1 is much quicker')
-    for kind, why in ((PlaceKind.STORAGE, 'nothing can be picked up'),
-                      (PlaceKind.STATION, 'nothing can be brought anywhere'),
-                      (PlaceKind.PARKING, 'idle robots stay in the way of others')):
+        found.append(f'{len(only)} edges are the only connection between two parts of the map '
+                     f'(such as {one} - {two}): robots that meet there must back out; if they '
+                     'pick or drop behind it, an area with robots_max: 1 is much faster')
+    for kind, why in ((PlaceKind.STORAGE, 'no load can be picked up'),
+                      (PlaceKind.STATION, 'no load can be delivered'),
+                      (PlaceKind.PARKING, 'idle robots will block others')):
         if not site.names_of(kind):
             found.append(f'there is no {kind.name.lower()} place: {why}{remedy}')
     beside = [(a, b, n) for a, b in sorted(_pairs(site)) for n in site.lock_set(a, b)
               if n not in (a, b) and site.place_at(n) is not None]
     if beside:
         one, two, node = beside[0]
-        found.append(f'{len(beside)} streets come so near to a place that a robot which stands '
-                     f'there closes them (such as {site.node_names[one]} - '
-                     f'{site.node_names[two]} beside {site.place_at(node).name})')
+        found.append(f'{len(beside)} lanes pass so close to a place that a robot stopped there '
+                     f'blocks them (such as {site.node_names[one]} - {site.node_names[two]} next '
+                     f'to {site.place_at(node).name})')
     parks = {site.places[name].node for name in site.parking}
     limited = [area.name for area in site.areas if area.robots_max]
     if limited and all(map(site.is_in_area, parks)):
-        found.append(f'there is no parking place outside the area {limited[0]}: robots '
-                     'without work stay in it, and count')
+        found.append(f'there is no parking place outside the area {limited[0]}: idle robots stay '
+                     'in it and count toward its limit')
     bare = [site.node_names[node] for node in site.stubs if site.place_at(node) is None]
     if bare:
-        found.append(f'{len(bare)} dead ends without a place (such as {bare[0]}): whoever drives '
-                     'in has to turn and come back')
+        found.append(f'{len(bare)} dead ends without a place (such as {bare[0]}): a robot that '
+                     'enters one must turn back')
     return found
 
 

@@ -1,22 +1,23 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Maps of other programs that cannot be read: what they are, and what to do with them."""
+"""Recognizes unsupported map formats and explains how to convert them."""
 
 from pathlib import Path
 from typing import Union
 
 _OPENTCS = (
-    'this is a plant model of openTCS, which cannot be read. Its points and paths are the nodes '
-    'and edges of a site file (docs/reference/site_format.md), its millimetres divided by 1000')
+    'this is an openTCS plant model, which is not supported. Write its points and paths as the '
+    'nodes and edges of a site file (docs/reference/site_format.md), converting millimeters to '
+    'meters')
 _RMF_BUILDING = (
-    "this is a building map of Open-RMF's traffic editor, whose points are pixels. Make its "
-    'graphs in metres first: ros2 run rmf_building_map_tools building_map_generator nav {path} '
-    'FOLDER. Their vertices and lanes are the nodes and edges of a site file '
+    'this is a building map of the Open-RMF traffic editor, with coordinates in pixels. First '
+    'generate its graphs in meters: ros2 run rmf_building_map_tools building_map_generator nav '
+    '{path} FOLDER. Then write their vertices and lanes as the nodes and edges of a site file '
     '(docs/reference/site_format.md)')
 _RMF_GRAPH = (
-    'this is a navigation graph of Open-RMF, which cannot be read. Its vertices and lanes are the '
-    'nodes and edges of a site file (docs/reference/site_format.md)')
-_IMAGE = 'this is an image alone: give the map.yaml that says how large its pixels are'
+    'this is an Open-RMF navigation graph, which is not supported. Write its vertices and lanes '
+    'as the nodes and edges of a site file (docs/reference/site_format.md)')
+_IMAGE = 'this is only an image: pass the map.yaml that gives its resolution'
 _IMAGES = ('.pgm', '.png', '.bmp', '.jpg', '.jpeg', '.tif', '.tiff')
 
 

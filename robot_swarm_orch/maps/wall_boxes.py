@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The walls of a floor plan as boxes, for programs that know no pictures."""
+"""Converts the walls of a floor plan into boxes, for programs that cannot read images."""
 
 from math import atan2, cos, hypot, sin
 from typing import Dict, List, Tuple

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The site: a roadmap of nodes and streets, the places on it, and what must be held to drive it.
+The site model: a roadmap of nodes and lanes, its places, and each lane's lock set.
 
 A site comes from a YAML file in one of two forms (`load_site`): `warehouse:` with the measures of
 a parametric warehouse (`warehouse.py`), or `nodes:`, `edges:`, `places:` written out:

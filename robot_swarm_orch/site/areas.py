@@ -8,8 +8,8 @@ from robot_swarm_orch.site.format import rows_of, some, told_names_of
 from robot_swarm_orch.site.model import Area, with_curves
 from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
 
-_FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}, '
-         'without robots_max for any number; `only: [kind, ...]` for some kinds of robots alone')
+_FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}; omit '
+         'robots_max for no limit, and add `only: [kind, ...]` to admit only some robot types')
 
 
 _KEYS = {'robots_max', 'nodes', 'polygon', 'only'}
@@ -29,7 +29,7 @@ def areas_of(areas, names, xy, curves=()):
         nodes = (_named(name, told['nodes'], number) if 'nodes' in told
                  else _within(name, told['polygon'], xy))
         if not nodes:
-            raise SiteError(f'area {name} has no node in it: its limit would mean nothing')
+            raise SiteError(f'area {name} contains no nodes')
         only = told.get('only', [])
         nodes = with_curves(frozenset(nodes), curves, names)
         result.append(Area(str(name), nodes, most, name_before(name), tuple(
@@ -48,9 +48,9 @@ def _named(name, nodes, number):
 
 def _within(name, polygon, xy):
     """Return the nodes inside a polygon: those from which a ray crosses its border odd times."""
-    corners = rows_of(polygon, 2, f'area {name}: its polygon must be a list of [x, y] in metres')
+    corners = rows_of(polygon, 2, f'area {name}: its polygon must be a list of [x, y] in meters')
     if len(corners) < 3 or not np.isfinite(corners).all():
-        raise SiteError(f'area {name}: its polygon needs three corners or more, [x, y] in metres')
+        raise SiteError(f'area {name}: its polygon needs at least three corners, [x, y] in meters')
     x, y = xy[:, 0], xy[:, 1]
     inside = np.zeros(len(xy), dtype=bool)
     for (ax, ay), (bx, by) in zip(corners, np.roll(corners, -1, axis=0)):

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What one version of a site changes of the one before: for the log, and in words for people."""
+"""Compares two versions of a site, for the event log and as text for operators."""
 
 from dataclasses import dataclass
 from typing import FrozenSet, Iterable, List, Tuple
@@ -71,9 +71,9 @@ def _of_nodes(changes: Changes) -> List[str]:
 
     def way_m(name: str) -> float:
         return float(np.hypot(*(new.xy[moved[name]] - old.xy[was[name]])))
-    return [*_line('nodes that move', (f'{name} by {way_m(name):.2f} m'
-                                       for name in sorted(moved))),
-            *_line('nodes that go', sorted(was.keys() - moved.keys())),
+    return [*_line('moved nodes', (f'{name} by {way_m(name):.2f} m'
+                                   for name in sorted(moved))),
+            *_line('removed nodes', sorted(was.keys() - moved.keys())),
             *_line('new nodes', sorted(new.node_names[node] for node in changes.added
                                        if new.node_names[node] not in moved))]
 
@@ -92,9 +92,9 @@ def _of_streets(changes: Changes) -> List[str]:
     turned = sorted({' - '.join(sorted(way)) for way in closed ^ opened
                      if way not in old & new and (way[::-1] in old and way in new
                                                   or way[::-1] in new and way in old)})
-    return [*_line('streets that go', streets(closed, new)),
-            *_line('new streets', streets(opened, old)),
-            *_line('streets that may be driven in another direction', turned)]
+    return [*_line('removed lanes', streets(closed, new)),
+            *_line('new lanes', streets(opened, old)),
+            *_line('lanes with a changed direction', turned)]
 
 
 def _of_places(changes: Changes) -> List[str]:
@@ -103,21 +103,21 @@ def _of_places(changes: Changes) -> List[str]:
     def told(name: str) -> str:
         before, after = old[name], new[name]
         if before.kind != after.kind:
-            return f'{name}, a {after.kind.name.lower()} from then on'
+            return f'{name} becomes a {after.kind.name.lower()} place'
         return f'{name} to {changes.new.node_names[after.node]}'
-    return [*_line('places that go', (name for name in changes.places if name not in new)),
-            *_line('places that change', (told(name) for name in changes.places if name in new)),
-            *_line('new places', (f'{name}, a {new[name].kind.name.lower()}'
+    return [*_line('removed places', (name for name in changes.places if name not in new)),
+            *_line('changed places', (told(name) for name in changes.places if name in new)),
+            *_line('new places', (f'{name} ({new[name].kind.name.lower()})'
                                   for name in sorted(new.keys() - old.keys())))]
 
 
 def _of_rest(changes: Changes) -> List[str]:
     """Tell of what has to do neither with streets nor with places."""
     old, new = changes.old, changes.new
-    lines = [f'{words} from {was:g} to {now:g} m' for words, was, now in (
-        ('the footprint that streets are drawn for', old.footprint_radius_m,
+    lines = [f'{words} changes from {was:g} to {now:g} m' for words, was, now in (
+        ('the footprint radius', old.footprint_radius_m,
          new.footprint_radius_m),
-        ('the error that every robot vouches for', old.pose_error_m, new.pose_error_m))
+        ('the allowed pose error', old.pose_error_m, new.pose_error_m))
         if was != now]
 
     def areas(site: Site) -> dict:
@@ -125,7 +125,7 @@ def _of_rest(changes: Changes) -> List[str]:
             site.node_names[node] for node in area.nodes if site.is_point(node)))
             for area in site.areas}
     before, after = areas(old), areas(new)
-    lines += _line('areas that change', sorted(
+    lines += _line('changed areas', sorted(
         name for name in before.keys() | after.keys() if before.get(name) != after.get(name)))
 
     def doors(site: Site) -> dict:
@@ -134,18 +134,18 @@ def _of_rest(changes: Changes) -> List[str]:
             (level, site.node_names[node]) for level, node in device.levels))
             for device in site.devices}
     was, will_be = doors(old), doors(new)
-    lines += _line('doors that change', sorted(
+    lines += _line('changed doors', sorted(
         name for name in was.keys() | will_be.keys() if was.get(name) != will_be.get(name)))
 
-    lines += _line('conveyors and dispensers that change', sorted(
+    lines += _line('changed conveyors and dispensers', sorted(
         one.name for one in frozenset(old.handovers) ^ frozenset(new.handovers)))
     for words, part in (('escape routes', 'escape'), ('refuges', 'named_refuges')):
         was_in, is_in = ({site.node_names[node] for node in getattr(site, part)}
                          for site in (old, new))
-        lines += _line(f'{words}: no longer', sorted(was_in - is_in))
-        lines += _line(f'{words}: from then on', sorted(is_in - was_in))
+        lines += _line(f'removed from {words}', sorted(was_in - is_in))
+        lines += _line(f'added to {words}', sorted(is_in - was_in))
 
-    lines += _line('fire panels that change', sorted(
+    lines += _line('changed fire panels', sorted(
         name for name in old.panels.keys() | new.panels.keys()
         if old.panels.get(name) != new.panels.get(name)))
 
@@ -153,13 +153,13 @@ def _of_rest(changes: Changes) -> List[str]:
         return {(site.node_names[a], site.node_names[b]): speed_mps
                 for (a, b), speed_mps in site.speeds.items()}
     slower, faster = speeds(old), speeds(new)
-    lines += _line('streets whose speed limit changes', sorted(
+    lines += _line('lanes with a changed speed limit', sorted(
         {' - '.join(sorted(way)) for way in slower.keys() | faster.keys()
          if slower.get(way) != faster.get(way)}))
     if old.robot_kinds != new.robot_kinds:
-        lines.append('the kinds of robots change')
+        lines.append('the robot types change')
     if old.load_kinds != new.load_kinds:
-        lines.append('the kinds of load change')
+        lines.append('the load types change')
     if (old.racks.shape, old.racks.tolist()) != (new.racks.shape, new.racks.tolist()):
-        lines.append('racks change, which lasers of a simulation see')
+        lines.append('the racks change (simulated lidars detect them)')
     return lines

@@ -25,7 +25,8 @@ def check_apart(names, xy, clearance_m):
     close = close_nodes(xy, clearance_m)
     if close:
         near_m = rooms_of(clearance_m, len(xy), 0).nodes[list(close[0])].sum()
-        raise SiteError(f'nodes closer than {near_m:.3f} m, twice footprint plus error: '
+        raise SiteError(f'nodes closer than {near_m:.3f} m (twice the sum of footprint radius and '
+                        'pose error): '
                         + some(f'{names[a]} and {names[b]}' for a, b in close),
                         {names[node] for pair in close for node in pair})
 
@@ -44,8 +45,8 @@ def check_connected(names, arcs, among=None, who='robots'):
     largest = np.bincount(label[nodes]).argmax() if len(nodes) else 0
     lost = [names[node] for node in nodes[label[nodes] != largest]]
     if lost:
-        raise SiteError(f'{who} could not drive both to and from the nodes ' + some(lost)
-                        + ': add edges, or check the directions of one-way streets', lost)
+        raise SiteError(f'{who} cannot both reach and leave the nodes ' + some(lost)
+                        + ': add edges, or check the directions of one-way lanes', lost)
 
 
 def check_streets(names, xy, segments, clearance_m, racks):
@@ -61,17 +62,18 @@ def check_streets(names, xy, segments, clearance_m, racks):
     through = [(segments[index], node) for index, node in near[others].tolist()]
     if through:
         raise SiteError(
-            'streets that lead through a node that is not theirs: ' + some(
+            'lanes that pass through an unrelated node: ' + some(
                 f'{names[a]} - {names[b]} through {names[node]}' for (a, b), node in through)
-            + ': draw such a street as two, from node to node, or move the node aside',
+            + ': split the lane at that node, or move the node aside',
             {names[node] for pair, node in through for node in (*pair, node)})
     found = _through_racks(starts, ends, racks, half_m)
     if found:
         hit = [segments[index] for index in found]
         raise SiteError(
-            f'streets nearer than {half_m[found[0]]:.3f} m (footprint plus error) to a rack: '
+            f'lanes closer than {half_m[found[0]]:.3f} m (footprint radius plus pose error) to a '
+            'rack: '
             + some(f'{names[a]} - {names[b]}' for a, b in hit)
-            + ': move the street or correct the rack', {names[n] for pair in hit for n in pair})
+            + ': move the lane or correct the rack', {names[n] for pair in hit for n in pair})
 
 
 def _ends(xy, segments):
@@ -108,18 +110,17 @@ def check_locks(names, segments, arcs, locks, starts=()):
              if len(lock) - 2 > BESIDE_MAX]
     if large:
         raise SiteError(
-            f'streets that would lock more than {BESIDE_MAX} nodes and crossings beside their '
+            f'lanes that would lock more than {BESIDE_MAX} nodes and crossings besides their '
             'ends: ' + some(f'{names[a]} - {names[b]} ({count})' for (a, b), count in large)
-            + ': one robot on it would close all of these; put nodes on the street where it '
-            'crosses others, or draw it further away', {names[n] for pair, _ in large
-                                                        for n in pair})
+            + ': one robot on such a lane would block all of them; add nodes where it crosses '
+            'other lanes, or move it farther away', {names[n] for pair, _ in large for n in pair})
     traps = _traps(len(names), arcs, dict(zip(segments, locks)), frozenset(starts))
     if traps:
         raise SiteError(
             'two robots could never leave the nodes ' + some(
                 f'{names[p]} and {names[q]}' for p, q in traps)
-            + ': each way out of one comes too near to the other. Move one of them away, turn '
-            'its street, or give one of them another way out',
+            + ': every exit of one passes too close to the other. Move one node away, change the '
+            'angle of its lane, or give it another exit',
             {names[node] for pair in traps for node in pair})
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Lays nodes along curved streets, so that a roadmap has straight ones alone.
+Adds nodes along curved lanes, so that the roadmap contains only straight segments.
 
 All checks and lock sets are then those of the way that is driven. Nodes keep a clearance from each
 other, and off other streets; of all such ways along a curve the one is taken that leaves it least.
@@ -72,11 +72,12 @@ def check_curves(curves: Sequence[Curve]) -> None:
     wrong = [curve for curve in curves if curve.off_m > curve.within_m]
     if wrong:
         raise SiteError(
-            'curves that robots would leave by too much: ' + some(
-                f'{curve.name} by {curve.off_m:.2f} m, not {curve.within_m:g}' for curve in wrong)
-            + '. They drive from node to node, and no more nodes have room there: draw the curve '
-            'wider, or further from other streets, or add '
-            f'`within_m: {wrong[0].off_m:.2f}` to it if the floor on its inner side is free',
+            'robots would deviate too far from these curves: ' + some(
+                f'{curve.name} by {curve.off_m:.2f} m (limit '
+                f'{curve.within_m:g})' for curve in wrong)
+            + '. Robots drive straight between nodes, and there is no room for more nodes: widen '
+            f'the curve, move it away from other lanes, or add `within_m: {wrong[0].off_m:.2f}` '
+            'to it if the floor on its inner side is free',
             {curve.nodes[end] for curve in wrong for end in (0, -1)})
 
 
@@ -108,8 +109,8 @@ class _Floor:
             within_m = number_of(edge[-1], 'within_m', WITHIN_M)
             length_m = np.hypot(*np.diff(line, axis=0).T).sum()
             if length_m > _LONG_M:
-                raise SiteError(f'it is {length_m:.0f} m long: check that it is in metres, or '
-                                f'draw it as several of {_LONG_M:.0f} m at most')
+                raise SiteError(f'it is {length_m:.0f} m long: check that it is in meters, or '
+                                f'split it into curves of at most {_LONG_M:.0f} m')
         except SiteError as error:
             raise SiteError(f'the curve {self.names[a]} - {self.names[b]}: {error}',
                             {self.names[a], self.names[b]}) from error

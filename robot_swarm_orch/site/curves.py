@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Curved streets as a site file has them: a mapping at the end of a street's row.
+Parses curved lanes in a site file: a mapping at the end of an edge's row.
 
     [a, b, oneway, {radius_m: 4.0, turn: left}]     an arc, half a circle at most
     [a, b, {via: [[2.0, 0.5], [4.0, 2.0]]}]         a line from point to point
@@ -43,12 +43,13 @@ def line_of(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float
         return np.vstack([start, _arc(told, start, end), end])
     if keys != {'via'}:
         near = ''.join(did_you_mean(str(key), _KEYS) for key in told if key not in _KEYS)
-        raise SiteError(f'it says {", ".join(map(str, told)) or "nothing"}, and must be '
+        raise SiteError(f'its keys are: {", ".join(map(str, told)) or "nothing"}; it must be '
                         f'{_FORM}{near}')
     via = rows_of(told['via'] if isinstance(told['via'], (list, tuple)) else [], 2,
-                  'via must be a list of [x, y] in metres')
+                  'via must be a list of [x, y] in meters')
     if not 0 < len(via) <= _VIA_MAX or not (abs(via) < FAR_M).all():
-        raise SiteError(f'via must be 1 to {_VIA_MAX} points of the hall, [[x, y], ...] in metres')
+        raise SiteError(f'via must be 1 to {_VIA_MAX} points within the site, [[x, y], ...] in '
+                        'meters')
     return np.vstack([start, via, end])
 
 
@@ -56,14 +57,14 @@ def _arc(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float]) 
     """Return points of an arc between its ends."""
     side, half_m = _SIDES.get(str(told['turn']).lower()), 0.5 * dist(start, end)
     if side is None:
-        raise SiteError(f'turn is {told["turn"]!r}: it must be left or right, as a robot steers '
-                        'on its way from the first node to the second one')
+        raise SiteError(f'turn is {told["turn"]!r}: it must be left or right, as seen when '
+                        'driving from the first node to the second')
     radius_m = number_of(told, 'radius_m', 0.0)
     if radius_m < half_m - FINE_M:
         raise SiteError(f'radius_m is {radius_m:g}, and its ends are {2.0 * half_m:.2f} m apart: '
                         f'it must be {half_m:.2f} or more')
     if half_m == 0.0:
-        raise SiteError('its ends lie on one point: move one of them')
+        raise SiteError('both ends are at the same point: move one of them')
     radius_m = max(radius_m, half_m)
     angles = asin(half_m / radius_m) * np.linspace(-1.0, 1.0, _ARC_PARTS + 1)[:, None]
     ux, uy = np.subtract(end, start) / (2.0 * half_m)

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Doors, gates and lifts on the way of robots, as a site file names them: `gate_3: {nodes: [d1]}`.
+Parses and validates the doors, gates and lifts of a site file: `gate_3: {nodes: [d1]}`.
 
 A doorway is no place to stand, so it leads from one node to another, and no place lies in it. So
 it is with the cabin of a lift, `lift_1: {kind: lift, nodes: {ground: l0, upper: l1}}`.
@@ -23,9 +23,9 @@ OPENS_S = 5.0
 RIDES_S = 10.0
 """How long a lift rides from one level to the next that does not say so [s]."""
 
-_FORM = '{kind: door, nodes: [d1], opens_s: 5.0, excludes: [other]}, of which only nodes must be'
+_FORM = '{kind: door, nodes: [d1], opens_s: 5.0, excludes: [other]}, where only nodes is required'
 _LIFT_FORM = ('{kind: lift, nodes: {ground: l0, upper: l1}, opens_s: 5.0, rides_s: 10.0}, with a '
-              'node of its own for each level')
+              'separate node for each level')
 
 
 def devices_of(devices: Mapping[Any, Any], names: Sequence[str]) -> Tuple[Device, ...]:
@@ -37,12 +37,12 @@ def devices_of(devices: Mapping[Any, Any], names: Sequence[str]) -> Tuple[Device
     for device in result:
         for node in sorted(device.nodes):
             if node in of:
-                raise SiteError(f'node {names[node]} lies in two doorways, of {of[node]} and '
-                                f'{device.name}: give each its own', {names[node]})
+                raise SiteError(f'node {names[node]} is in the doorways of both {of[node]} and '
+                                f'{device.name}: give each device its own nodes', {names[node]})
             of[node] = device.name
         unknown = [name for name in device.excludes if name not in told or name == device.name]
         if unknown:
-            raise SiteError(f'device {device.name} excludes {some(unknown)}, which is no other '
+            raise SiteError(f'device {device.name} excludes {some(unknown)}, which is not another '
                             'device' + did_you_mean(unknown[0], told))
     return result
 
@@ -50,8 +50,8 @@ def devices_of(devices: Mapping[Any, Any], names: Sequence[str]) -> Tuple[Device
 def _device(name: str, drawn: Any, number: Mapping[str, int]) -> Device:
     kind = str(drawn.get('kind', KINDS[0])) if isinstance(drawn, dict) else KINDS[0]
     if kind not in KINDS:
-        raise SiteError(f'device {name} is of the kind {kind!r}: known are '
-                        f'{", ".join(KINDS)}, and conveyor and dispenser at a place')
+        raise SiteError(f'device {name} has the unknown kind {kind!r}: use {", ".join(KINDS)}, or '
+                        'conveyor or dispenser at a place')
     is_lift = kind == LIFT
     if not isinstance(drawn, dict) or not {'nodes'} <= set(drawn) <= {
             'kind', 'nodes', 'opens_s', 'rides_s' if is_lift else 'excludes'}:
@@ -61,9 +61,9 @@ def _device(name: str, drawn: Any, number: Mapping[str, int]) -> Device:
     nodes = _names(list(levels.values()) if is_lift else drawn['nodes'])
     unknown = [node for node in nodes if node not in number]
     if unknown or not nodes:
-        raise SiteError(f'device {name} guards ' + (
+        raise SiteError(f'device {name} has ' + (
             f'unknown nodes: {some(unknown)}{did_you_mean(unknown[0], number)}' if unknown
-            else 'no node: name those in its doorway'))
+            else 'no nodes: list the nodes in its doorway'))
     return Device(name, frozenset(number[node] for node in nodes), kind,
                   number_of(drawn, 'opens_s', OPENS_S), tuple(_names(drawn.get('excludes', []))),
                   tuple((level, number[node]) for level, node in levels.items()),
@@ -78,11 +78,11 @@ def _levels(name: str, drawn: Mapping[str, Any]) -> Dict[str, str]:
         raise SiteError(f'the lift {name} has the nodes {nodes!r}: it must be {_LIFT_FORM}')
     levels = dict(zip(told_names_of('level', nodes), map(as_name, nodes.values())))
     if OPEN in levels:
-        raise SiteError(f'the lift {name} stops at a level that is called {OPEN}, as doors say '
-                        'that they are: give it another name')
+        raise SiteError(f'the lift {name} has a level named {OPEN}, which is reserved for the '
+                        'state of doors: rename the level')
     if len(set(levels.values())) < len(levels):
-        raise SiteError(f'the lift {name} stops at two levels on one node: all levels are drawn '
-                        'beside each other, so each has a node of its own for the cabin')
+        raise SiteError(f'the lift {name} uses one node for two levels: levels are drawn side by '
+                        'side, so each needs its own node for the cabin')
     return levels
 
 
@@ -93,13 +93,13 @@ def origins_of(levels: Mapping[Any, Any],
     result = {}
     for name, drawn in zip(told_names_of('level', levels), levels.values()):
         if name not in known:
-            raise SiteError(f'at the level {name} no lift stops' + did_you_mean(name, known))
+            raise SiteError(f'no lift stops at the level {name}' + did_you_mean(name, known))
         try:
             (at,) = (drawn[key] for key in drawn if key == 'at' and len(drawn) == 1)
             result[name] = point_of(name, at)
         except (SiteError, TypeError, ValueError) as error:
-            raise SiteError(f'the level {name} is {drawn!r}: it must be {{at: [x, y]}}, where the '
-                            'origin of its map lies in the plane of the site [m]') from error
+            raise SiteError(f'the level {name} is {drawn!r}: it must be {{at: [x, y]}}, the '
+                            'origin of its map in site coordinates [m]') from error
     return result
 
 
@@ -113,8 +113,8 @@ def check_rides(names: Sequence[str], arcs: Iterable[Tuple[int, int]],
     drawn = sorted({(min(arc), max(arc)) for arc in arcs if arc in rides})
     if drawn:
         a, b = (names[node] for node in drawn[0])
-        raise SiteError(f'the street {a} - {b} joins two levels of one lift, which joins them '
-                        'itself: leave it out', {a, b})
+        raise SiteError(f'the lane {a} - {b} connects two levels of one lift: remove it, because '
+                        'the lift already connects them', {a, b})
 
 
 def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
@@ -130,8 +130,8 @@ def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
     for device in devices:
         used = sorted(node for node in device.nodes if node in in_use)
         if used:
-            raise SiteError(f'{in_use[used[0]]} lies in the doorway of {device.name}, where no '
-                            f'robot may stand: move it away from {names[used[0]]}',
+            raise SiteError(f'{in_use[used[0]]} is in the doorway of {device.name}, where robots '
+                            f'must not stop: move it away from {names[used[0]]}',
                             {names[node] for node in used})
         for before, after in enumerate(successors):
             if before not in guarded and not device.nodes.isdisjoint(after) and not any(
@@ -139,14 +139,15 @@ def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
                     passages.items()):
                 node = min(device.nodes.intersection(after))
                 raise SiteError(
-                    f'the doorway of {device.name} is the end of a way: from {names[before]} '
-                    f'through {names[node]} no street leads on', {names[node]})
+                    f'the doorway of {device.name} is a dead end: no lane continues from '
+                    f'{names[before]} through {names[node]}', {names[node]})
         _check_lock(device, devices, names, passages)
         for level, node in device.levels:
             if levels[node] != level:
                 raise SiteError(
-                    f'{device.name} stops at {level} on the node {names[node]}, which streets '
-                    f'join with the level {levels[node]}: only lifts join levels', {names[node]})
+                    f'{device.name} stops at {level} on the node {names[node]}, but lanes connect '
+                    f'that node to the level {levels[node]}: only lifts may connect '
+                    'levels', {names[node]})
 
 
 def _check_lock(device: Device, devices: Tuple[Device, ...], names: Sequence[str],
@@ -158,6 +159,6 @@ def _check_lock(device: Device, devices: Tuple[Device, ...], names: Sequence[str
         for (a, b), way in passages.items():
             if not (device.nodes.isdisjoint(way) or other.nodes.isdisjoint(way)):
                 raise SiteError(
-                    f'{device.name} and {other.name} are never open together, but between '
-                    f'{names[a]} and {names[b]} a robot would stand in both doorways: draw a '
-                    'node between them where it can wait', {names[node] for node in (a, b)})
+                    f'{device.name} and {other.name} are never open together, but a robot between '
+                    f'{names[a]} and {names[b]} would be in both doorways: add a node between '
+                    'them where it can wait', {names[node] for node in (a, b)})

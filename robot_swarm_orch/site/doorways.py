@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Devices on the way of robots, and the ways through them.
+Doors and lifts on the roadmap, and the passages through them.
 
 A door or gate has a doorway, whose nodes are all free when it is open. A lift has a cabin, and a
 node for it on each level; all levels are drawn beside each other in one plane. The nodes of a

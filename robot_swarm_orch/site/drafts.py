@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-All that is wrong with a drawing that is not finished, for people who draw it.
+Collects all validation errors of an unfinished site, for the site editor.
 
 The loader is the judge, and stops at the first thing that it refuses. Who draws wants to see the
 others too, so each check of `checks.py` is made by itself where the drawing can be read at all.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Puts a changed drawing into the text of its site file, and leaves the rest as people wrote it.
+Applies edits to the text of a site file, preserving its comments and formatting.
 
 Only what differs is written anew, each value where it stands: comments, order, quotes and blanks
 of all else stay. A row that goes takes the comment behind it along, new ones come after the last

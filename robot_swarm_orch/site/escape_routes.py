@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Escape routes of people, and refuges of robots, as a site file names them.
+Parses the escape routes, refuges and fire panels of a site file.
 
     escape: {keep_clear: [a7, a8, north_corridor], refuges: [parking_1, parking_2]}
 
@@ -18,7 +18,7 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
-_FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}, both may be left out'
+_FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}; both keys are optional'
 _PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}'
 _KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}
 
@@ -57,20 +57,20 @@ def with_escape(site: Site, drawn: Mapping[str, Any]) -> Site:
                and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)]
     if resting:
         raise SiteError(f'the {_KINDS[resting[0].kind]} {resting[0].name} is in an escape route, '
-                        'where no robot may rest: move it, or take it out of `keep_clear`',
+                        'where robots must not stay: move it, or remove it from `keep_clear`',
                         {names[place.node] for place in resting})
     inside = sorted(refuges & clear)
     if inside:
-        raise SiteError(f'the refuge {names[inside[0]]} is in an escape route: robots would stand '
-                        'in the way of people; take it out of `refuges` or of `keep_clear`',
+        raise SiteError(f'the refuge {names[inside[0]]} is in an escape route, where robots would '
+                        'obstruct people: remove it from `refuges` or from `keep_clear`',
                         {names[node] for node in inside})
     closed = {node: f'in the doorway of {device.name}' for node, device in site.guards.items()}
-    closed.update((door, f'the way into the free zone {zone.name}')
+    closed.update((door, f'an entrance of the free zone {zone.name}')
                   for zone in site.free_zones for door in zone.doors)
     no_room = sorted(refuges & closed.keys())
     if no_room:
-        raise SiteError(f'the refuge {names[no_room[0]]} is {closed[no_room[0]]}, where no robot '
-                        'may stand: name another one', {names[node] for node in no_room})
+        raise SiteError(f'the refuge {names[no_room[0]]} is {closed[no_room[0]]}, where robots '
+                        'must not stop: choose another one', {names[node] for node in no_room})
     return replace(site, escape=clear, named_refuges=refuges)
 
 
@@ -82,6 +82,6 @@ def _nodes_of(key: str, drawn: Mapping[str, Any],
     named: List[str] = list(map(as_name, told))
     unknown = [name for name in named if name not in known]
     if unknown:
-        raise SiteError(f'escape: {key} names what is not on this site: {some(unknown)}'
+        raise SiteError(f'escape: {key} has names that are not in this site: {some(unknown)}'
                         + did_you_mean(unknown[0], known))
     return frozenset().union(*(known[name] for name in named))

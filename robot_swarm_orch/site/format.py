@@ -42,7 +42,7 @@ def names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     names = tuple(map(as_name, drawn))
     if len(set(names)) < len(names):
         twice = next(name for name, count in Counter(names).items() if count > 1)
-        raise SiteError(f'the {what} {twice!r} stands twice')
+        raise SiteError(f'the {what} {twice!r} is defined twice')
     return names
 
 
@@ -51,8 +51,8 @@ def told_names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     names = names_of(what, drawn)
     wrong = [name for name in names if not _is_told(name)]
     if wrong:
-        raise SiteError(f'the {what} {wrong[0][:NAME_MAX]!r} can be named by nobody: a name has 1 '
-                        f'to {NAME_MAX} characters, none of them a control character')
+        raise SiteError(f'the {what} {wrong[0][:NAME_MAX]!r} has an invalid name: use 1 to '
+                        f'{NAME_MAX} characters and no control characters')
     return names
 
 
@@ -71,9 +71,9 @@ def nodes_of(nodes):
     xy = np.asarray([point_of(name, point) for name, point in nodes.items()])
     far = [str(name) for name, point in zip(nodes, xy) if not (abs(point) < FAR_M).all()]
     if far:
-        raise SiteError(f'nodes more than {FAR_M / 1000:.0f} km from the origin, or at no finite '
-                        f'point: {some(far)}. No robot reports a place so far off: shift the map '
-                        'frame into the hall')
+        raise SiteError(f'nodes more than {FAR_M / 1000:.0f} km from the origin, or with '
+                        f'non-finite coordinates: {some(far)}. Robots cannot report such '
+                        'positions: move the origin of the map frame into the site')
     return tuple(map(str, names_of('node', nodes))), xy
 
 
@@ -83,7 +83,7 @@ def point_of(name, point) -> Tuple[float, float]:
         x, y = point
         return as_number(x), as_number(y)
     except (TypeError, ValueError) as error:
-        raise SiteError(f'node {name} is at {point!r}: it must be `name: [x, y]` in metres, with '
+        raise SiteError(f'node {name} is at {point!r}: it must be `name: [x, y]` in meters, with '
                         'decimal points') from error
 
 
@@ -104,7 +104,7 @@ def speeds_of(edges, names) -> Dict[Tuple[int, int], float]:
         unknown = [name for name in words[:2] if name not in number]
         if not 2 <= len(edge) <= 4 or unknown or words[0] == words[1]:
             raise SiteError(f'edge {words} must join two known nodes'
-                            + (f': unknown is {some(unknown)}'
+                            + (f'; unknown: {some(unknown)}'
                                f'{did_you_mean(unknown[0], names)}' if unknown else ''))
         if way not in ('both', 'oneway'):
             raise SiteError(f'edge {words} is neither `both` nor `oneway`')
@@ -121,8 +121,8 @@ def _speed_of(words, drawn) -> float:
     except (TypeError, ValueError):
         speed_mps = nan
     if not 0.05 <= speed_mps < 100.0:
-        raise SiteError(f'edge {words[:2]}: its speed limit is {drawn!r}: it must be m/s, 0.05 or '
-                        'more, with a decimal point')
+        raise SiteError(f'edge {words[:2]}: its speed limit is {drawn!r}: it must be at least '
+                        '0.05 [m/s], with a decimal point')
     return speed_mps
 
 
@@ -149,14 +149,14 @@ def kind_of(name, kind) -> PlaceKind:
     """Return the kind that a place is drawn with."""
     if str(kind).upper() not in PlaceKind.__members__:
         kinds = [kind.name.lower() for kind in PlaceKind]
-        raise SiteError(f'place {name} is of unknown kind {kind!r}: known are '
+        raise SiteError(f'place {name} has the unknown kind {kind!r}: use one of '
                         + ', '.join(kinds))
     return PlaceKind[str(kind).upper()]
 
 
 def racks_of(racks) -> np.ndarray:
     """Return the racks, (M, 4): x min, y min, x max, y max [m]."""
-    return rows_of(racks, 4, 'racks must be a list of [x min, y min, x max, y max] in metres')
+    return rows_of(racks, 4, 'racks must be a list of [x min, y min, x max, y max] in meters')
 
 
 def rows_of(drawn, width: int, words: str) -> np.ndarray:
@@ -172,7 +172,7 @@ def rows_of(drawn, width: int, words: str) -> np.ndarray:
         raise SiteError(f'{words}, with decimal points: {error}') from error
     if rows.size and (rows.ndim > 2 or rows.shape[-1] != width
                       and (rows.ndim == 2 or rows.size % width)):
-        raise SiteError(f'{words}, with decimal points: here are {rows.shape[-1]} numbers')
+        raise SiteError(f'{words}, with decimal points: found {rows.shape[-1]} numbers')
     return rows.reshape(-1, width)
 
 

@@ -137,18 +137,19 @@ def zones_of(drawn, spots, names, xy, sizes):
     number = {name: index for index, name in enumerate(names)}
     taken = [spot.name for spot in spots if spot.name in number]
     if taken:
-        raise SiteError(f'the place {taken[0]} in a free zone has the name of a node')
+        raise SiteError(f'the place {taken[0]} in a free zone has the same name as a node: rename '
+                        'one')
     zones, door_of = [], {}
     for name, value in zip(map(as_name, drawn), drawn.values()):
         if not isinstance(value, dict) or set(value) - _ZONE_KEYS or not {
                 'polygon', 'doors'} <= set(value):
-            raise SiteError(f'free zone {name} must be a mapping of polygon, doors and, if '
-                            f'wanted, speed_mps, not {str(value)[:80]!r}')
+            raise SiteError(f'free zone {name} must be a mapping with polygon, doors and '
+                            f'optionally speed_mps, not {str(value)[:80]!r}')
         doors = _doors(name, value['doors'], number)
         for door in doors:
             if door_of.setdefault(door, name) != name:
-                raise SiteError(f'node {names[door]} is a door of the free zones {door_of[door]} '
-                                f'and {name}: a door belongs to one', (names[door],))
+                raise SiteError(f'node {names[door]} is a door of both free zones {door_of[door]} '
+                                f'and {name}: zones cannot share a door', (names[door],))
         inside = [(len(names) + index, spot) for index, spot in enumerate(spots)
                   if spot.zone == name]
         zones.append(_zone(name, value, doors, inside, xy, sizes))
@@ -177,10 +178,10 @@ def _zone(name, value, doors, inside, xy, sizes):
     planes = tuple((nx, ny, c + radius + error) for nx, ny, c in _planes(polygon))
     room = _clipped(polygon, planes)
     if not room:
-        raise SiteError(f'free zone {name} is too narrow: no robot of radius {radius:g} m, plus '
-                        f'{error:g} m for its error, fits in')
+        raise SiteError(f'free zone {name} is too narrow for a robot of radius {radius:g} m plus '
+                        f'{error:g} m of pose error')
     if not inside:
-        raise SiteError(f'free zone {name} has no place in it: nobody would ever go there. Add '
+        raise SiteError(f'free zone {name} contains no place, so no robot would enter it. Add '
                         f'one, such as `pad: [station, {name}, x, y]`')
     points = {door: tuple(map(float, xy[door])) for door in doors}
     points.update((node, (spot.x_m, spot.y_m)) for node, spot in inside)
@@ -194,9 +195,9 @@ def _point(what, value):
     try:
         x, y = map(float, value)
     except (TypeError, ValueError) as error:
-        raise SiteError(f'{what}: {value!r} is no point [x, y] in metres') from error
+        raise SiteError(f'{what}: {value!r} is not a point [x, y] in meters') from error
     if not (isfinite(x) and isfinite(y)):
-        raise SiteError(f'{what}: {value!r} is no finite point')
+        raise SiteError(f'{what}: {value!r} is not a finite point')
     return x, y
 
 
@@ -210,8 +211,8 @@ def _polygon(name, drawn):
         corners.reverse()
     for (a, b), (_, c) in zip(_sides(corners), _sides(corners)[1:] + _sides(corners)[:1]):
         if (b[0] - a[0]) * (c[1] - b[1]) - (b[1] - a[1]) * (c[0] - b[0]) <= _ROUNDING_M:
-            raise SiteError(f'free zone {name}: its polygon is not convex at {list(b)}: cut it '
-                            'into convex ones with a door between, or leave the corner out')
+            raise SiteError(f'free zone {name}: its polygon is not convex at {list(b)}: split it '
+                            'into convex zones, or remove that corner')
     return tuple(corners)
 
 
@@ -276,7 +277,7 @@ def check_zones(zones, names, xy, segments):
             if _gap_m(room, np.asarray(_clipped(other.polygon, other.planes))) < (
                     zone.clearance_m - _ROUNDING_M):
                 raise SiteError(f'the free zones {other.name} and {zone.name} overlap: robots in '
-                                'one could touch robots in the other')
+                                'one could collide with robots in the other')
 
 
 def _check_spots(zone, names):
@@ -285,15 +286,15 @@ def _check_spots(zone, names):
     if outside:
         raise SiteError(
             f'places not far enough inside the free zone {zone.name}: {", ".join(outside)}; the '
-            f'centre of a robot must stay {0.5 * zone.clearance_m + SPOT_IN_M:.2f} m from its '
+            f'center of a robot must stay {0.5 * zone.clearance_m + SPOT_IN_M:.2f} m from its '
             'border', outside)
     for spot in zone.spots:
         for door in zone.doors:
             if zone.from_m(door, *zone.points[spot]) < zone.clearance_m + SPOT_IN_M:
                 raise SiteError(
-                    f'the place {names[spot]} lies within {zone.clearance_m + SPOT_IN_M:.2f} m '
-                    f'of the door {names[door]} of its free zone {zone.name}: who stands there '
-                    'would close the door', (names[spot], names[door]))
+                    f'the place {names[spot]} is within {zone.clearance_m + SPOT_IN_M:.2f} m of '
+                    f'the door {names[door]} of its free zone {zone.name}: a robot there would '
+                    'block the door', (names[spot], names[door]))
 
 
 def _check_nodes(zone, room, names, xy):
@@ -303,14 +304,14 @@ def _check_nodes(zone, room, names, xy):
             continue
         point = xy[node][None]
         if _gap_m(room, point) < zone.clearance_m - _ROUNDING_M:
-            raise SiteError(f'node {names[node]} is too near to the free zone {zone.name}, and no '
-                            'door of it: move one of them, or make the node a door',
+            raise SiteError(f'node {names[node]} is too close to the free zone {zone.name} and is '
+                            'not one of its doors: move one of them, or make the node a door',
                             (names[node],))
         for door in zone.doors:
             lane = np.asarray((zone.points[door], zone.entries[door]))
             if _gap_m(lane, point) < zone.clearance_m - _ROUNDING_M:
-                raise SiteError(f'the way into the free zone {zone.name} from its door '
-                                f'{names[door]} is too near to node {names[node]}',
+                raise SiteError(f'the entrance of the free zone {zone.name} at its door '
+                                f'{names[door]} is too close to node {names[node]}',
                                 (names[door], names[node]))
 
 
@@ -331,14 +332,14 @@ def _check_segments(zone, room, names, xy, segments):
                 break
         if len(near) and _gap_m(near, street) < zone.clearance_m - _ROUNDING_M:
             raise SiteError(
-                f'the street {names[a]} - {names[b]} comes too near to the free zone '
-                f'{zone.name}: streets may touch it at doors only, and lead straight away from '
+                f'the lane {names[a]} - {names[b]} is too close to the free zone {zone.name}: '
+                'lanes may touch a zone only at its doors, and must lead straight away from '
                 'them', (names[a], names[b]))
         for door in zone.doors:
             lane = np.asarray((zone.points[door], zone.entries[door]))
             if door not in ends and _gap_m(lane, street) < zone.clearance_m - _ROUNDING_M:
-                raise SiteError(f'the street {names[a]} - {names[b]} crosses the way into the '
-                                f'free zone {zone.name} from its door {names[door]}',
+                raise SiteError(f'the lane {names[a]} - {names[b]} crosses the entrance of the '
+                                f'free zone {zone.name} at its door {names[door]}',
                                 (names[a], names[b], names[door]))
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Conveyors and dispensers at places, as a site file names them among its devices.
+Parses the conveyors and dispensers among the devices of a site file.
 
     belt_1: {kind: conveyor, place: pack_1}
 
@@ -37,23 +37,23 @@ def handovers_of(devices: Mapping[Any, Any], places: Mapping[str, Place]
     for one in found:
         other = at.setdefault(one.place, one.name)
         if other != one.name:
-            raise SiteError(f'{other} and {one.name} both stand at {one.place}: a place has one '
-                            'device that takes or gives loads', {one.place})
+            raise SiteError(f'{other} and {one.name} are both at {one.place}: a place can have '
+                            'only one conveyor or dispenser', {one.place})
     return found
 
 
 def _handover(name: str, drawn: Mapping[str, Any], places: Mapping[str, Place]) -> Handover:
     if not {'kind', 'place'} <= set(drawn) <= {'kind', 'place', 'opens_s'} or (
             drawn['kind'] not in KINDS):
-        raise SiteError(f'device {name} is {dict(drawn)!r}: one that stands at a place must be '
-                        f'{{kind: {" or ".join(KINDS)}, place: pack_1, opens_s: 5.0}}, of which '
-                        'only opens_s may be left out')
+        raise SiteError(f'device {name} is {dict(drawn)!r}: a device at a place must be {{kind: '
+                        f'{" or ".join(KINDS)}, place: pack_1, opens_s: 5.0}}, where only opens_s '
+                        'is optional')
     place = places.get(as_name(drawn['place']))
     if place is None:
-        raise SiteError(f'device {name} stands at the unknown place {drawn["place"]!r}'
+        raise SiteError(f'device {name} is at the unknown place {drawn["place"]!r}'
                         + did_you_mean(str(drawn['place']), places))
     if place.kind not in _LOADS:
-        raise SiteError(f'device {name} stands at {place.name}, which is for '
-                        f'{place.kind.name.lower()}: robots pick and drop no loads there',
+        raise SiteError(f'device {name} is at {place.name}, a {place.kind.name.lower()} place: '
+                        'robots do not pick or drop loads there',
                         {place.name})
     return Handover(name, place.name, str(drawn['kind']), number_of(drawn, 'opens_s', READY_S))

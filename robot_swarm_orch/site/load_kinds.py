@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Kinds of load, as a site file names them: what carries them, and which places take them.
+Parses the load types of a site file: which robots carry them and which places accept them.
 
 A place may also say how large a load it takes at the most; a load may lie on it either way round.
 
@@ -37,18 +37,18 @@ def load_kinds_of(kinds: Mapping[Any, Any], largest: Mapping[Any, Any],
     for names, size_m in zip(told_names_of('largest load', largest), largest.values()):
         found = [place for place in known if fnmatchcase(place, names)]
         if not found:
-            raise SiteError(f'largest_loads: no place is called {names}'
+            raise SiteError(f'largest_loads: no place matches {names}'
                             + did_you_mean(names, known))
         rooms.update(dict.fromkeys(found, _size(f'largest_loads: {names}', size_m)))
     return tuple(_kind(name, told, known, rooms)
-                 for name, told in zip(told_names_of('kind of load', kinds), kinds.values()))
+                 for name, told in zip(told_names_of('load type', kinds), kinds.values()))
 
 
 def _size(what: str, told: Any) -> Size:
     """Return length, width and height [m]; raises SiteError."""
     rows = rows_of([told], 3, f'{what}: {_SIZE}').tolist()
     if len(rows) != 1 or min(rows[0]) <= 0.0:
-        raise SiteError(f'{what} is {told!r}: {_SIZE}, and more than 0')
+        raise SiteError(f'{what} is {told!r}: {_SIZE}, each above 0')
     return tuple(rows[0])
 
 
@@ -60,11 +60,11 @@ def _lies_in(size_m: Size, room_m: Size) -> bool:
 
 def _kind(name: str, told: Any, known: Tuple[str, ...], rooms: Mapping[str, Size]) -> LoadKind:
     if not isinstance(told, dict) or 'names' not in told or not set(told) <= set(_KEYS):
-        raise SiteError(f'kind of load {name} is {told!r}: it must be like {_FORM}; all but names '
-                        'may be left out')
+        raise SiteError(f'load type {name} is {told!r}: it must be like {_FORM}; only names is '
+                        'required')
     texts = {key: tuple(map(as_name, value if isinstance(value, list) else [value]))
              for key, value in told.items() if key not in ('mass_kg', 'size_m')}
-    size_m = _size(f'kind of load {name}: size_m', told['size_m']) if 'size_m' in told else ()
+    size_m = _size(f'load type {name}: size_m', told['size_m']) if 'size_m' in told else ()
     allowed = None
     if 'places' in texts:
         found = [[place for place in known if fnmatchcase(place, names)]
@@ -72,7 +72,7 @@ def _kind(name: str, told: Any, known: Tuple[str, ...], rooms: Mapping[str, Size
         idle: List[str] = [names for names, some_places in zip(texts['places'], found)
                            if not some_places]
         if idle:
-            raise SiteError(f'kind of load {name}: no place is called {some(idle)}'
+            raise SiteError(f'load type {name}: no place matches {some(idle)}'
                             + did_you_mean(idle[0], known))
         allowed = frozenset(place for some_places in found for place in some_places)
     return LoadKind(name, texts['names'], number_of(told, 'mass_kg', 0.0),

@@ -93,8 +93,8 @@ def drawing_in(text: str) -> dict:
     except ConfigError as error:
         raise SiteError(str(error)) from error
     if not isinstance(drawing, dict):
-        raise SiteError('this is no site file: it must hold a mapping such as '
-                        '`name: ..., warehouse: ...`')
+        raise SiteError('this is not a site file: it must contain a mapping such as `name: ..., '
+                        'warehouse: ...`')
     return drawing
 
 
@@ -133,8 +133,8 @@ def read_site(path) -> dict:
     except ConfigError as error:
         raise SiteError(str(error)) from error
     if not isinstance(drawing, dict):
-        raise SiteError(f'the site file {Path(path)}: it must hold a mapping such as '
-                        '`name: ..., warehouse: ...`')
+        raise SiteError(f'the site file {Path(path)}: it must contain a mapping such as `name: '
+                        '..., warehouse: ...`')
     return drawing
 
 
@@ -153,13 +153,12 @@ def _build(drawing, site_id) -> Site:
     if unknown:
         raise SiteError(f'unknown keys in the site: {some(unknown)}'
                         + (did_you_mean(str(unknown[0]), _KEYS)
-                           or f'; known are {sorted(_KEYS)}'))
+                           or f'; valid keys: {sorted(_KEYS)}'))
     drawing, curves = laid_out(written_out(drawing))
     name = str(drawing.get('name') or 'site')
     if not is_ros_name(site_id or name):
-        raise SiteError(f'the name of the site is {name[:80]!r}: its topics are named after it, '
-                        'so it must be up to 64 letters a-z, digits and single underscores, a '
-                        'letter first')
+        raise SiteError(f'the site name {name[:80]!r} cannot be used in topic names: use up to 64 '
+                        'letters a-z, digits and single underscores, starting with a letter')
     names, xy = nodes_of(part(drawing, 'nodes', dict))
     radius = number_of(drawing, 'footprint_radius_m', 0.75)
     error = number_of(drawing, 'pose_error_m', 0.1)
@@ -225,7 +224,7 @@ def _build(drawing, site_id) -> Site:
 def _with_devices(site, devices) -> Site:
     """Return a site with devices, checked; to pass one costs what it takes to open."""
     in_use = {place.node: f'place {place.name}' for place in site.places.values()}
-    in_use.update((door, f'the way into the free zone {zone.name}')
+    in_use.update((door, f'an entrance of the free zone {zone.name}')
                   for zone in site.free_zones for door in zone.doors)
     check_devices(devices, site.node_names, site.successors, in_use)
     passing = site.pass_cost_s.copy()

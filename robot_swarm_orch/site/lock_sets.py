@@ -91,9 +91,9 @@ def segment_segment_m(a, b, c, d):
 def _check_pairs(count, count_max=PAIRS_MAX):
     """Raise SiteError before so many pairs are listed that memory runs out."""
     if count > count_max:
-        raise SiteError(f'too many nodes or lanes lie close together: {count:,} pairs would have '
+        raise SiteError(f'too many nodes or lanes are close together: {count:,} pairs would have '
                         f'to be compared, and the limit is {count_max:,}. Check that coordinates '
-                        'are in metres, and put nodes on long lanes')
+                        'are in meters, and add nodes to long lanes')
 
 
 def close_nodes(xy, clearance_m):

@@ -461,8 +461,8 @@ class Site:
             barred = self.barred_to(robot)
             able = [node for node in free if node not in barred]
             if not able:
-                raise SiteError(f'site {self.name} has no place left for {robot}: add parking '
-                                'where it may be')
+                raise SiteError(f'site {self.name} has no place left for {robot}: add parking in '
+                                'an area that admits it')
             # Who may be at few places leaves the others to the rest.
             node = min(able, key=lambda node: len(self.only.get(node, self.robot_kinds)))
             free.remove(node)

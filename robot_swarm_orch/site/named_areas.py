@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Parts of the floor by the names that people call them: areas, aisles, all between two places.
+Resolves names to sets of nodes: areas, aisles, and the stretch between two places.
 
 *Areas* are drawn and named in the site file. *Aisles* nobody has to draw: an aisle is a stretch of
 streets from one crossing to the next with storage places on it, or in dead ends beside it. It is

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Kinds of robots, as a site file names them, and where only some of them may be.
+Parses the robot types of a site file, and the areas that admit only some of them.
 
 A robot is of a kind by its name. Where an area is `only` for some kinds, streets are drawn for the
 largest of these, so they may lie closer together there. All others keep out: they plan no way
@@ -27,17 +27,17 @@ Only = Dict[int, FrozenSet[str]]
 def robot_kinds_of(kinds: Mapping[Any, Any], footprint_m: float) -> Tuple[RobotKind, ...]:
     """Return the kinds in the order of the file; footprint_m: of the largest robot [m]."""
     result = []
-    for name, told in zip(told_names_of('kind of robot', kinds), kinds.values()):
+    for name, told in zip(told_names_of('robot type', kinds), kinds.values()):
         if not isinstance(told, dict) or not {'names'} <= set(told) <= {
                 'names', 'footprint_radius_m'}:
-            raise SiteError(f'kind of robot {name} is {told!r}: it must be like {_FORM}; '
-                            'footprint_radius_m may be left out')
+            raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
+                            'footprint_radius_m is optional')
         names = told['names'] if isinstance(told['names'], list) else [told['names']]
         radius_m = number_of(told, 'footprint_radius_m', footprint_m)
         if not 0.0 < radius_m <= footprint_m:
-            raise SiteError(f'kind of robot {name}: its footprint_radius_m is {radius_m:g}: it '
-                            f'must be more than 0, and at most that of the site, {footprint_m:g}, '
-                            'which is for the largest robot')
+            raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '
+                            f'be above 0 and at most that of the site, {footprint_m:g}, which is '
+                            'for the largest robot')
         result.append(RobotKind(name, tuple(map(as_name, names)), radius_m))
     return tuple(result)
 
@@ -49,8 +49,8 @@ def only_of(areas: Iterable[Area], kinds: Tuple[RobotKind, ...]) -> Only:
     for area in areas:
         unknown = [name for name in area.only if name not in known]
         if unknown:
-            raise SiteError(f'area {area.name} is only for {some(unknown)}, which `robots` does '
-                            'not name' + did_you_mean(unknown[0], known))
+            raise SiteError(f'area {area.name} is only for {some(unknown)}, which is not defined '
+                            'in `robots`' + did_you_mean(unknown[0], known))
         for node in area.nodes if area.only else ():
             result[node] = result.get(node, frozenset(known)).intersection(area.only)
     return result
@@ -78,9 +78,9 @@ def check_kinds(names: Tuple[str, ...], arcs: List[Tuple[int, int]],
     of_none = [f'{names[a]} - {names[b]}' for a, b in arcs
                if not any(may(kind.name, a) and may(kind.name, b) for kind in kinds)]
     if of_none:
-        raise SiteError('streets that no kind of robot may drive, since they join areas that are '
-                        f'only for others: {some(of_none)}')
+        raise SiteError('lanes that no robot type may use, because they connect areas for '
+                        f'different types: {some(of_none)}')
     for kind in (*(kind.name for kind in kinds), None):
         here = {node for node in range(len(names)) if may(kind, node)}
         check_connected(names, [(a, b) for a, b in arcs if here.issuperset((a, b))], here,
-                        f'robots of the kind {kind}' if kind else 'robots of no kind')
+                        f'robots of the type {kind}' if kind else 'robots without a type')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where robots may leave the derived directions of streets (`streets.py`): everywhere but in rooms.
+Finds where robots may drive against a lane's derived direction: everywhere but in rooms.
 
 Most two-way streets lead one way by derivation, which costs detours where few robots drive. A
 robot that knows that nobody comes along a street may as well drive against its direction. Not so

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A site that changes while robots drive on it: its versions, and what they have in common.
+Site versions: keeps node numbers stable when a site changes while the fleet is running.
 
 Ids are for ever. A node that stays where it is keeps its id from version to version, and so does
 the crossing of two streets that stay; all else gets new ids. So what a robot holds means the same
@@ -109,14 +109,13 @@ def next_drawing(now: Drawing, text: bytes) -> Drawing:
     """
     before, plain = _numbered(now), _loaded(text)
     if _zones_of(before.plain) != _zones_of(plain):
-        raise SiteError('free zones cannot change while robots drive: keep them as they are, or '
-                        'change them with a new cluster_id and an empty data directory')
+        raise SiteError('free zones cannot be changed in a running fleet: keep them as they are, '
+                        'or change them with a new cluster_id and an empty data directory')
     known, count = {point: node for node, point in before.points.items()}, now.count
     was, will_be = _barred(before.plain), _barred(plain)
     if any(was[point] != who for point, who in will_be.items() if point in was):
-        raise SiteError('which robots may be where cannot change while they drive: keep `robots` '
-                        'and all areas that are `only` for some of them as they are, for all '
-                        'nodes that stay')
+        raise SiteError('access by robot type cannot be changed in a running fleet: for all '
+                        'remaining nodes, keep `robots` and the areas with `only` as they are')
     nodes = []
     for point in _points_of(plain):
         nodes.append(known.get(point, count))

@@ -31,25 +31,26 @@ from robot_swarm_orch.site.format import check_node_count
 class WarehouseConfig:
     """The measures of a warehouse."""
 
-    spacing_m: float = param(2.0, 'distance between neighbouring nodes [m]', 0.5, 20.0)
-    columns: int = param(26, 'one-way aisles, an even number', 2, 400)
-    column_cells: int = param(2, 'nodes from one aisle to the next', 2, 20)
-    blocks: int = param(3, 'storage blocks, with a cross band between two', 1, 20)
-    block_cells: int = param(5, 'nodes of an aisle from band to band', 2, 400)
-    queue_cells: int = param(2, 'nodes to queue on before each station', 1, 10)
+    spacing_m: float = param(2.0, 'distance between neighboring nodes [m]', 0.5, 20.0)
+    columns: int = param(26, 'number of one-way aisles; must be even', 2, 400)
+    column_cells: int = param(2, 'number of nodes from one aisle to the next', 2, 20)
+    blocks: int = param(3, 'number of storage blocks, separated by cross bands', 1, 20)
+    block_cells: int = param(5, 'number of nodes along an aisle between two bands', 2, 400)
+    queue_cells: int = param(2, 'number of queue nodes before each station', 1, 10)
     connector_every: int = param(
-        3, 'in a station band, one column of so many is a connector and the others stations',
+        3, 'every nth column of a station band is a connector; the others are stations',
         2, 50)
-    cross_cells: int = param(2, 'nodes between the two lanes of a cross band', 2, 20)
-    rack_margin_m: float = param(1.1, 'gap from the middle of a street to a rack [m]', 0.1, 10.0)
-    charger_every: int = param(4, 'every so manieth pocket is a charger', 1, 1000)
+    cross_cells: int = param(2, 'number of nodes between the two lanes of a cross band', 2, 20)
+    rack_margin_m: float = param(
+        1.1, 'distance from the center line of a lane to a rack [m]', 0.1, 10.0)
+    charger_every: int = param(4, 'every nth parking pocket is a charger', 1, 1000)
 
     def __post_init__(self):
         """Check ranges and relations."""
         check_ranges(self)
         if self.columns % 2:
-            raise SiteError(f'columns is {self.columns}: it must be even, or the rim of one-way '
-                            'streets does not close')
+            raise SiteError(f'columns is {self.columns}: it must be even, or the outer one-way '
+                            'lanes do not form a loop')
 
 
 class _Drawing:
@@ -94,11 +95,11 @@ def warehouse_drawing(measures) -> dict:
     known = {item.name for item in fields(WarehouseConfig)}
     unknown = sorted(map(str, set(measures) - known))
     if unknown:
-        raise SiteError(f'unknown measures of the warehouse: {unknown}; known: {sorted(known)}')
+        raise SiteError(f'unknown keys in warehouse: {unknown}; valid keys: {sorted(known)}')
     try:
         config = WarehouseConfig(**measures)
     except (TypeError, ConfigError) as error:
-        raise SiteError(f'measures of the warehouse: {error}') from error
+        raise SiteError(f'warehouse: {error}') from error
     check_node_count(config.columns * config.blocks * config.block_cells
                      + 2 * (config.blocks + 1) * (config.columns - 1) * (config.column_cells - 1))
     return _draw(config)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Writes site files: one line for each node, street and place, and a comment on each key."""
+"""Writes site files: one line for each node, lane and place, and a comment on each key."""
 
 import json
 import re
@@ -9,23 +9,23 @@ from typing import Any, Iterable
 import yaml
 
 _WHAT = {
-    'name': 'names the fleet in topics unless the parameter site_id is given',
-    'footprint_radius_m': 'circle around the loaded robot, from its centre of rotation [m]',
-    'pose_error_m': 'bound on pose and tracking error that each robot vouches for [m]',
-    'zone_size_m': 'side of the squares in which neighbours hear each other [m]',
-    'pass_cost_s': "what a route pays to lead through somebody else's station [s]",
-    'against_cost_s': 'what a route pays for each edge against the direction of its street [s]',
+    'name': 'site ID in topic names, unless the parameter site_id is set',
+    'footprint_radius_m': 'radius of the loaded robot, from its center of rotation [m]',
+    'pose_error_m': 'maximum localization plus tracking error of any robot [m]',
+    'zone_size_m': 'side of the squares in which neighboring robots exchange state [m]',
+    'pass_cost_s': 'routing penalty for crossing a station [s]',
+    'against_cost_s': 'routing penalty per edge against the direction of its lane [s]',
     'nodes': 'where robots stop and turn: [x, y] in the map frame [m]',
-    'edges': 'streets between two nodes; third word: both (default) or oneway',
+    'edges': 'lanes between two nodes; third item: both (default) or oneway',
     'places': 'name: [kind, node]; kinds: storage, station, charger, parking',
-    'areas': 'name: what lies in it, and how many robots may be there at once',
-    'free_zones': 'parts of the floor without streets, and the nodes by which robots come in',
-    'devices': 'doors, gates and lifts by their names: the nodes in the doorway of each',
-    'levels': "where the origin of each level's own map lies in the plane [m]",
-    'escape': 'nodes of escape routes, and the places where robots go when there is an alarm',
-    'loads': 'kinds of load by their names: what carries them, and which places take them',
-    'largest_loads': 'places by their names: the largest load that they take [m]',
-    'racks': 'what lasers see and pictures show: [x min, y min, x max, y max] [m]'}
+    'areas': 'name: its nodes or polygon, and how many robots may be in it at once',
+    'free_zones': 'areas without lanes, and their entrance nodes (doors)',
+    'devices': 'doors, gates and lifts by name, with the nodes in each doorway',
+    'levels': "origin of each level's own map in site coordinates [m]",
+    'escape': 'nodes of escape routes, and the places where robots wait during an alarm',
+    'loads': 'load types by name: which robots carry them and which places accept them',
+    'largest_loads': 'the largest load that each place accepts [m]',
+    'racks': 'obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]'}
 _OTHER = 'see docs/reference/site_format.md'
 _BARE = re.compile('[A-Za-z_][A-Za-z0-9_-]*').fullmatch
 _NUMBER = re.compile(r'-?\d+(\.\d+)?').fullmatch
