@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The table of real doors and lifts: how each is asked, and how it says that it is open.
+Reads and validates the device table: the request and state signals of each device.
 
     mqtt: {host: 10.0.0.7}
     doors:
@@ -73,37 +73,40 @@ _SERVERS: Dict[str, Dict[str, Any]] = {
 
 def read_table(path: str) -> DeviceTable:
     """Return a table, checked; ConfigError names what is wrong."""
-    drawn = read_yaml(Path(path), 'table of doors')
+    drawn = read_yaml(Path(path), 'device table')
     kinds = [kind for kind in _SERVERS if isinstance(drawn, dict) and kind in drawn]
     if len(kinds) != 1 or not {kinds[0]} < set(drawn) <= {kinds[0], 'doors', 'panels'}:
-        raise ConfigError(f'the table of doors {path}: it must hold doors or panels, and one of '
-                          f'{", ".join(_SERVERS)}, how to reach them; see docs/how_to/devices.md')
+        raise ConfigError(f'the device table {path}: it must contain doors or panels, and exactly '
+                          f'one connection out of {", ".join(_SERVERS)}; see '
+                          'docs/how_to/devices.md')
     kind, panels = kinds[0], drawn.get('panels', {})
     doors = drawn.get('doors', {} if panels else None)
     server = drawn[kind]
     known = _SERVERS[kind]
     if not isinstance(server, dict) or 'host' not in server or any(
             not isinstance(value, known.get(name, type(None))) for name, value in server.items()):
-        raise ConfigError(f'the table of doors {path}: {kind} is {server!r}; it needs a host, and '
+        raise ConfigError(f'the device table {path}: {kind} is {server!r}; it needs a host, and '
                           f'may have {", ".join(known)}')
     why_not = _check_timing(server) or (
         _check_place('heartbeat', server['heartbeat']) if 'heartbeat' in server else '')
     if why_not:
-        raise ConfigError(f'the table of doors {path}: {kind}: {why_not}')
+        raise ConfigError(f'the device table {path}: {kind}: {why_not}')
     if not isinstance(panels, dict):
-        raise ConfigError(f'the table of doors {path}: panels is {panels!r}; it must name some')
+        raise ConfigError(f'the device table {path}: panels is {panels!r}; it must map names to '
+                          'fire panels')
     if not isinstance(doors, dict) or not (doors or panels):
-        raise ConfigError(f'the table of doors {path}: doors is {doors!r}; it must name some')
+        raise ConfigError(f'the device table {path}: doors is {doors!r}; it must map names to '
+                          'devices')
     check = _check_mqtt if kind == 'mqtt' else _check_modbus
     doors = {name: _by_openings(kind, door) for name, door in doors.items()}
     for name, door in doors.items():
         why_not = check(door)
         if why_not:
-            raise ConfigError(f'the table of doors {path}: {name}: {why_not}')
+            raise ConfigError(f'the device table {path}: {name}: {why_not}')
     for name, panel in panels.items():
         why_not = (_check_mqtt_panel if kind == 'mqtt' else _check_modbus_panel)(panel)
         if why_not:
-            raise ConfigError(f'the table of doors {path}: {name}: {why_not}')
+            raise ConfigError(f'the device table {path}: {name}: {why_not}')
     return DeviceTable(kind, server, *({str(name): drawn for name, drawn in some.items()}
                                        for some in (doors, panels)))
 
@@ -135,8 +138,8 @@ def _check_mqtt(door: Any) -> str:
         names = openings[part] = openings_in(told) if isinstance(told, dict) else []
         if not names or not {'topic', 'shut'} <= set(told) <= {*most, *names} or any(
                 not isinstance(word, (str, int, float)) for word in told.values()):
-            return (f'{part} is {told!r}; it must be {{topic: ..., open: ..., shut: ...}}, or of '
-                    'a lift {topic: ..., shut: ...} and a word for each level')
+            return (f'{part} is {told!r}; it must be {{topic: ..., open: ..., shut: ...}}, or for '
+                    'a lift {topic: ..., shut: ...} with a payload for each level')
     return _check_openings(openings['ask'], openings['say']) or _check_timing(door)
 
 
@@ -157,9 +160,11 @@ def _check_timing(entry: Mapping[str, Any]) -> str:
 def _check_openings(asked: List[str], said: List[str]) -> str:
     """Return what is wrong with what a door may be asked for, and may say, '' if nothing."""
     if sorted(asked) != sorted(said):
-        return f'it is asked for {", ".join(asked)}, but may say {", ".join(said)}: name the same'
+        return (f'its requests are {", ".join(asked)}, but its states are {", ".join(said)}: they '
+                'must have the same names')
     if OPEN in asked and len(asked) > 1 or len(asked) == 1 and OPEN not in asked:
-        return f'it is asked for {", ".join(asked)}: a door has open, a lift two levels or more'
+        return (f'its requests are {", ".join(asked)}: a door needs open, and a lift at least two '
+                'levels')
     return ''
 
 

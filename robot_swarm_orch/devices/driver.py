@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Which way leads to the doors of a table."""
+"""Selects the driver, MQTT or Modbus, for a device table."""
 
 from typing import Dict, Protocol
 
@@ -32,5 +32,5 @@ def link_of(table: DeviceTable) -> Driver:
         return ModbusDriver(table)
     except ModuleNotFoundError as error:
         library = {'mqtt': 'paho-mqtt', 'modbus': 'pymodbus'}[table.kind]
-        raise ConfigError(f'doors by {table.kind} need {library}: {pip_install(library)} '
+        raise ConfigError(f'{table.kind} devices need {library}: {pip_install(library)} '
                           f'({error})') from error

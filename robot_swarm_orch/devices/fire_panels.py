@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Fire panels in the table of a device node: how each says that there is an alarm.
+Decodes the MQTT and Modbus signals of fire panels.
 
     mqtt: {host: 10.0.0.7}
     panels: {hall_panel: {topic: hall/fire, alarm: 'ON', quiet: 'OFF', fault: error}}
@@ -22,19 +22,19 @@ from robot_swarm_orch.types import ALARM, QUIET
 def said_in_words(panel: Mapping[str, Any], word: Optional[str]) -> DeviceSignal:
     """Return what a panel says with a word on its topic, None if there was none."""
     if word is None:
-        return DeviceSignal(fault=f'nothing was heard on {panel["topic"]}')
+        return DeviceSignal(fault=f'no message received on {panel["topic"]}')
     for says in (ALARM, QUIET):
         if word == str(panel[says]):
             return DeviceSignal(says)
-    return DeviceSignal(fault='it says so itself' if word == str(panel.get('fault'))
-                        else f'it says {word[:40]!r}')
+    return DeviceSignal(fault='it reports a fault' if word == str(panel.get('fault'))
+                        else f'it reports the unknown state {word[:40]!r}')
 
 
 def said_in_bits(panel: Mapping[str, Any], bit: Callable[[Any], bool]) -> DeviceSignal:
     """Return what a panel says; bit(place): whether the PLC has one set."""
     if 'fault' in panel and bit(panel['fault']):
-        return DeviceSignal(fault='its PLC says so')
+        return DeviceSignal(fault='its PLC reports a fault')
     is_loud = bit(panel[ALARM]) if ALARM in panel else not bit(panel[QUIET])
     if ALARM in panel and QUIET in panel and bit(panel[QUIET]) == is_loud:
-        return DeviceSignal(fault='its PLC has both or neither of alarm and quiet')
+        return DeviceSignal(fault='its PLC reports both or neither of alarm and quiet')
     return DeviceSignal(ALARM if is_loud else QUIET)

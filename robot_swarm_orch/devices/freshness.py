@@ -70,7 +70,7 @@ class TrackedState:
         if not self._is_online:
             return f'it is offline, according to {self._will_topic}'
         if self.last is None:
-            return f'nothing was heard on {self._topic}'
+            return f'no message received on {self._topic}'
         if self._is_void:
             return f'no message on {self._topic} since it came back online'
         if self._limit_s == inf or now_s - self._alive_s <= self._limit_s:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Doors behind a PLC that speaks Modbus TCP."""
+"""Driver for devices on a PLC, over Modbus TCP."""
 
 from math import inf
 import time
@@ -103,20 +103,20 @@ class ModbusDriver:
 
     def _look_at(self, door: Mapping[str, Mapping[str, Any]]) -> DeviceSignal:
         if 'fault' in door and self._bit(door['fault']):
-            return DeviceSignal(fault='its PLC says so')
+            return DeviceSignal(fault='its PLC reports a fault')
         at = [level for level, place in door['open'].items() if self._bit(place)]
         if len(at) > 1:
-            return DeviceSignal(fault=f'its PLC says that it is at {" and ".join(at)}')
+            return DeviceSignal(fault=f'its PLC reports it at {" and ".join(at)} at once')
         is_shut = self._bit(door['shut']) if 'shut' in door else not at
         if at and is_shut:
-            return DeviceSignal(fault='its PLC says that it is open and shut')
+            return DeviceSignal(fault='its PLC reports it as both open and closed')
         return DeviceSignal(at[0] if at else SHUT, moving=not (at or is_shut))
 
     def _bit(self, place: Mapping[str, int]) -> bool:
         client, unit = self._client, self._unit
         if 'register' in place:
             if place['bit'] > 15:
-                raise _Rejected(f'{place} in the table: a register has the bits 0 to 15')
+                raise _Rejected(f'{place} in the device table: bit must be 0 to 15')
             values = [word >> place['bit'] & 1 for word in self._checked(
                 place, client.read_holding_registers(place['register'], count=1,
                                                      device_id=unit)).registers]
@@ -134,7 +134,7 @@ class ModbusDriver:
         if answer.isError():
             code = getattr(answer, 'exception_code', 0)
             raise _Rejected(f'the PLC rejects {place} with exception {code:02d} '
-                            f'({_EXCEPTIONS.get(code, "unknown")}): check the table of doors')
+                            f'({_EXCEPTIONS.get(code, "unknown")}): check the device table')
         return answer
 
     def close(self) -> None:

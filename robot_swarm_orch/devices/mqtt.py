@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What all users of an MQTT broker share, without the client library: settings and messages."""
+"""MQTT settings and message types, independent of the client library."""
 
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -14,19 +14,19 @@ LARGEST_BYTES = 1_000_000
 class BrokerConfig:
     """How a process reaches the MQTT broker."""
 
-    broker: str = param('127.0.0.1', 'name or address of the MQTT broker')
+    broker: str = param('127.0.0.1', 'host name or address of the MQTT broker')
     broker_port: int = param(
-        0, 'its port; 0: the usual one, 8883 with TLS and 1883 without', 0, 65535)
-    mqtt_version: str = param('3.1.1', 'what the broker speaks: 3.1.1 or 5')
+        0, 'port of the MQTT broker; 0: 8883 with TLS, 1883 without', 0, 65535)
+    mqtt_version: str = param('3.1.1', 'MQTT protocol version: 3.1.1 or 5')
     client_id: str = param(
-        '', 'name towards the broker, which serves one client of a name; empty: a random one')
-    user: str = param('', 'user name towards the broker; empty: none')
-    password_file: str = param('', 'file with the password; empty: none')
-    tls: bool = param(False, 'speak with the broker over TLS')
+        '', 'MQTT client ID, which must be unique on the broker; empty: a random one')
+    user: str = param('', 'user name for the MQTT broker; empty: none')
+    password_file: str = param('', 'file with the password for the MQTT broker; empty: none')
+    tls: bool = param(False, 'connect to the MQTT broker over TLS')
     tls_ca_file: str = param(
-        '', "authorities (PEM) that may sign the broker's certificate; empty: the system's")
-    tls_cert_file: str = param('', 'own certificate (PEM), if the broker asks for one')
-    tls_key_file: str = param('', 'its private key (PEM)')
+        '', 'CA certificates (PEM) for verifying the MQTT broker; empty: those of the system')
+    tls_cert_file: str = param('', 'client certificate (PEM), if the MQTT broker requires one')
+    tls_key_file: str = param('', 'private key (PEM) of the client certificate in tls_cert_file')
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""
@@ -35,7 +35,7 @@ class BrokerConfig:
               f'mqtt_version {self.mqtt_version!r} is not 3.1.1 or 5')
         check(bool(self.user) or not self.password_file, 'password_file needs user')
         check(bool(self.tls_cert_file) == bool(self.tls_key_file),
-              'tls_cert_file and tls_key_file need each other')
+              'tls_cert_file and tls_key_file must be set together')
         for name in ('tls_ca_file', 'tls_cert_file'):
             check(self.tls or not getattr(self, name), f'{name} needs tls: true')
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The connection to an MQTT broker, which never holds a control loop up.
+An MQTT client that never blocks the control loop.
 
 The library's thread reads, writes and connects again, after pauses that grow. What it hears waits
 here with the time at which it came. What is said while the broker is away is lost on purpose: a
@@ -125,7 +125,7 @@ class MqttClient:
     def _connected(self, client: mqtt.Client, _: Any, flags: Any, reason: Any,
                    properties: Any) -> None:
         if reason.is_failure:
-            self._why = f'it refuses this client: {reason}; check the user and the password'
+            self._why = f'it rejects this client: {reason}; check the user and the password'
             return
         self._denied = []
         self._subscribing = {client.subscribe([(topic, 1) for topic in topics])[1]: topics
@@ -153,7 +153,7 @@ class MqttClient:
     def _failed(self, client: mqtt.Client, _: Any) -> None:
         error = sys.exc_info()[1]  # the library calls this while it handles the error
         self._why = (f'TLS failed ({error}); check the certificates' if isinstance(error, SSLError)
-                     else 'nobody answers there')
+                     else 'no response at that address')
 
     def _take(self, client: mqtt.Client, _: Any, message: mqtt.MQTTMessage) -> None:
         if message.retain and message.topic in self._live_only:

@@ -20,7 +20,7 @@ ALARM_HOLD_S = 60.0
 _KEEPALIVE_S = 2
 _FIELDS = {'host': 'broker', 'port': 'broker_port'}
 _QUEUE_MAX, _PAYLOAD_MAX_BYTES = 20_000, 4096
-_UNREACHABLE = ('no answer yet', 'nobody answers', 'the connection was lost')
+_UNREACHABLE = ('no answer yet', 'no response', 'the connection was lost')
 
 
 class _DeviceBroker(MqttClient):
@@ -114,9 +114,8 @@ class MqttDriver:
 
     def _state(self, name: str, now_s: float) -> DeviceSignal:
         if name in self._invalid:
-            return DeviceSignal(fault=f'{self._invalid[name]!r} in the table is no MQTT topic '
-                                'name: it '
-                                'must not be empty or contain + or #')
+            return DeviceSignal(fault=f'{self._invalid[name]!r} in the device table is not a '
+                                'valid MQTT topic name: it must not be empty or contain + or #')
         fault = self._broker.fault(self._topics[name])
         if fault:
             return DeviceSignal(fault=fault)
@@ -148,7 +147,7 @@ def _is_topic_name(topic: str) -> bool:
 def _door_state(payloads: Mapping[str, Any], payload: str) -> DeviceSignal:
     """Return what a payload on a door's state topic means."""
     if 'fault' in payloads and payload == str(payloads['fault']):
-        return DeviceSignal(fault='it says so itself')
+        return DeviceSignal(fault='it reports a fault')
     if payload == str(payloads['shut']):
         return DeviceSignal(SHUT)
     return next((DeviceSignal(name) for name in openings_in(payloads)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Which doors a device node speaks for, and how often it looks at them."""
+"""Parameters of the device node."""
 
 from dataclasses import dataclass
 
@@ -11,9 +11,11 @@ from robot_swarm_orch.config import check_ranges, param
 class DeviceParams:
     """Which doors a device node speaks for."""
 
-    doors_file: str = param('', 'table of doors: how each is asked and answers; '
+    doors_file: str = param('', 'device table: YAML file with the MQTT topics or Modbus addresses '
+                            'of each door, lift, conveyor and fire panel; see '
                             'docs/how_to/devices.md')
-    look_s: float = param(0.1, 'how often it looks at them [s]', 0.02, 1.0)
+    look_s: float = param(
+        0.1, 'interval at which the device node polls its devices [s]', 0.02, 1.0)
 
     def __post_init__(self) -> None:
         """Check ranges."""

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Opens the models that look at images, on robots and in perception nodes."""
+"""Loads camera models, on robots and in perception nodes."""
 
 from pathlib import Path
 from time import perf_counter

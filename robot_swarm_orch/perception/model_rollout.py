@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How a new model gets onto robots: a few try it, then all have it, or all the last good one.
+Canary rollout of a model: a few robots test it, then all adopt it or it is rolled back.
 
 A person signs a `Plan`: the model, the one before, and who tries it first. Robots pass the newest
 plan on, and each that tries the model says once what came of it. Plan and words together are a
@@ -39,11 +39,12 @@ class Model:
     def __post_init__(self) -> None:
         """Check what a robot relies on when it fetches the file."""
         check(len(self.digest) == 64 and set(self.digest) <= set('0123456789abcdef'),
-              f'{self.digest[:80]!r} is no SHA-256')
+              f'{self.digest[:80]!r} is not a SHA-256 digest')
         check(0 < self.size <= MODEL_BYTES_MAX,
-              f'{self.name} has {self.size} bytes: no model for a robot')
+              f"{self.name} has {self.size} bytes: a robot's model must have 1 to "
+              f'{MODEL_BYTES_MAX}')
         check(self.place.startswith(('/', 'http://', 'https://')),
-              f'{self.place[:200]!r} is neither a path from the root on nor a URL')
+              f'{self.place[:200]!r} is neither an absolute path nor a URL')
 
 
 @dataclass(frozen=True)
@@ -68,11 +69,12 @@ class Plan:
     def __post_init__(self) -> None:
         """Check it."""
         object.__setattr__(self, 'first', tuple(self.first))
-        check(0 < self.number < 1 << 62, f'{self.number} is no number of a plan')
-        check(all(map(is_ros_name, self.first)), f'{self.first} are not all ids of robots')
-        check(10 <= self.images <= 1_000_000, f'{self.images} images: 10 at least')
+        check(0 < self.number < 1 << 62, f'{self.number} is not a valid plan number')
+        check(all(map(is_ros_name, self.first)), f'{self.first} are not all valid robot ids')
+        check(10 <= self.images <= 1_000_000, f'{self.images} images: the trial needs 10 to '
+              '1,000,000')
         check(0.0 <= self.may_differ <= 1.0 and 0.0 <= self.may_be_late <= 1.0,
-              'shares lie between 0 and 1')
+              'fractions must be between 0 and 1')
 
 
 def to_text(plan: Plan) -> str:
@@ -88,7 +90,7 @@ def read_plan(text: str) -> Plan:
             fields[name] = None if fields[name] is None else Model(**fields[name])
         return Plan(**fields)
     except (AttributeError, KeyError, TypeError, ValueError) as error:
-        raise ConfigError(f'this is no plan to roll a model out: {error}') from error
+        raise ConfigError(f'invalid model rollout plan: {error}') from error
 
 
 class Stage(Enum):
@@ -147,8 +149,8 @@ def next_plan(known: Optional[Rollout], now_ms: int, site: str, model: Model,
     """Return the plan for a new model; ConfigError while another one is being tried."""
     if known is not None and known.stage is Stage.TRIED:
         raise ConfigError(
-            f'{name_of(known.plan.model)} is still tried by {", ".join(_silent(known))}: wait for '
-            'that, or end it with `swarm model rollback`')
+            f'{name_of(known.plan.model)} is still being tested by {", ".join(_silent(known))}: '
+            'wait for the trial to finish, or end it with `swarm model rollback`')
     return Plan(_number(known, now_ms), site, model, None if known is None else known.good,
                 **terms)
 
@@ -156,7 +158,7 @@ def next_plan(known: Optional[Rollout], now_ms: int, site: str, model: Model,
 def way_back(known: Optional[Rollout], now_ms: int) -> Plan:
     """Return the plan by which all robots go back to the model before; ConfigError if none."""
     if known is None or known.stage is Stage.UNDONE or known.plan.model == known.plan.before:
-        raise ConfigError('robots go by the last good model already')
+        raise ConfigError('the robots already use the last good model')
     plan = known.plan
     return Plan(_number(known, now_ms), plan.site, plan.before, plan.before)
 
@@ -173,7 +175,7 @@ def _silent(known: Rollout) -> List[str]:
 def name_of(model: Optional[Model]) -> str:
     """Return what people call a model."""
     return (f'{model.name} ({model.digest[:8]})' if model
-            else 'the one with which they were started')
+            else 'their startup model')
 
 
 def in_words(known: Rollout) -> str:
@@ -181,8 +183,8 @@ def in_words(known: Rollout) -> str:
     plan, name, before = known.plan, name_of(known.plan.model), name_of(known.plan.before)
     if known.stage is Stage.UNDONE:
         why = '; '.join(f'{robot}: {word}' for robot, word in known.said.items() if word)
-        return f'{name} was undone, robots go by {before}: {why}'
+        return f'{name} was rolled back, robots use {before}: {why}'
     if known.stage is Stage.EVERYWHERE:
-        return f'all robots go by {name}'
-    return (f'{name} is tried by {", ".join(plan.first)}, the others go by {before}; not through '
-            f'with it: {", ".join(_silent(known))}')
+        return f'all robots use {name}'
+    return (f'{name} is being tested by {", ".join(plan.first)}, the others use {before}; not '
+            f'finished: {", ".join(_silent(known))}')

@@ -36,8 +36,8 @@ def check_whole(model: bytes, path: Any) -> None:
     """Raise ConfigError if weights of a model lie in other files, which nobody signs or sends."""
     if _ELSEWHERE.search(model):
         raise ConfigError(
-            f'{path} has its weights in another file, which a signature does not cover. This '
-            f'makes one of both: python3 -c "import onnx; onnx.save(onnx.load(\'{path}\'), '
+            f'{path} has its weights in another file, which a signature does not cover. Merge the '
+            f'two with: python3 -c "import onnx; onnx.save(onnx.load(\'{path}\'), '
             '\'whole.onnx\')"')
 
 
@@ -58,7 +58,8 @@ def open_session(path, providers=(), must_be_whole: bool = False):
     path = model_file(path)
     try:
         if path.stat().st_size > MODEL_BYTES_MAX:
-            raise ConfigError(f'{path} has {path.stat().st_size} bytes: no model for a robot')
+            raise ConfigError(f"{path} has {path.stat().st_size} bytes: too large for a robot's "
+                              'model')
         model = path.read_bytes()
     except OSError as error:
         raise ConfigError(f'cannot read the model {path}: {error.strerror}') from error
@@ -77,4 +78,4 @@ def open_session(path, providers=(), must_be_whole: bool = False):
             *[name for name in providers if name in there and name != _CPU], _CPU])
     except Exception as error:  # its errors have no common class but this
         word = str(error).split('\n')[0][:200]
-        raise ConfigError(f'{path} is no ONNX model that can be run: {word}') from error
+        raise ConfigError(f'{path} is not a runnable ONNX model: {word}') from error

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Robots and master controls that speak VDA 5050, without MQTT, threads and clocks.
+The VDA 5050 protocol, as master control and as vehicle, without MQTT, threads or clocks.
 
 `vehicle.Vehicle` is a bought robot as its mind in this fleet sees it. `robot.VdaRobot` is the
 other side, which obeys: a virtual vehicle, or a robot of ours under another's master control.

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The order that a robot has from a master control: how far it has come, and what it is to do next.
+The order that a robot received from a master control: its progress and next step.
 
 What is released is driven: nobody takes it back. The robot stops at each node that has actions,
 and does them there one after the other, whatever their `blockingType` allows.
@@ -86,16 +86,18 @@ class ActiveOrder:
         if newest is not None and order.order_id == self.order_id:
             if order.update_id == self.update_id:
                 if order != newest:
-                    raise OrderRefused('SAME_ORDER_UPDATE_ID', 'this update had other contents')
+                    raise OrderRefused('SAME_ORDER_UPDATE_ID', 'this orderUpdateId was already '
+                                       'received with different contents')
                 return
             if order.update_id < self.update_id:
-                raise OrderRefused('OUTDATED_ORDER_UPDATE', f'update {self.update_id} is here')
+                raise OrderRefused('OUTDATED_ORDER_UPDATE', f'update {self.update_id} was already '
+                                   'received')
             if self._is_cancelled:
                 raise OrderRefused('ORDER_UPDATE_FOLLOWING_CANCEL', 'the order was cancelled')
             end = self._end
             if end is None or (first.node_id, first.sequence) != (end.node_id, end.sequence):
-                raise OrderRefused('VALIDATION_FAILURE', f'it begins at {first.node_id}, and the '
-                                   f'base ended at {end.node_id if end else "no node"}')
+                raise OrderRefused('VALIDATION_FAILURE', f'the update begins at {first.node_id}, '
+                                   f'but the base ended at {end.node_id if end else "no node"}')
         else:
             self._begin(order, first, pose)
         self._take(order)
@@ -103,9 +105,9 @@ class ActiveOrder:
     def _begin(self, order: Order, first: Waypoint, pose: Pose) -> None:
         """Take the first node of a new order."""
         if not self.is_idle:
-            raise OrderRefused('OTHER_ORDER_ACTIVE', f'order {self.order_id} is under way')
+            raise OrderRefused('OTHER_ORDER_ACTIVE', f'order {self.order_id} is still active')
         if order.update_id != 0:
-            raise OrderRefused('OUTDATED_ORDER_UPDATE', 'a new order begins with update 0')
+            raise OrderRefused('OUTDATED_ORDER_UPDATE', 'a new order must begin with update 0')
         away = away_m(first, pose.x_m, pose.y_m)
         if away > max(first.deviation_m, self._config.arrive_m):
             raise OrderRefused('START_NODE_OUT_OF_RANGE',

@@ -40,11 +40,11 @@ def blockers_of(state: State, pause: Owner) -> Iterator[Condition]:
 def warnings_of(state: State) -> Iterator[Condition]:
     """Yield what else a state reports; the vehicle is still sent orders."""
     if state.field_violation:
-        yield Condition(1, 'stands for something in its safety field', 'field')
+        yield Condition(1, 'is stopped by an obstacle in its safety field', 'field')
     for fault in [fault for fault in state.errors if fault.level != 'FATAL'][:_ERRORS_MAX]:
         stops = fault.level == 'CRITICAL' and bool(state.ahead) and not state.driving
         yield Condition(1 if fault.level in ('WARNING', 'URGENT') else 2,
-                        f'says {_described(fault)}', 'error' if stops else '')
+                        f'reports {_described(fault)}', 'error' if stops else '')
 
 
 def by_key(conditions: Iterable[Condition]) -> Dict[str, str]:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The ids under which a master control's actions go to the payload device.
+Maps the action IDs of a master control to the request IDs of the payload device.
 
 A device never starts an id twice, and takes 1 to 64 plain characters. Master controls use any
 text, and reuse it from order to order. The id here depends on the action, its order and its place

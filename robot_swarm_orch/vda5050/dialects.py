@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What the versions of VDA 5050 call the same thing, in one table, and who a vehicle is.
+Field names that differ between VDA 5050 versions, and the MQTT address of a vehicle.
 
 The code speaks the words of the left column; what a message says comes from the table. A word of
 `''` is one that a version does not have.
@@ -87,7 +87,7 @@ class Address:
         for name in ('interface', 'manufacturer', 'serial_number'):
             level = getattr(self, name)
             check(bool(_LEVEL.fullmatch(level)),
-                  f'{name} {level!r} cannot be part of a topic: leave out blanks, / + # and $')
+                  f'{name} {level!r} cannot be part of a topic: remove spaces, / + # and $')
 
     @cached_property
     def dialect(self) -> Dialect:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a vehicle's factsheet says that matters here: limits of messages, actions, and its size."""
+"""Parses a vehicle's factsheet: message limits, supported actions and size."""
 
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Instant actions: said while they are wanted, again until the state shows them, never in a storm.
+Sends instant actions and repeats them, rate-limited, until the state confirms them.
 
 Whoever wants one says so again and again (`want`). The same action is repeated until the state
 lists it. One that has ended and is wanted still, since it failed or the vehicle did not do what it

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads members of JSON messages: each is what it has to be, or the message is refused."""
+"""Reads and validates the fields of JSON messages; an invalid field rejects the message."""
 
 import json
 from math import isfinite
@@ -28,9 +28,9 @@ def opened(payload: bytes, address: Address) -> Dict[str, Any]:
     try:
         told = json.loads(payload, parse_constant=_no_number)
     except (ValueError, RecursionError) as error:
-        raise WireError(f'it is no JSON: {error}') from error
+        raise WireError(f'invalid JSON: {error}') from error
     if not isinstance(told, dict):
-        raise WireError('it is no JSON object')
+        raise WireError('it is not a JSON object')
     _check_bounds(told)
     for name, own in (('manufacturer', address.manufacturer),
                       ('serialNumber', address.serial_number)):
@@ -70,7 +70,8 @@ def member(told: Mapping[str, Any], name: str, kind: type, default: Any = _ANY) 
     if value is None and default is not _ANY:
         return default
     if not isinstance(value, kind) or kind is int and isinstance(value, bool):
-        raise WireError(f'{name} is missing' if value is None else f'{name} is {short(value)}')
+        raise WireError(f'{name} is missing' if value is None else f'{name} has the invalid value '
+                        f'{short(value)}')
     return value
 
 
@@ -80,7 +81,8 @@ def number(told: Mapping[str, Any], name: str, default: Any = _ANY) -> float:
     if value is None and default is not _ANY:
         return default
     if isinstance(value, bool) or not isinstance(value, (int, float)) or not isfinite(value):
-        raise WireError(f'{name} is missing' if value is None else f'{name} is {short(value)}')
+        raise WireError(f'{name} is missing' if value is None else f'{name} has the invalid value '
+                        f'{short(value)}')
     return float(value)
 
 
@@ -89,12 +91,12 @@ def objects(told: Mapping[str, Any], name: str, default: Any = _ANY) -> Tuple[di
     found = member(told, name, list, default)
     for one in found:
         if not isinstance(one, dict):
-            raise WireError(f'{name} holds {short(one)}')
+            raise WireError(f'{name} contains the invalid item {short(one)}')
     return tuple(found)
 
 
 def _no_number(word: str) -> None:
-    raise ValueError(f'{word} is no number')
+    raise ValueError(f'{word} is not a number')
 
 
 def short(value: Any) -> str:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Load actions of a vehicle: each is the only action of an order with the node where it stands.
+Load actions of a vehicle: each is sent as an order with one node and one action.
 
 What became of it is the vehicle's word. Where that is FAILED and the measured load says otherwise,
 the load counts, as it does after a crash of the robot's mind (`edge/task_runner.py`).

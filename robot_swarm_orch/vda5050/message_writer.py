@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Writes what a vehicle is told: orders and instant actions in its version of the standard."""
+"""Builds orders and instant actions in the VDA 5050 version of a vehicle."""
 
 from datetime import datetime, timezone
 import json

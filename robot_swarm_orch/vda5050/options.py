@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How the fleet treats a VDA 5050 vehicle: what its maker leaves open, and how far it may go."""
+"""Per-vehicle options: manufacturer-specific behavior, timeouts, and the length of the base."""
 
 from dataclasses import dataclass, replace
 from typing import Mapping
@@ -18,31 +18,33 @@ ACTIONS: Mapping[LoadAction, str] = {
 class VehicleOptions:
     """What may differ between kinds of vehicles."""
 
-    map_id: str = param('', "what the vehicle calls the site's map; empty: the site's name")
+    map_id: str = param('', "mapId that the vehicle uses for the site's map; empty: the site name")
     streets_ahead: int = param(
-        2, 'how many streets ahead of the vehicle are released at most, unless it needs more room '
-        'to brake; without the broker it drives on to the end of them', 1, 20)
+        2, 'maximum number of lanes released ahead of the vehicle, unless it needs more room to '
+        'brake; if it loses the broker, it drives on to their end', 1, 20)
     deviation_m: float = param(
-        0.05, 'how far from a node the vehicle may count it as passed, and stop [m]', 0.0, 1.0)
+        0.05, 'distance from a node within which the vehicle may count it as reached, and stop '
+        '[m]', 0.0, 1.0)
     state_old_s: float = param(
-        3.0, 'a vehicle that moves and has not said where it is for this long is stopped, and '
-        'gets nothing new [s]', 0.5, 5.0)
+        3.0, 'position timeout: a moving vehicle that has not reported its position for this long '
+        'is stopped and gets no new nodes [s]', 0.5, 5.0)
     state_period_s: float = param(
-        1.0, 'how often a vehicle that moves is asked for its state, if it is silent [s]',
+        1.0, 'interval at which the state of a moving vehicle is requested while it sends none '
+        '[s]',
         0.1, 30.0)
     silent_s: float = param(
-        35.0, 'a vehicle that stands and was not heard for this long is silent [s]; the standard '
-        'lets it be silent for 30 s', 5.0, 600.0)
+        35.0, 'offline timeout of a stationary vehicle; the standard allows 30 s between states '
+        '[s]', 5.0, 600.0)
     repeat_s: float = param(
-        2.0, 'an order or action is said again after this long, until the state shows it [s]',
+        2.0, 'interval at which an order or action is resent until the state confirms it [s]',
         0.2, 60.0)
     obeys_max_speed: bool = param(
-        False, 'the vehicle obeys the speed limit of an edge although its factsheet does not list '
+        False, 'the vehicle obeys the speed limits of edges although its factsheet does not list '
         'that parameter')
     actions: tuple = param(
-        (), 'names of load actions that differ, such as pick=liftLoad')
+        (), 'vehicle-specific names of load actions, such as pick=liftLoad')
     parameters: tuple = param(
-        (), 'further parameters of pick and drop, such as lhd=LHD1')
+        (), 'additional parameters of pick and drop actions, such as lhd=LHD1')
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""
@@ -51,10 +53,10 @@ class VehicleOptions:
             pairs = tuple(getattr(self, name))
             object.__setattr__(self, name, pairs)
             for pair in pairs:
-                check('=' in pair, f'{name}: {pair!r} is not written as name=value')
+                check('=' in pair, f'{name}: {pair!r} must have the form name=value')
         known = [action.name.lower() for action in ACTIONS]
         for pair in self.actions:
-            check(pair.split('=')[0] in known, f'actions: {pair!r} begins with none of '
+            check(pair.split('=')[0] in known, f'actions: {pair!r} must begin with one of '
                   f'{", ".join(known)}')
 
     def action(self, action: LoadAction) -> str:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a master control says to a robot, checked: an order is taken whole, or refused with a reason.
+Parses and validates the orders of a master control: each is accepted whole or rejected.
 
 A waypoint is a node of the order with the street that leads there.
 """
@@ -79,7 +79,7 @@ def order_of(told: Mapping[str, Any], address: Address, map_id: str,
     try:
         nodes, edges = objects(told, 'nodes'), objects(told, 'edges')
         if not nodes or len(edges) != len(nodes) - 1:
-            raise WireError(f'{len(nodes)} nodes do not go with {len(edges)} edges')
+            raise WireError(f'{len(nodes)} nodes do not match {len(edges)} edges')
         stops = tuple(_stop(node, edge, address, map_id, known)
                       for node, edge in zip(nodes, ({}, *edges)))
         _check_row(stops)
@@ -96,10 +96,11 @@ def _check_row(stops: Tuple[Waypoint, ...]) -> None:
         raise WireError(f'the first node, {stops[0].node_id}, is not released')
     for before, stop in zip(stops, stops[1:]):
         if not before.sequence < stop.edge_sequence < stop.sequence:
-            raise WireError(f'sequenceId {stop.edge_sequence} and {stop.sequence} follow '
-                            f'{before.sequence}')
+            raise WireError(f'sequenceId must increase, but {stop.edge_sequence} and '
+                            f'{stop.sequence} follow {before.sequence}')
         if stop.released and not before.released:
-            raise WireError(f'{stop.node_id} is released, and {before.node_id} before it is not')
+            raise WireError(f'{stop.node_id} is released, but the preceding node {before.node_id} '
+                            'is not')
 
 
 def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, map_id: str,
@@ -111,8 +112,8 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
         raise OrderRefused('UNSUPPORTED_PARAMETER',
                            f'{name} has no nodePosition, and this robot has no map of nodes')
     if member(where, 'mapId', str) not in (map_id, ''):  # Mission Dispatch leaves it empty
-        raise OrderRefused('UNKNOWN_MAP_ID', f'{name} is on map {where["mapId"]!r}, and the robot '
-                           f'on {map_id!r}')
+        raise OrderRefused('UNKNOWN_MAP_ID', f'{name} is on map {where["mapId"]!r}, but the robot '
+                           f'is on {map_id!r}')
     if max(abs(number(where, 'x')), abs(number(where, 'y'))) > FAR_M:
         raise WireError(f'the position of {name} is out of range')
     deviation = where.get('allowedDeviationXY')
@@ -123,12 +124,13 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
                 raise OrderRefused('UNSUPPORTED_PARAMETER', f'{field}: this robot drives straight '
                                    'from node to node')
         if objects(edge, 'actions', ()):
-            raise OrderRefused('INVALID_ORDER_ACTION', 'this robot does nothing while it drives: '
-                               'put actions at nodes')
+            raise OrderRefused('INVALID_ORDER_ACTION', 'this robot does not support actions on '
+                               'edges: put actions at nodes')
         turned = number(edge, 'orientation', 0.0)
         if edge.get('orientation') is not None and (
                 edge.get('orientationType') == 'GLOBAL' or abs(turned) > _ASKEW_RAD):
-            raise OrderRefused('UNSUPPORTED_PARAMETER', 'orientation: this robot drives forwards')
+            raise OrderRefused('UNSUPPORTED_PARAMETER', 'orientation: this robot only drives '
+                               'forward')
         more = {'edge_id': member(edge, 'edgeId', str),
                 'edge_sequence': member(edge, 'sequenceId', int),
                 'speed_mps': number(edge, words['maximum_speed'], inf),
@@ -136,7 +138,7 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
         if min(more['speed_mps'], more['rate_radps']) < 0.0:
             raise WireError(f'the edge that leads to {name} has a negative speed limit')
         if member(edge, 'released', bool) != member(node, 'released', bool):
-            raise WireError(f'{name} and the edge that leads there are not released together')
+            raise WireError(f'{name} and the edge that leads to it must be released together')
     return Waypoint(
         name, member(node, 'sequenceId', int), member(node, 'released', bool),
         number(where, 'x'), number(where, 'y'), number(where, 'theta', nan),
@@ -148,8 +150,8 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
 def _action(told: Mapping[str, Any], known: FrozenSet[str]) -> Action:
     action = action_of(told)
     if action.kind not in known:
-        raise OrderRefused('INVALID_ORDER_ACTION', f'{action.kind!r} is none of the actions of '
-                           f'this robot, {", ".join(sorted(known))}')
+        raise OrderRefused('INVALID_ORDER_ACTION', f'the action {action.kind!r} is not supported; '
+                           f'this robot supports {", ".join(sorted(known))}')
     return action
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Who paused a vehicle, and so whether the fleet may resume it.
+Tracks who paused a vehicle, which decides whether the fleet may resume it.
 
 The state cannot answer this: vehicles drop finished instant actions from it. The owner of a pause
 is decided when it begins. A pause that a person began at the vehicle is never ended from here.

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The payload device of a robot, asked until it answers, for who has only its topics."""
+"""Client of a robot's payload device over topics: repeats each request until it is answered."""
 
 from dataclasses import replace
 from math import inf

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What was released to a vehicle, and how much of it the vehicle has not passed yet.
+The base released to a vehicle, and the part of it that the vehicle has not passed yet.
 
 The standard lets nobody take a released node back. So what is in here leaves it in three ways
 only, each by a word of the vehicle: it passed the node, it has no order any more, or it refused

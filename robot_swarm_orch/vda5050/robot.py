@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A robot that obeys a master control by VDA 5050: what it hears, does at nodes, and tells.
+A robot under a VDA 5050 master control: receives orders, runs actions, reports its state.
 
 Whoever runs it hands it messages (`hear`), tells it each `config.tick_s` where its body is
 (`look`), drives as far as `errand.base` says, and sends what it says (`tell`).
@@ -103,7 +103,7 @@ class VdaRobot:
         order = order_of(told, self.address, self.map_id,
                          frozenset((*self.load_actions, *self.config.tools)))
         if self.body is None:
-            raise OrderRefused('START_NODE_OUT_OF_RANGE', 'the robot does not know where it is')
+            raise OrderRefused('START_NODE_OUT_OF_RANGE', 'the robot is not localized')
         before = self.errand.order_id
         self.errand.hear(order, self.body.pose)
         self.errors = []

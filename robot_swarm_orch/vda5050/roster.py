@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The file that names the vehicles of a fleet, each with who it is and how it differs.
+Reads the vehicles file: the identity and options of each VDA 5050 vehicle.
 
     all: {interface: uagv, manufacturer: KIT, version: '2.1'}
     vehicles:
@@ -40,25 +40,24 @@ class Entry:
 
 def read_roster(path: str) -> Tuple[Entry, ...]:
     """Return the vehicles that a file names; ConfigError says what is wrong, and where."""
-    content = read_yaml(path, 'file of vehicles', _FORM)
-    where = f'the file of vehicles {path}'
+    content = read_yaml(path, 'vehicles file', _FORM)
+    where = f'the vehicles file {path}'
     check(isinstance(content, dict) and set(content) <= {'all', 'vehicles'}
           and isinstance(content.get('vehicles'), list) and bool(content['vehicles'])
           and isinstance(content.get('all', {}), dict),
-          f'{where} must have a list `vehicles`, and may have `all`; docs/how_to/vda5050.md '
-          'shows one')
+          f'{where} must have a list `vehicles`, and may have `all`; see docs/how_to/vda5050.md')
     found: List[Entry] = []
     for number, told in enumerate(content['vehicles'], 1):
         name = told.get('robot') if isinstance(told, dict) else None
         try:
-            check(isinstance(told, dict), 'it is no mapping')
+            check(isinstance(told, dict), 'it must be a mapping')
             found.append(_entry({**content.get('all', {}), **told}))
         except ConfigError as error:
             raise ConfigError(f'{where}, vehicle {name or number}: {error}') from error
     for what, keys in (('robot id', [entry.robot for entry in found]),
                        ('vehicle', [entry.address.topic('state') for entry in found])):
         twice = sorted({key for key in keys if keys.count(key) > 1})
-        check(not twice, f'{where} names a {what} twice: {", ".join(twice)}')
+        check(not twice, f'{where} lists a {what} twice: {", ".join(twice)}')
     return tuple(found)
 
 
@@ -66,13 +65,13 @@ def _entry(told: Dict[str, Any]) -> Entry:
     """Return one vehicle; ConfigError names what is missing or wrong."""
     known = {'robot', *_WHO, *_OPTIONS}
     for name in told:
-        check(name in known, f'there is no key {name!r}{did_you_mean(str(name), known)}')
+        check(name in known, f'unknown key {name!r}{did_you_mean(str(name), known)}')
     who = {'interface': 'uagv', **{name: told[name] for name in _WHO if name in told}}
     missing = [name for name in ('robot', *_WHO) if name not in {**told, **who}]
     check(not missing, f'{" and ".join(missing)} missing')
     robot = told['robot']
-    check(is_ros_name(robot), f'{robot!r} can be no id of a robot: a letter, then letters, digits '
-          'and single underscores')
+    check(is_ros_name(robot), f'{robot!r} is not a valid robot id: use a letter, then letters, '
+          'digits and single underscores')
     return Entry(robot, Address(**who), VehicleOptions(**{
         name: _value(name, told[name]) for name in _OPTIONS if name in told}))
 
@@ -89,5 +88,5 @@ def _value(name: str, value: Any) -> Any:
     return value
 
 
-_WORDS = {float: 'a number', int: 'a whole number', str: 'a text', tuple: 'a list of texts',
+_WORDS = {float: 'a number', int: 'an integer', str: 'a string', tuple: 'a list of strings',
           bool: 'true or false'}

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What can be chosen of the processes that speak VDA 5050: the broker, and who speaks.
+Parameters of the VDA 5050 nodes: the vehicles to drive, or the robot's own identity.
 
 A master control has many vehicles; a robot of ours that obeys another one is such a vehicle.
 """
@@ -13,15 +13,17 @@ from robot_swarm_orch.devices.mqtt import BrokerConfig
 from robot_swarm_orch.util.missing_packages import pip_install
 from robot_swarm_orch.vda5050.dialects import Address
 
-HOW_TO_GET = f'robots that speak VDA 5050 need paho-mqtt: {pip_install("paho-mqtt")}'
+HOW_TO_GET = f'VDA 5050 needs paho-mqtt: {pip_install("paho-mqtt")}'
 
 
 @dataclass(frozen=True)
 class MasterConfig(BrokerConfig):
     """Which vehicles a process drives, and how it reaches them."""
 
-    vehicles_file: str = param('', 'YAML file that names the vehicles; docs/how_to/vda5050.md')
-    data_dir: str = param('', "directory of the vehicles' journals; empty: kept in memory only")
+    vehicles_file: str = param(
+        '', 'YAML file that lists the VDA 5050 vehicles; see docs/how_to/vda5050.md')
+    data_dir: str = param(
+        '', "directory for the vehicles' journals; empty: journals are kept in memory only")
 
 
 @dataclass(frozen=True)
@@ -37,18 +39,23 @@ class RobotType:
 class ObedienceConfig(BrokerConfig):
     """Who a robot is to the master control that it obeys."""
 
-    interface: str = param('uagv', 'first level of its topics')
-    version: str = param('2.1', 'version of VDA 5050 that it speaks: 2.0, 2.1 or 3.0')
-    manufacturer: str = param('robot_swarm_orch', 'second name in its topics')
-    serial_number: str = param('', "last name in its topics; empty: the robot's id")
-    map_id: str = param('map', "what the master control calls the map of the robot's poses")
+    interface: str = param(
+        'uagv', "VDA 5050 interface name: the first level of the robot's MQTT topics")
+    version: str = param('2.1', 'VDA 5050 version that the robot uses: 2.0, 2.1 or 3.0')
+    manufacturer: str = param('robot_swarm_orch', "manufacturer in the robot's MQTT topics")
+    serial_number: str = param('', "serial number in the robot's MQTT topics; empty: the robot id")
+    map_id: str = param(
+        'map', "mapId that the master control uses for the map of the robot's poses")
     visualization_s: float = param(
-        1.0, 'how often it tells where it is, besides its state; 0: never [s]', 0.0, 60.0)
-    series_name: str = param(RobotType.series_name, 'name of its series in the factsheet')
+        1.0, 'interval of visualization messages, which report the position between states; 0: '
+        'none [s]', 0.0, 60.0)
+    series_name: str = param(RobotType.series_name, "series name in the robot's factsheet")
     vehicle_class: str = param(
-        RobotType.vehicle_class, 'its factsheet class: CARRIER, CONVEYOR, FORKLIFT or TUGGER')
+        RobotType.vehicle_class, "vehicle class in the robot's factsheet: CARRIER, CONVEYOR, "
+        'FORKLIFT or TUGGER')
     vehicle_height_m: float = param(
-        RobotType.height_m, 'its height in the factsheet; 0: not specified [m]', 0.0, 20.0)
+        RobotType.height_m, "vehicle height in the robot's factsheet; 0: not specified "
+        '[m]', 0.0, 20.0)
 
     def __post_init__(self) -> None:
         """Check the class too."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a vehicle says, checked: a message is taken whole or refused with the reason.
+Parses and validates the messages of a vehicle: each is accepted whole or rejected.
 
 Nothing is guessed. A state without `nodeStates` could be taken for one of a vehicle that has
 nothing left to drive, and that would free nodes.

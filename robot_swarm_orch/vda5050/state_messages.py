@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a robot tells its master control of itself: the bodies of its state and its factsheet."""
+"""Builds the state and factsheet messages that a robot sends to its master control."""
 
 from math import isfinite
 from typing import Any, Dict, List, Optional

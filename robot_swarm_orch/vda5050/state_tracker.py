@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What one vehicle has said last, and whether that is enough to let it drive."""
+"""Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
 
 from math import inf, nan
 from typing import Any, Dict, Iterator, Mapping, Optional, Tuple
@@ -48,7 +48,7 @@ class StateTracker:
         kind = self.topics.get(topic, 'foreign')
         try:
             if kind == 'foreign':
-                raise WireError(f'its topic is {topic[:100]}')
+                raise WireError(f'unexpected topic {topic[:100]}')
             return self._take(kind, opened(payload, self._address))
         except WireError as error:
             self._last_refused, self._last_refused_s = f'a {kind} message: {error}', now_s
@@ -88,7 +88,7 @@ class StateTracker:
         # A vehicle that restarts unnoticed may reset both: its old numbers expire.
         if (last is not None and stamp[0] <= last[0] and stamp[1] <= last[1]
                 and self.now_s - last[2] < self._options.silent_s):
-            raise WireError(f'number {stamp[1]} came after {last[1]}')
+            raise WireError(f'out of order: number {stamp[1]} arrived after {last[1]}')
         self._stamps[kind] = (*stamp, self.now_s)
 
     def _move(self, place: Optional[Place], motion: Optional[Motion]) -> None:
@@ -140,21 +140,22 @@ class StateTracker:
         """Yield (level, words) for whatever keeps the vehicle from getting more way."""
         state, place = self.state, self.place
         if not self.is_online:
-            yield 1, {'OFFLINE': 'has left the broker', 'HIBERNATING': 'is hibernating'}.get(
-                self.connection, f'lost the broker ({self.connection[:40]})')
+            yield 1, {'OFFLINE': 'has disconnected from the '
+                      'broker', 'HIBERNATING': 'is hibernating'}.get(
+                self.connection, f'lost its connection to the broker ({self.connection[:40]})')
         if state is None:
             if self.is_online:
-                yield 1, 'was never heard on the broker: does it publish its state there?'
+                yield 1, 'has never reported its state: check that it publishes to this broker'
             return
         if self.is_online and not self.is_heard:
-            yield 1, f'has not told its state for {self.now_s - self.state_s:.0f} s'
+            yield 1, f'has not reported its state for {self.now_s - self.state_s:.0f} s'
         if self.is_by_hand:
-            yield 1, f'is in mode {state.mode[:40]}, in which it takes no orders'
+            yield 1, f'is in mode {state.mode[:40]}, in which it accepts no orders'
         if place is None or self.is_heard and not self.has_position:
-            yield 2, ('does not say where it is: without positions in its state this fleet cannot '
-                      'drive it')
+            yield 2, ('does not report its position: the fleet cannot drive it without positions '
+                      'in its state')
         elif not place.localized:
-            yield 2, 'does not know where it is: localise it, or put it onto a node'
+            yield 2, 'is not localized: localize it, or put it on a node'
         elif place.map_id != self._map_id:
             yield 2, (f'is on map {short(place.map_id)} instead of {self._map_id!r}: change its '
                       'map, or the parameter map_id')
@@ -162,5 +163,5 @@ class StateTracker:
     def remarks(self) -> Iterator[Tuple[int, str]]:
         """Yield (level, words) for what people should know besides."""
         if self.now_s - self._last_refused_s < _NAMED_S:
-            yield 1, (f'sent what cannot count, {self._last_refused}; '
-                      f'{sum(self.refused.values())} refused so far')
+            yield 1, (f'sent invalid data, {self._last_refused}; {sum(self.refused.values())} '
+                      'rejected so far')

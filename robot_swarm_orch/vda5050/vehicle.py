@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-One robot that speaks VDA 5050, as its mind sees it: the seams for motion and load, and its words.
+Adapts one VDA 5050 vehicle to the motion and payload plugin interfaces of the agent.
 
 The mind is the same `edge/program.py: RobotProgram` as on robots of our own. Its host, for each
 vehicle:
@@ -450,13 +450,13 @@ class Vehicle:
         if ears.state is not None:
             yield from blockers_of(ears.state, self.pause.owner)
         if ears.sheet.radius_m > radius_m:
-            yield Condition(2, f'reaches {ears.sheet.radius_m:.2f} m from its middle, more than '
+            yield Condition(2, f'extends {ears.sheet.radius_m:.2f} m from its center, more than '
                             f'footprint_radius_m {radius_m:.2f}: it gets no orders', 'setup')
         if self._has_strange_order:
-            yield Condition(2, 'drives an order that it does not have from this fleet', 'foreign')
+            yield Condition(2, 'is driving an order that did not come from this fleet', 'foreign')
         if ears.now_s < self._again_s:
             reason = self.released.refusal or 'see its errors'
-            yield Condition(1, f'refused an order ({reason}): it gets the next one in '
+            yield Condition(1, f'rejected an order ({reason}): it gets the next one in '
                             f'{self._again_s - ears.now_s:.0f} s', 'rejects')
 
     def _delays(self) -> Iterator[Condition]:
@@ -468,12 +468,12 @@ class Vehicle:
         for kind in ('startPause', 'stopPause', 'cancelOrder', 'stopCharging'):
             waits_s = self._acts.unheeded_s(kind, now_s)
             if waits_s > _OBEYS_S:
-                yield Condition(2, f'does not obey {kind} for {waits_s:.0f} s', 'disobeys')
+                yield Condition(2, f'has not obeyed {kind} for {waits_s:.0f} s', 'disobeys')
         if released.refusal and not released.is_over and now_s >= self._again_s:
-            yield Condition(1, f'refused an order ({released.refusal})', 'rejects')
+            yield Condition(1, f'rejected an order ({released.refusal})', 'rejects')
         late_s = now_s - released.begun_s
         if not released.is_shown and not released.refusal and late_s > _OBEYS_S:
-            yield Condition(1, f'has not taken its order for {late_s:.0f} s', 'disobeys')
+            yield Condition(1, f'has not accepted its order for {late_s:.0f} s', 'disobeys')
         if self._slow_lane:
             yield Condition(2, f'may not enter the slow lane to {self._slow_lane}: its factsheet '
                             f'does not list {self.address.dialect["maximum_speed"]}', 'speed')
@@ -487,9 +487,9 @@ class Vehicle:
         if not ears.is_heard and way_m:
             end = self._site.node_names[self.released.way[-1]]
             found.append(Condition(
-                1, f'may drive on for {way_m:.0f} m, to {end}: nobody can stop it'))
+                1, f'may drive on for {way_m:.0f} m, to {end}: the fleet cannot stop it'))
         if ears.now_s - self._lost_s < _LOST_SHOWN_S:
-            found.append(Condition(1, 'lost its order, probably in a restart; the fleet went on '
+            found.append(Condition(1, 'lost its order, probably in a restart; the fleet continued '
                                    'from where it stopped'))
         if self._unlimited_mps > self._config.speed_mps:
             found.append(Condition(

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The mind of a robot of ours that obeys somebody else's master control.
+The agent of a native robot that runs under a third-party VDA 5050 master control.
 
 It stands where `edge.agent.RobotAgent` does for a robot in a fleet of ours, so that the same host
 gives it senses and a body. The master decides who may drive where; the connection to the broker is

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A vehicle that is none: it takes orders and tells its state by the rules of VDA 5050.
+A simulated VDA 5050 vehicle: it accepts orders and reports its state.
 
 To try a fleet, a broker or a master control with. Whoever runs it hands it messages (`hear`), asks
 each `config.tick_s` how its body is to move (`drive`), and sends what it says (`tell`). The body
@@ -98,7 +98,7 @@ class VirtualVehicle(VdaRobot):
 
     def _hear_order(self, told: Dict[str, Any]) -> None:
         if self.faults.refuses and told.get('orderId') != self.errand.order_id:
-            raise OrderRefused(self.faults.refuses, 'this vehicle takes no orders')
+            raise OrderRefused(self.faults.refuses, 'this vehicle accepts no orders')
         if self._is_disabled:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', 'this vehicle cannot drive')
         if self.faults.trickle_charges and self.charging:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a virtual vehicle (`virtual.py`) drives, and what handles its load."""
+"""The simulated base and load handler of a virtual vehicle (`virtual.py`)."""
 
 from typing import Optional
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One model that looks at pictures which robots have sent."""
+"""Runs one model on the images that robots have sent."""
 
 from typing import Any, List, NamedTuple, Optional, Sequence, Tuple
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Workers of a Ray cluster, with a processor core or a GPU each."""
+"""Inference workers in a Ray cluster, each with one CPU core or GPU."""
 
 from collections import deque
 from dataclasses import replace
@@ -76,8 +76,8 @@ class RayWorkers:
         except errors.GetTimeoutError as error:
             self.close()
             raise ConfigError(
-                f'the Ray cluster made no {self.workers} workers within {_START_S:g} s: it lacks '
-                'free cores or GPUs (`ray status`)') from error
+                f'the Ray cluster did not start {self.workers} workers within {_START_S:g} s: it '
+                'lacks free cores or GPUs (`ray status`)') from error
         except errors.RayError as error:
             self.close()
             raise ConfigError('a worker of the Ray cluster cannot load the model: '

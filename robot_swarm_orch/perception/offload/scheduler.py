@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which worker looks at which questions, so that as many as possible are answered in time.
+Assigns inference requests to workers, so that as many as possible meet their deadline.
 
 The most urgent question goes to the slowest idle worker that is in time for it, which leaves the
 quick ones for what cannot wait; others go along as long as the first is still in time. What nobody

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Who looks at the pictures: one worker in this process, unless a cluster does (`ray_crew`)."""
+"""The interface of inference workers, and the in-process worker used without Ray."""
 
 from time import perf_counter
 from typing import List, NamedTuple, Optional, Protocol, Sequence

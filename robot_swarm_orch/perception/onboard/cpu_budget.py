@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How much a robot does for each image: with which of its models it looks, and at how many images.
+Keeps inference within its CPU budget, by choosing the model and how many images to skip.
 
     best model -> lighter ones -> the lightest, at some images only
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The part of an image that shows some things, as a small JPEG, and the way back from there."""
+"""Crops detections out of an image as a small JPEG, and maps results back to the image."""
 
 from dataclasses import dataclass
 from typing import Any, Optional, Sequence, Tuple

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A detector that anybody has trained: which things are in an image, and how far away they stand.
+Runs any ONNX object detector: which objects are in an image, and how far away they are.
 
 Its input is one picture, rows first or channels first, bytes or fractions. What its outputs mean
 follows from its metadata, or from their shape and the number of classes (`output_layouts.py`).
@@ -84,7 +84,7 @@ class Detector:
         self._fill()
         output = self._run()[0].astype(np.float32, copy=False)  # sums of halves overflow
         if not isfinite(float(output.sum())):
-            raise ConfigError(f'{self._path} says what is no number')
+            raise ConfigError(f'the output of {self._path} is not finite')
         high, wide = np.shape(image.pixels)[:2]
         if not self.tells_places:
             return self._judge(output[0], wide, high)
@@ -106,7 +106,8 @@ class Detector:
     def _label(self, number: int) -> str:
         """Return the name of a class."""
         if not 0 <= number < len(self.classes):
-            raise ConfigError(f'{self._path} found class {number}, and has {len(self.classes)}')
+            raise ConfigError(f'{self._path} detected class {number}, but has only '
+                              f'{len(self.classes)} classes')
         return self.classes[number]
 
     def _fill(self) -> None:
@@ -166,15 +167,15 @@ def _input_of(session: Any, path: Any, side_px: int) -> Tuple[str, int, int, boo
     inputs = session.get_inputs()
     said = f'{path} has the inputs {[(one.name, one.type, one.shape) for one in inputs]}'
     check(len(inputs) == 1 and len(inputs[0].shape) == 4 and inputs[0].type in _FLOATS,
-          f'{said}: one picture is needed, [1, 3, rows, columns] or [1, rows, columns, 3]')
+          f'{said}: it must take one image, [1, 3, rows, columns] or [1, rows, columns, 3]')
     shape = list(inputs[0].shape)
     # Where an exporter left all sides open, colours come first, as in PyTorch.
     is_planar = shape[1] == 3 or not any(isinstance(side, int) for side in shape[1:])
-    check(is_planar or shape[3] == 3, f'{said}: none of its sides is the three colours')
+    check(is_planar or shape[3] == 3, f'{said}: no dimension has three color channels')
     check(not isinstance(shape[0], int) or shape[0] == 1,
-          f'{said}: it takes {shape[0]} pictures at once, and a camera has one')
+          f'{said}: its batch size is {shape[0]}, and must be 1')
     sides = shape[2:] if is_planar else shape[1:3]
     if not all(isinstance(side, int) and side > 0 for side in sides):
-        check(side_px > 0, f'{said}: it takes pictures of any size; say which in camera_input_px')
+        check(side_px > 0, f'{said}: it accepts any image size; set one in camera_input_px')
         sides = [side_px, side_px]
     return inputs[0].name, sides[0], sides[1], is_planar, _FLOATS[inputs[0].type]

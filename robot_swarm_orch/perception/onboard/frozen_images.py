@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Whether a camera's images show anything: what does not is no information, and no clear lane."""
+"""Detects frozen, blank and torn camera images, which must not count as a clear lane."""
 
 from typing import Any, Optional
 
@@ -33,15 +33,15 @@ def why_blind(image: Image) -> str:
         return 'black: the lens is covered, or there is no light'
     if 2.0 * sum(means) >= _BRIGHT * len(means) and (
             2 * np.count_nonzero(shows >= _BRIGHT) >= shows.size):
-        return 'over-exposed: it looks into a light, or its exposure is wrong'
+        return 'overexposed: the camera faces a light, or its exposure is wrong'
     if max(spreads) < _EVEN:
-        return 'the same colour everywhere: the lens is covered'
+        return 'the same color everywhere: the lens is covered'
     if last != last[:len(last) // columns] * columns:  # the last rows came
         return ''
     varied = np.flatnonzero((shows != shows[:, :1]).any(axis=(1, 2)))
     shown = int(varied[-1]) + 1 if len(varied) else 0
     if shown < (1.0 - _TORN_SHARE) * rows and not np.ptp(shows[shown:], axis=(0, 1)).any():
-        return 'torn: its lower part never came'
+        return 'torn: its lower part is missing'
     return ''
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where on the floor a thing stands that a camera sees: straight lines through a plain lens."""
+"""Projects detections onto the floor with a pinhole camera model."""
 
 from dataclasses import dataclass
 from math import cos, inf, radians, sin, tan

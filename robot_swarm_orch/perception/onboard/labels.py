@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Names of what a model tells apart: as a person says, as a file lists them, or as it says."""
+"""Reads a model's class names from a parameter, a file or its metadata."""
 
 import ast
 from typing import Any, Dict, Mapping, Sequence, Tuple
@@ -29,5 +29,5 @@ def labels_of(told: Sequence[str], about: Mapping[str, str], path: Any) -> Tuple
         found: Dict[int, Any] = dict(names if isinstance(names, dict) else enumerate(names))
         return tuple(str(found[number]) for number in range(len(found)))
     except (KeyError, SyntaxError, TypeError, ValueError) as error:
-        raise ConfigError(f'{path} names its classes as {about["names"][:80]!r}, which cannot be '
-                          'read: name them in camera_classes') from error
+        raise ConfigError(f'cannot parse the class names of {path}, {about["names"][:80]!r}: list '
+                          'them in camera_classes') from error

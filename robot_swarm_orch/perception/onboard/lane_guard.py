@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a detector's things mean for the lane ahead: how far it is clear.
+Computes from detections how far the lane ahead is clear.
 
 Something is in the lane when the floor that it touches lies between the footprint's two sides; a
 person counts from farther off. The robot relies on no more than `camera_sees_m`.

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Fits images of any size and encoding into a model's input, shape kept, grey beside them."""
+"""Letterboxes images of any size and encoding into a model's input."""
 
 from typing import Any, Optional, Sequence, Tuple
 

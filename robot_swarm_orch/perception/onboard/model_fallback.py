@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One robot's eyes: a watch for each of its models, of which one looks at each image."""
+"""Model fallback: holds a robot's camera models and picks one for each image."""
 
 from typing import Any, Callable, Optional, Sequence
 
@@ -46,4 +46,4 @@ class ModelFallback:
 
     def __str__(self) -> str:
         """Return the model in use, in words for people."""
-        return self.watch.model.name + (', some images only' if self.effort.is_rare else '')
+        return self.watch.model.name + (', skipping images' if self.effort.is_rare else '')

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A new model in place of an old one, on a robot that drives.
+Tests a new model and swaps it in while the robot is driving.
 
 It looks along first, so that it knows the lane when the robot begins to go by it. If it is on
 trial, the old one goes on to look at one image in five: that tells how often the two differ, and
@@ -85,12 +85,12 @@ class ModelSwap:
         self._differ += _sees_something(before) != _sees_something(sight)
         self._old_late += self._old.model.inference_s > terms.late_s
         if self._differ > terms.may_differ * terms.images / _EVERY:
-            self.verdict = f'it differs from the old one on {self._differ} of {self._compared} ' \
-                'images'
+            self.verdict = (f'it differs from the old model on {self._differ} of {self._compared} '
+                            'images')
         elif self.late - _EVERY * self._old_late > terms.may_be_late * terms.images:
             self.verdict = (f'{self.late} of {self.images} images took longer than '
-                            f'{1e3 * terms.late_s:.0f} ms; with the old one some '
-                            f'{_EVERY * self._old_late}')
+                            f'{1e3 * terms.late_s:.0f} ms, compared to about '
+                            f'{_EVERY * self._old_late} with the old model')
         elif self.images >= terms.images:
             self.verdict = ''
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a robot asks of a perception node, and what it makes of the answer.
+Sends a robot's inference requests to a perception node and applies the results.
 
 It never waits: its own verdict stands, whatever comes. One question is open at a time. An answer
 counts if it came before the question's deadline, and only makes the robot more careful. Behind a

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-When a robot asks a perception node to look too: named rules, of which the first that fits counts.
+Named rules for when a robot offloads inference; the first match applies.
 
     rules:
       people: {classes: [person], below: 0.9, within_m: 3.0}
@@ -26,12 +26,13 @@ class Rule:
     """One reason to ask."""
 
     name: str
-    below: float = param(0.7, 'the surest of the things is less sure than this', 0.01, 1.0)
-    classes: Tuple[str, ...] = param((), 'these things alone; none named: all')
+    below: float = param(
+        0.7, 'offload if the highest confidence among the detections is below this', 0.01, 1.0)
+    classes: Tuple[str, ...] = param((), 'consider only detections of these classes; empty: all')
     within_m: float = param(
-        _ANYWHERE_M, 'those alone that are no farther away [m]', 0.0, _ANYWHERE_M)
-    every_s: float = param(0.0, 'it asks no more often than this [s]', 0.0, 3600.0)
-    deadline_s: float = param(0.03, 'a later answer is worth nothing [s]', 0.001, 1.0)
+        _ANYWHERE_M, 'consider only detections within this distance [m]', 0.0, _ANYWHERE_M)
+    every_s: float = param(0.0, 'minimum interval between requests [s]', 0.0, 3600.0)
+    deadline_s: float = param(0.03, 'deadline after which a result is discarded [s]', 0.001, 1.0)
 
     def __post_init__(self) -> None:
         """Check ranges."""
@@ -58,8 +59,8 @@ def read_rules(path: str) -> Tuple[Rule, ...]:
     drawn = read_yaml(Path(path), 'offload rules', {'rules': {...: {'classes': str}}})
     rules = drawn.get('rules') if isinstance(drawn, dict) and set(drawn) == {'rules'} else None
     if not isinstance(rules, dict) or not rules:
-        raise ConfigError(f'the offload rules {path}: there must be `rules`, each with a name, '
-                          'and nothing else')
+        raise ConfigError(f'the offload rules {path}: the file must contain only `rules`, a '
+                          'mapping of named rules')
     return tuple(_rule(f'the offload rules {path}: {name}', str(name), told)
                  for name, told in rules.items())
 
@@ -68,11 +69,11 @@ def _rule(where: str, name: str, told: Any) -> Rule:
     """Return one rule as the file has it."""
     told = {} if told is None else told
     check(isinstance(told, dict) and set(told) <= set(_KEYS),
-          f'{where}: it is {told!r}, and may have {", ".join(_KEYS)}')
+          f'{where}: it is {told!r}; valid keys: {", ".join(_KEYS)}')
     for key, value in told.items():
         is_list = key == 'classes'
         is_right = isinstance(value, list if is_list else (int, float)) and value is not True
-        check(is_right and value is not False, f'{where}: {key} is {value!r}, which is no '
+        check(is_right and value is not False, f'{where}: {key} is {value!r}, which is not a '
               f'{"list of names" if is_list else "number"}')
     values: Dict[str, Any] = {key: tuple(value) if key == 'classes' else float(value)
                               for key, value in told.items()}

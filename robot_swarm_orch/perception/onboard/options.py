@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a person may say of a robot's camera and of the models that look through it."""
+"""Parameters of a robot's camera and its models."""
 
 from dataclasses import dataclass
 from math import pi
@@ -18,39 +18,42 @@ class DetectorOptions:
     """How a camera sits, and what a model that is not this package's own means."""
 
     camera_classes: tuple = param(
-        (), 'names of what the model tells apart, in its order, or a text file (.txt) with one a '
-        'line; empty: as its metadata say')
+        (), 'class names of the camera model in output order, or a text file (.txt) with one per '
+        "line; empty: from the model's metadata")
     camera_ignores: tuple = param(
-        ('robot',), 'classes that block no lane, such as robots of the fleet; of a model that '
-        'tells classes alone, all but those that do')
+        ('robot',), 'classes that do not block a lane, such as robots of the fleet; for a '
+        'classifier, list every class that means a clear lane')
     camera_head: str = param(
-        '', 'what its outputs are: boxes, objectness, final, detr, detr_final or classes; empty: '
-        'by its metadata, else by their shape')
+        '', 'output layout of the camera model: boxes, objectness, final, detr, detr_final or '
+        'classes; empty: from its metadata, else from the output shape')
     camera_scale: str = param(
-        'unit', 'what pixels become for models that take fractions: unit (0 to 1), signed (-1 to '
-        '1), imagenet (less the mean, by the deviation), or none (0 to 255)')
+        'unit', 'pixel normalization for models with float input: unit (0 to 1), signed (-1 to '
+        '1), imagenet (ImageNet mean and standard deviation) or none (0 to 255)')
     camera_input_px: int = param(
-        0, 'side of the pictures for a model that takes any; 0: as its metadata say [px]',
+        0, 'input image size for a model with dynamic input; 0: from its metadata [px]',
         0, 4096)
-    camera_sure: float = param(0.35, 'a thing counts from this confidence on', 0.01, 0.99)
+    camera_sure: float = param(0.35, 'confidence threshold for a detection', 0.01, 0.99)
     camera_overlap: float = param(
-        0.5, 'of two boxes of one class that share more of their area, the surer one remains',
+        0.5, 'non-maximum suppression threshold: of two boxes of one class that overlap more, '
+        'only the more confident one is kept',
         0.05, 0.95)
     camera_sees_m: float = param(
-        4.0, 'how far ahead of its centre the robot relies on the detector [m]', 0.5, 50.0)
+        4.0, 'range of the detector, measured from the center of the robot [m]', 0.5, 50.0)
     camera_person_m: float = param(
-        0.8, 'how far beside the lane a person blocks it too [m]', 0.0, 5.0)
+        0.8, 'a person within this distance beside the lane also blocks it [m]', 0.0, 5.0)
     camera_forward_m: float = param(
-        0.45, 'where the lens is, ahead of the centre of the base [m]', -5.0, 5.0)
-    camera_height_m: float = param(0.55, 'how high above the floor it is [m]', 0.02, 10.0)
-    camera_pitch_rad: float = param(0.349, 'how far it looks down [rad]', -0.5 * pi, 0.5 * pi)
-    camera_field_rad: float = param(1.047, 'vertical angle of its view [rad]', 0.05, 3.0)
+        0.45, 'position of the camera lens ahead of the center of the base [m]', -5.0, 5.0)
+    camera_height_m: float = param(
+        0.55, 'height of the camera lens above the floor [m]', 0.02, 10.0)
+    camera_pitch_rad: float = param(
+        0.349, 'downward pitch of the camera [rad]', -0.5 * pi, 0.5 * pi)
+    camera_field_rad: float = param(1.047, 'vertical field of view of the camera [rad]', 0.05, 3.0)
     camera_signers: str = param(
-        '', 'file of public SSH keys (Ed25519): only models that one of them has signed are '
-        'loaded; empty: any')
+        '', 'file of public SSH keys (Ed25519); only models signed with one of them are loaded; '
+        'empty: signatures are not checked')
     camera_providers: tuple = param(
-        ('CPUExecutionProvider',), 'execution providers of ONNX Runtime, the first that is there '
-        'is used')
+        ('CPUExecutionProvider',), 'ONNX Runtime execution providers; the first available one is '
+        'used')
 
     def __post_init__(self) -> None:
         """Check ranges and words."""
@@ -58,9 +61,9 @@ class DetectorOptions:
         for name in ('camera_classes', 'camera_ignores', 'camera_providers'):
             object.__setattr__(self, name, tuple(getattr(self, name)))
         check(self.camera_head in ('', *HEADS),
-              f'camera_head {self.camera_head!r} is none of {", ".join(HEADS)}')
+              f'camera_head {self.camera_head!r} is not one of {", ".join(HEADS)}')
         check(self.camera_scale in SCALES,
-              f'camera_scale {self.camera_scale!r} is none of {", ".join(SCALES)}')
+              f'camera_scale {self.camera_scale!r} is not one of {", ".join(SCALES)}')
 
     @property
     def mount(self) -> Mount:
@@ -74,15 +77,14 @@ class EffortOptions:
     """How much a robot does for each image."""
 
     camera_lighter: tuple = param(
-        (), 'lighter ONNX models, the best first, for times in which the one of camera_model '
-        'takes too long')
+        (), 'lighter ONNX models, best first, to fall back to when camera_model is too slow')
     camera_look_s: float = param(
-        0.0, 'looking at an image takes too long after this; 0: after half of the control period '
-        '[s]', 0.0, 1.0)
+        0.0, 'time budget for inference on one image; 0: half of the control period [s]', 0.0, 1.0)
     camera_offload: bool = param(
-        False, 'ask a perception node to look too when the own model is unsure')
+        False, 'offload inference to a perception node when the onboard model is uncertain')
     camera_offload_rules: str = param(
-        '', 'file that says when to ask; empty: when the best confidence is below 0.7')
+        '', 'file with rules for when to offload inference; empty: when the best confidence is '
+        'below 0.7')
 
     def __post_init__(self) -> None:
         """Check ranges."""

@@ -105,8 +105,8 @@ class OutputDecoder:
             self._expect(most <= _NO_PIXELS, 'its boxes are not fractions of the image')
         else:
             self._expect(not 0.0 < most <= _NO_PIXELS,
-                         'its boxes are not in pixels, but fractions (as detr and detr_final '
-                         'have) or offsets in a grid')
+                         'its boxes are not in pixels, but fractions (as in detr and detr_final) '
+                         'or grid offsets')
 
     def _boxes(self, rows: np.ndarray) -> np.ndarray:
         """Return centre and size of the upright boxes around these [px]."""
@@ -127,7 +127,7 @@ class OutputDecoder:
         """Raise ConfigError unless something holds."""
         if not holds:
             raise ConfigError(f'the outputs of {self._path} cannot be read as {self.kind}: '
-                              f'{why_not}. Export it with its metadata and decoded boxes, or name '
+                              f'{why_not}. Export it with its metadata and decoded boxes, or set '
                               'the layout in camera_head')
 
 
@@ -161,9 +161,9 @@ def head_of(outputs: Sequence[np.ndarray], classes: int, kind: str, path: Any,
           f'{found}: one output is needed, [1, classes] or [1, boxes, values]')
     shape = shapes[0]
     if len(shape) == 2:
-        check(task in ('', 'classify'), f'{found}, which is no output of the task {task}')
+        check(task in ('', 'classify'), f'{found}, which does not match the task {task}')
         check(kind in ('', 'classes') and classes == shape[1],
-              f'{found}, {known}: name its {shape[1]} classes in camera_classes')
+              f'{found}, {known}: list its {shape[1]} classes in camera_classes')
         return OutputDecoder('classes', False, classes)
     layout, is_turned = layout_of(shape, classes, kind, about, path)
     head = OutputDecoder(layout.kind, is_turned, classes, layout, size_px, path)

@@ -53,7 +53,7 @@ def task_of(about: Mapping[str, str], kind: str, path: Any) -> str:
           f'{path} was exported for the task {task[:40]!r}, which is not supported: export a '
           'detect, obb, pose or classify model')
     check(not head or bool(kind) or _TASK_OF_HEAD.get(head) == task,
-          f'{path} has the head {head[:40]!r}, whose output layout is unknown: name the layout in '
+          f'{path} has the head {head[:40]!r}, whose output layout is unknown: set the layout in '
           'camera_head, or export a model with a standard head')
     return task
 
@@ -95,7 +95,7 @@ def layout_of(shape: List[int], classes: int, kind: str, about: Mapping[str, str
                       if key in about)
     found = (f'{path} has outputs of shape {shape}' + f' ({named})' * bool(named)
              + f', and {classes or "no"} classes are named')
-    check(classes > 0, f'{found}: name them in camera_classes')
+    check(classes > 0, f'{found}: list them in camera_classes')
     fits = [(layout, axis == 1) for layout in _candidates(about, task, kind)
             for axis in ((2,) if layout.is_final else (2, 1))
             if shape[axis] == layout.values(classes)
@@ -107,5 +107,5 @@ def layout_of(shape: List[int], classes: int, kind: str, about: Mapping[str, str
         return fits[0]
     names = sorted({layout.kind for layout, _ in fits})
     check(len(names) == 1,
-          f'{found}, which may mean {" or ".join(names)}: say which in camera_head')
+          f'{found}, which may mean {" or ".join(names)}: choose one in camera_head')
     return fits[0]

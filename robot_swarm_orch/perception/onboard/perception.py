@@ -42,8 +42,8 @@ class LaneModel:
         about = dict(session.get_modelmeta().custom_metadata_map)
         missing = [key for key in ('name', 'version', 'kind', 'classes', 'lane_length_m')
                    if not about.get(key)]
-        check(not missing, f'{path} has no metadata {", ".join(missing)}: it is not a model that '
-              'training/train_lane.py wrote, and nobody knows what its outputs mean')
+        check(not missing, f'{path} lacks the metadata {", ".join(missing)}: it was not written '
+              'by training/train_lane.py, so its outputs cannot be interpreted')
         check(about['kind'] == 'lane', f'{path} is a model of kind {about["kind"]!r}, not lane')
         self.name = f'{about["name"]} {about["version"]}'
         self.classes = tuple(about['classes'].split(','))
@@ -82,7 +82,7 @@ class LaneModel:
         blocked = float(self._session.run(self._outputs, self._feed)[0][0, 1])
         self.inference_s = self._clock() - began
         if not 0.0 <= blocked <= 1.0:
-            raise ConfigError(f'model {self.name} says {blocked}, which is no probability')
+            raise ConfigError(f'model {self.name} returned {blocked}, which is not a probability')
         return blocked
 
 
@@ -93,7 +93,7 @@ def _length(text, path) -> float:
     except ValueError:
         length_m = 0.0
     check(isfinite(length_m) and length_m > 0.0,
-          f'{path} says lane_length_m {text!r}, which is no length')
+          f'{path} has lane_length_m {text!r}, which is not a positive length')
     return length_m
 
 
@@ -114,9 +114,9 @@ def check_lane(model_lane_m: float, config: RobotConfig) -> None:
                               config.brake_mps2)
               + config.footprint_radius_m + config.camera_margin_m)
     check(needed < model_lane_m,
-          f'the camera model judges {model_lane_m} m of lane, and at speed_mps '
-          f'{config.speed_mps} the robot needs {needed:.2f} m to stop short of what it sees: '
-          'lower speed_mps or camera_margin_m, or use a model that looks farther')
+          f'the camera model covers {model_lane_m} m of lane, but at speed_mps {config.speed_mps} '
+          f'the robot needs {needed:.2f} m to stop before an obstacle: lower speed_mps or '
+          'camera_margin_m, or use a model with a longer range')
 
 
 class LaneWatch:
