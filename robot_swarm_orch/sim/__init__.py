@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A simulated warehouse, without ROS: the world, its judges, and whole fleets in virtual time.
+The simulator, without ROS: the world, invariant checkers, and whole fleets in virtual time.
 
 `verification/verify.py` runs whole fleets under faults, from one seed each
 (docs/concepts/verification.md). `world.py` moves robots, `checks.py` judges what happened and

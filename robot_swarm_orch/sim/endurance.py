@@ -134,24 +134,24 @@ class _WithBatteries(Judges):
 
 def main(arguments=None) -> int:
     """Run both fleets and print what they did; return 1 if a judge found something."""
-    parser = argparse.ArgumentParser(description='a fleet on small batteries, in virtual time')
+    parser = argparse.ArgumentParser(description='simulate a fleet with small batteries, in '
+                                     'virtual time')
     parser.add_argument('--robots', type=int, default=30)
     parser.add_argument('--hours', type=float, default=2.0, help='virtual hours')
     parser.add_argument('--seed', type=int, default=1)
-    parser.add_argument('--kill-leader-at', type=float, default=inf, help='virtual second')
-    parser.add_argument('--drive-hours', type=float, default=0.5, help='of a full battery')
-    parser.add_argument('--charge-hours', type=float, default=0.05, help='of an empty battery')
+    parser.add_argument('--kill-leader-at', type=float, default=inf, help='virtual time [s]')
+    parser.add_argument('--drive-hours', type=float, default=0.5, help='runtime of a full battery')
+    parser.add_argument('--charge-hours', type=float, default=0.05, help='time for a full charge')
     chosen = parser.parse_args(arguments)
     what = Endurance(chosen.robots, 3600.0 * chosen.hours, chosen.seed, chosen.kill_leader_at,
                      chosen.drive_hours, chosen.charge_hours)
     small = run(what)
     lasting = run(replace(what, kill_leader_at_s=inf), lasts=True)
-    print(f'orders done: {small.done}, with endless batteries {lasting.done}, ratio '
-          f'{small.done / lasting.done:.3f}\n'
-          f'least charge {small.least:.3f}; longest wait for a charger {small.wait_s:.0f} s, '
-          f'bound {small.bound_s:.0f} s\n'
-          f'charges of a robot: {min(small.charges)} to {max(small.charges)}\n'
-          f'wall {small.wall_s:.0f} s and {lasting.wall_s:.0f} s')
+    print(f'orders done: {small.done}, with unlimited batteries {lasting.done}, ratio '
+          f'{small.done / lasting.done:.3f}\nlowest charge {small.least:.3f}; longest wait for a '
+          f'charger {small.wait_s:.0f} s, limit {small.bound_s:.0f} s\ncharges per robot: '
+          f'{min(small.charges)} to {max(small.charges)}\nwall time {small.wall_s:.0f} s and '
+          f'{lasting.wall_s:.0f} s')
     print(f'violations: {len(small.violations)}', *small.violations[:20], sep='\n  ')
     return 1 if small.violations or lasting.violations else 0
 

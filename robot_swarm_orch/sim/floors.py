@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Two floors, two lifts, three doors: a site, and a fleet that works on it under faults.
+A site with two floors, two lifts and three doors, and a fault injection run on it.
 
     python -m robot_swarm_orch.sim.floors --minutes 30 --robots 40 --seed 1
     python -m robot_swarm_orch.sim.floors --write config/two_floors_site.yaml
@@ -165,7 +165,7 @@ class _Run:
         """Let one thing go wrong, and time pass until the next one may."""
         cluster, rng = self.cluster, self.rng
         if rng.random() < 0.3 and (leader := cluster.leader()):
-            self.say(f'the leader {leader} dies')
+            self.say(f'the leader {leader} is killed')
             self.deaths += 1
             cluster.kill_replica(leader)
             self.go(cluster.now_s + 10.0)
@@ -190,15 +190,15 @@ def run(trial: FloorsTrial = FloorsTrial(), measures: Optional[Dict[str, Any]] =
     violations, done = [], len(client.done_s)
     healed_s = cluster.now_s
     cluster.doors.mend()
-    work.say('all is whole again, and no more orders come')
+    work.say('all faults are repaired, and no more orders are submitted')
     client.stop()
     while client.open() and cluster.now_s < healed_s + trial.patience_s:
         work.go(cluster.now_s + 1.0)
     if client.open():
-        violations.append(f'{trial.patience_s:.0f} s after all healed, orders have not ended: '
+        violations.append(f'{trial.patience_s:.0f} s after the last fault, orders have not ended: '
                           + ', '.join(sorted(client.open())[:5]))
     if work.waited_s > trial.patience_s:
-        violations.append(f'a robot stood for {work.waited_s:.0f} s')
+        violations.append(f'a robot was stopped for {work.waited_s:.0f} s')
     cluster.judges.order.close({name: client.orders[name].drop for name in client.done_s})
     orders = [client.orders[name] for name in client.done_s]
     return Result(
@@ -209,7 +209,7 @@ def run(trial: FloorsTrial = FloorsTrial(), measures: Optional[Dict[str, Any]] =
 
 def main(arguments: Optional[List[str]] = None) -> int:
     """Run a trial, or write the site; return 1 if a judge found something."""
-    parser = argparse.ArgumentParser(description='a fleet on two floors, in virtual time')
+    parser = argparse.ArgumentParser(description='simulate a fleet on two floors, in virtual time')
     parser.add_argument('--robots', type=int, default=40)
     parser.add_argument('--minutes', type=float, default=30.0, help='virtual minutes')
     parser.add_argument('--seed', type=int, default=1)
@@ -221,10 +221,10 @@ def main(arguments: Optional[List[str]] = None) -> int:
         return 0
     result = run(FloorsTrial(chosen.robots, 60.0 * chosen.minutes, chosen.seed),
                  tell=lambda words: print(words, flush=True))
-    print(f'orders done: {result.done}, {result.across} of them on the other floor; rides with a '
-          f'robot: {result.rides}\nlongest stand of a robot that had to go on: '
-          f'{result.waited_s:.0f} s\nall orders ended {result.ended_s:.0f} s after all healed\n'
-          f'wall {result.wall_s:.0f} s')
+    print(f'orders done: {result.done}, {result.across} of them across floors; lift rides with a '
+          f'robot: {result.rides}\nlongest wait of a robot en route: {result.waited_s:.0f} s\n'
+          f'all orders ended {result.ended_s:.0f} s after the last fault\nwall time '
+          f'{result.wall_s:.0f} s')
     print(f'violations: {len(result.violations)}', *result.violations[:20], sep='\n  ')
     return 1 if result.violations else 0
 

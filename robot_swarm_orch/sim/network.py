@@ -14,17 +14,18 @@ from robot_swarm_orch.config import check, check_ranges, param
 class NetworkOptions:
     """How bad the network is. A message's delay is the least delay plus an exponential one."""
 
-    delay_s_min: float = param(0.001, 'least delay of a message [s]', 0.0, 60.0)
-    delay_s_mean: float = param(0.001, 'mean of the random delay on top [s]', 0.0, 60.0)
-    loss_ratio: float = param(0.0, 'share of best-effort messages that vanish', 0.0, 1.0)
-    duplicate_ratio: float = param(0.0, 'share of messages that arrive twice', 0.0, 1.0)
+    delay_s_min: float = param(0.001, 'minimum latency of a message [s]', 0.0, 60.0)
+    delay_s_mean: float = param(0.001, 'mean of the additional random latency [s]', 0.0, 60.0)
+    loss_ratio: float = param(0.0, 'fraction of best-effort messages that are lost', 0.0, 1.0)
+    duplicate_ratio: float = param(0.0, 'fraction of messages that arrive twice', 0.0, 1.0)
     resend_s: float = param(
-        0.05, 'reliable messages are never lost: each loss costs this much delay [s]', 0.0, 60.0)
+        0.05, 'latency that each loss adds to a reliable message, which is resent [s]', 0.0, 60.0)
     drop_ratio: float = param(
-        0.0, 'share of reliable messages that vanish all the same: queues keep the last ones only',
+        0.0, 'fraction of reliable messages that are dropped anyway, as by a full queue',
         0.0, 1.0)
     hold_ratio: float = param(
-        0.0, 'share of messages held back for long, as in a queue that somebody forgot', 0.0, 1.0)
+        0.0, 'fraction of messages that are held back for a long time, as in a stalled '
+        'queue', 0.0, 1.0)
     hold_s_min: float = param(0.5, 'shortest time that a message is held back [s]', 0.0, 600.0)
     hold_s_max: float = param(60.0, 'longest time that a message is held back [s]', 0.0, 600.0)
 

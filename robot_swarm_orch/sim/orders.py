@@ -42,8 +42,8 @@ class OrderStream:
                           else dict.fromkeys(site.storage, site.stations))
         self._storage = tuple(pick for pick in site.storage if self._stations[pick])
         if not self._storage:
-            raise SiteError(f'on site {site.name} no station lies within {trip_m:g} m of a '
-                            'storage place: allow longer trips')
+            raise SiteError(f'site {site.name} has no station within {trip_m:g} m of a storage '
+                            'place: allow longer trips')
         self.is_local, self._turns = trip_m > 0.0, []
         self._rng = random.Random(seed)
 

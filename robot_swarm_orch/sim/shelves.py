@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A block of shelves beside a hall, whose streets lie so close that only small robots fit."""
+"""Generates a block of shelves whose lanes are so close together that only small robots fit."""
 
 from typing import Any, Dict, Sequence, Union
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A hall that is only drawn, tried in virtual time: orders an hour, and where robots wait.
+Simulates a draft site in virtual time: orders per hour, and where robots wait.
 
 Robots have no lasers here and one coordinator leads them: that takes a third less time, and what
 a street takes stays the same.

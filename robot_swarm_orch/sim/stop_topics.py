@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The topics of emergency stops in a fleet in virtual time, and the coordinators' part in them."""
+"""Simulates the emergency stop topics, including the coordinators' part, in virtual time."""
 
 from dataclasses import replace
 from typing import Callable, Dict, Iterable, List, Optional, Sequence

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Fleets in which some robots speak VDA 5050, in virtual time.
+Simulates fleets that include VDA 5050 vehicles, in virtual time.
 
 Each of these has two halves: the virtual vehicle, which moves a body of the world and obeys nobody
 but its broker, and its mind in the fleet's process. Between them a broker loses, doubles and

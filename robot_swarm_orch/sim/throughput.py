@@ -24,25 +24,25 @@ from robot_swarm_orch.site import load_site
 
 def main(arguments=None) -> int:
     """Run a fleet in virtual time and print what it did; return 1 if anything went wrong."""
-    parser = argparse.ArgumentParser(description='a whole fleet in virtual time')
+    parser = argparse.ArgumentParser(description='simulate a whole fleet in virtual time')
     parser.add_argument('--site', default='config/site.yaml', help='site file')
     parser.add_argument('--robots', type=int, default=100)
     parser.add_argument('--duration', type=float, default=600.0, help='virtual seconds')
     parser.add_argument('--settle', type=float, default=150.0,
                         help='virtual seconds before orders are counted')
     parser.add_argument('--seed', type=int, default=1)
-    parser.add_argument('--loss', type=float, default=0.0, help='share of messages lost')
-    parser.add_argument('--delay', type=float, default=0.001, help='mean delay [s]')
+    parser.add_argument('--loss', type=float, default=0.0, help='fraction of messages lost')
+    parser.add_argument('--delay', type=float, default=0.001, help='mean latency [s]')
     parser.add_argument('--physics', choices=sorted(PHYSICS), default='kinematic')
     parser.add_argument('--slippery-patches', type=int, default=0)
-    parser.add_argument('--kill-leader-at', type=float, default=0.0, help='virtual second')
+    parser.add_argument('--kill-leader-at', type=float, default=0.0, help='virtual time [s]')
     parser.add_argument('--coordinators', type=int, choices=(1, 3, 5), default=3,
-                        help='how many vote (default: 3)')
+                        help='number of voting coordinators (default: 3)')
     parser.add_argument('--no-lasers', action='store_true',
-                        help='cast no rays: quicker, where nothing but robots is in the way')
+                        help='skip lidar ray casting: faster, if robots are the only obstacles')
     chosen = parser.parse_args(arguments)
     if chosen.robots < 1 or not chosen.duration > 0.0:
-        parser.error('--robots and --duration have to be more than 0')
+        parser.error('--robots and --duration must be above 0')
     try:
         cluster = _cluster(chosen)
     except SwarmError as error:
@@ -60,14 +60,15 @@ def main(arguments=None) -> int:
     wall_s = perf_counter() - started
     print(_rate(cluster, chosen.settle, chosen.duration))
     per_tick_us = 1e6 * cluster.cpu_s['agents'] / max(1, cluster.agent_ticks)
-    print(f'wall {wall_s:.0f} s; agent tick {per_tick_us:.0f} us; shares of virtual time: '
+    print(f'wall time {wall_s:.0f} s; agent tick {per_tick_us:.0f} us; CPU time per virtual '
+          'second: '
           + ', '.join(f'{name} {spent / chosen.duration:.3f}'
                       for name, spent in cluster.cpu_s.items()))
     cluster.judges.order.close({name: cluster.client.orders[name].drop
                                 for name in cluster.client.done_s})
     violations = cluster.judges.violations()
     print(f'violations: {len(violations)}', *violations[:20], sep='\n  ')
-    print(f'robots that stood for more than a minute on their way: {len(stuck)}', *sorted(stuck))
+    print(f'robots stopped en route for more than a minute: {len(stuck)}', *sorted(stuck))
     return 1 if violations or stuck else 0
 
 
@@ -87,7 +88,7 @@ def _rate(cluster: Cluster, from_s: float, until_s: float) -> str:
         return f'orders/h: not counted in a run no longer than --settle {from_s:g}'
     rate = 3600.0 * cluster.client.done_between(from_s, until_s) / (until_s - from_s)
     ghost = orders_per_hour_ghost(cluster.site, len(cluster.robots), cluster.seed)
-    return f'orders/h {rate:.0f}, ghost {ghost:.0f}, ratio {rate / ghost:.3f}'
+    return f'orders/h {rate:.0f}, congestion-free bound {ghost:.0f}, ratio {rate / ghost:.3f}'
 
 
 def _progress(cluster) -> str:
@@ -97,7 +98,8 @@ def _progress(cluster) -> str:
     return (f'{cluster.now_s:7.1f} s: {len(client.done_s)} orders done, {client.waiting()} '
             f'waiting, {moving} robots moving, leader {cluster.leader()}, '
             f'{len(cluster.judges.overlap.violations)} overlaps, '
-            f'{len(cluster.judges.hold.violations)} held twice, stuck {cluster.stuck()[:8]}')
+            f'{len(cluster.judges.hold.violations)} double reservations, stuck '
+            f'{cluster.stuck()[:8]}')
 
 
 if __name__ == '__main__':

@@ -47,28 +47,30 @@ REST_SHARE = 0.2
 class WorldOptions:
     """What the simulated hardware is like."""
 
-    pick_s: float = param(5.0, 'time of a pick [s]', 0.0, 3600.0)
-    drop_s: float = param(5.0, 'time of a drop [s]', 0.0, 3600.0)
-    dock_s: float = param(2.0, 'time to dock [s]', 0.0, 3600.0)
-    inspect_s: float = param(3.0, 'time to inspect a place [s]', 0.0, 3600.0)
-    step_s: float = param(0.05, 'longest step of the integration [s]', 0.001, 0.5)
+    pick_s: float = param(5.0, 'duration of a simulated pick [s]', 0.0, 3600.0)
+    drop_s: float = param(5.0, 'duration of a simulated drop [s]', 0.0, 3600.0)
+    dock_s: float = param(2.0, 'duration of simulated docking [s]', 0.0, 3600.0)
+    inspect_s: float = param(3.0, 'duration of a simulated inspection [s]', 0.0, 3600.0)
+    step_s: float = param(0.05, 'maximum integration step of the simulation [s]', 0.001, 0.5)
     pose_noise_m: float = param(
-        0.01, 'bound on the error of the pose that odometry gives, per axis [m]', 0.0, 1.0)
-    beams: int = param(72, 'beams of the laser scan, evenly around', 4, 1440)
-    scan_range_m: float = param(8.0, 'range of the laser scan [m]', 0.5, 100.0)
-    drive_hours: float = param(8.0, 'how long a full battery drives [h]', 0.01, 1000.0)
-    charge_hours: float = param(1.0, 'how long an empty battery charges [h]', 0.01, 1000.0)
-    physics: str = param('kinematic', 'how bodies move: kinematic, exactly as they are told, or '
-                         'mujoco or gazebo, with wheels, masses and contacts')
+        0.01, 'maximum error of the simulated odometry pose, per axis [m]', 0.0, 1.0)
+    beams: int = param(
+        72, 'number of beams of the simulated lidar, evenly spaced over a full circle', 4, 1440)
+    scan_range_m: float = param(8.0, 'range of the simulated lidar [m]', 0.5, 100.0)
+    drive_hours: float = param(8.0, 'driving time on a full battery [h]', 0.01, 1000.0)
+    charge_hours: float = param(1.0, 'time to charge an empty battery [h]', 0.01, 1000.0)
+    physics: str = param('kinematic', 'physics engine: kinematic (robots move exactly as '
+                         'commanded), or mujoco or gazebo (with wheels, masses and contacts)')
     slippery_patches: int = param(
-        0, 'slippery patches on the lanes, unless the physics is kinematic', 0, 1000)
+        0, 'number of slippery patches on the lanes; no effect with kinematic physics', 0, 1000)
     slippery_friction: float = param(
-        0.1, 'coefficient of friction of wheels on a slippery patch; elsewhere it is 0.8',
+        0.1, 'friction coefficient of wheels on a slippery patch; elsewhere it is 0.8',
         0.01, 2.0)
     wheel_error_ratio: float = param(
-        0.003, 'bound on the error of the radius of a wheel, where there are wheels', 0.0, 0.1)
-    physics_step_s: float = param(0.02, 'step of the physics gazebo [s]', 0.001, 0.05)
-    drive: str = param('forces', 'what moves robots in Gazebo: forces, or wheels')
+        0.003, 'maximum relative error of a wheel radius; no effect with kinematic '
+        'physics', 0.0, 0.1)
+    physics_step_s: float = param(0.02, 'time step of the gazebo physics [s]', 0.001, 0.05)
+    drive: str = param('forces', 'how Gazebo moves the robots: forces or wheels')
 
     def __post_init__(self):
         """Check ranges and names."""
@@ -77,7 +79,7 @@ class WorldOptions:
               f'physics {self.physics!r} is not {" or ".join(sorted(PHYSICS))}')
         check(self.drive in DRIVES, f'drive {self.drive!r} is not {" or ".join(DRIVES)}')
         check(self.drive == 'forces' or self.physics == 'gazebo',
-              f'drive {self.drive!r} needs the physics gazebo')
+              f'drive {self.drive!r} needs physics gazebo')
 
 
 @dataclass(frozen=True)
@@ -135,8 +137,8 @@ class World:
         self.radii_m = np.asarray([sized(config, site, robot).footprint_radius_m
                                    for robot in self.robots])
         if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
-            raise SiteError(f'robots of several sizes cannot be simulated by {options.physics}: '
-                            'leave out --physics')
+            raise SiteError(f'physics {options.physics} cannot simulate robots of different '
+                            'sizes: omit --physics')
         self._initial = site, tuple(placement), seed, tuple(obstacles)
         self._start(PHYSICS[options.physics])
 

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Judges of a simulated fleet: each knows a promise, and none the code that keeps it."""
+"""Invariant checkers for a simulated fleet, independent of the code that they check."""

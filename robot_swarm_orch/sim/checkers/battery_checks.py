@@ -40,13 +40,14 @@ class BatteryJudge:
         charge = np.asarray(charge)
         self.least = min(self.least, float(charge.min(initial=1.0)))
         for robot in np.flatnonzero(charge <= 0.0):
-            self._tell(('empty', robot), f'{time_s:.2f} s: {self._robots[robot]} has run empty')
+            self._tell(('empty', robot), f'{time_s:.2f} s: the battery of {self._robots[robot]} '
+                       'is empty')
         gap = np.hypot(self._chargers[:, :1] - x, self._chargers[:, 1:] - y)
         at = gap < self._reach_m
         for charger in np.flatnonzero(at.sum(axis=1) > 1):
             names = [self._robots[robot] for robot in np.flatnonzero(at[charger])]
             self._tell(('shared', charger, *names), f'{time_s:.2f} s: {" and ".join(names)} are '
-                       f'at one charger, number {charger}')
+                       f'at the same charger, number {charger}')
         self._wait(time_s, charge < self._low, at.any(axis=0))
 
     def _wait(self, time_s, low, charges):
@@ -61,8 +62,8 @@ class BatteryJudge:
         self.longest_s = max(self.longest_s, float(waits_s.max(initial=0.0)))
         for robot in np.flatnonzero(waits_s > self._patience_s):
             self._tell(('waits', robot, self._low_since_s[robot]),
-                       f'{time_s:.2f} s: {self._robots[robot]} has been low since '
-                       f'{self._low_since_s[robot]:.2f} s and stands at no charger')
+                       f'{time_s:.2f} s: {self._robots[robot]} has had a low battery since '
+                       f'{self._low_since_s[robot]:.2f} s and is not at a charger')
 
     def _tell(self, key, text):
         """Write a finding down once."""

@@ -30,6 +30,7 @@ from itertools import compress
 
 import numpy as np
 
+from robot_swarm_orch.domain.node_names import node_labels
 from robot_swarm_orch.sim.checkers.load_checks import LoadJudge
 from robot_swarm_orch.sim.checkers.log_checks import (
     AckJudge, CommitJudge, LeaderJudge, LossJudge, OwnerJudge, PrefixJudge, VoteJudge)
@@ -136,7 +137,7 @@ class HoldJudge:
         if key not in self._told:
             self._told.add(key)
             self.violations.append(
-                f'{stamp_s:.2f} s: node {node} held by {key[1]} and {key[2]}')
+                f'{stamp_s:.2f} s: node {node} is reserved by both {key[1]} and {key[2]}')
 
 
 class InsideJudge:
@@ -204,7 +205,7 @@ class InsideJudge:
         if not inside and robot not in self._told:
             self._told.add(robot)
             self.violations.append(f'{time_s:.2f} s: {robot} at ({x:.2f}, {y:.2f}) is outside '
-                                   f'its nodes {sorted(held)}')
+                                   f'its reserved nodes [{node_labels(self._site, sorted(held))}]')
         return inside
 
 
@@ -233,7 +234,8 @@ class OrderJudge:
                 self.violations.append(f'{happening.time_s:.2f} s: the {kind[:4]} of {order} was '
                                        f'started twice, the second time by {happening.robot}')
             if kind == 'drop_started' and (order, 'pick') not in self._starts:
-                self.violations.append(f'{happening.time_s:.2f} s: {order} dropped, never picked')
+                self.violations.append(f'{happening.time_s:.2f} s: {order} was dropped but never '
+                                       'picked')
         elif kind == 'drop':
             self.dropped[order] = (happening.place, happening.time_s)
 
@@ -242,5 +244,5 @@ class OrderJudge:
         for order, place in sorted(ended.items()):
             found = self.dropped.get(order)
             if found is None or found[0] != place:
-                self.violations.append(f'{order} is called done, but was dropped at '
+                self.violations.append(f'{order} is reported as done, but was dropped at '
                                        f'{found[0] if found else "no place"}, not at {place}')

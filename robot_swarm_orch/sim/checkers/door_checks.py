@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Whether bodies keep out of doors and lifts that are not open: by true positions alone."""
+"""Checks, from true positions, that robots stay out of doors and lifts that are not open."""
 
 from typing import Iterable, List, Mapping, Sequence, Set, Tuple
 

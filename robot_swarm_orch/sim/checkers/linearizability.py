@@ -124,13 +124,13 @@ def order_violations(calls: Iterable[Call]) -> list:
         by_key.setdefault(call.key, []).append(call)
     for key, of_order in sorted(by_key.items()):
         if not is_linearizable(of_order + _copies(of_order)):
-            found.append(f'the calls about {key} are not linearizable: '
+            found.append(f'the calls for {key} are not linearizable: '
                          + '; '.join(map(_told, sorted(of_order, key=lambda c: c.called_s))))
         states = {}
         for call in of_order:
             if call.version and states.setdefault(call.version, call.state) != call.state:
-                found.append(f'{key} is called {states[call.version].name} and {call.state.name} '
-                             f'after the same entry {call.version}')
+                found.append(f'{key} is reported as both {states[call.version].name} and '
+                             f'{call.state.name} after the same entry {call.version}')
     return found
 
 

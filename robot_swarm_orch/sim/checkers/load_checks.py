@@ -29,8 +29,8 @@ class LoadJudge:
             self._where[order] = place
             if place in self._stands:
                 self.violations.append(
-                    f'{happening.time_s:.2f} s: {happening.robot} sets {order} down at {place}, '
-                    f'where {self._stands[place]} stands')
+                    f'{happening.time_s:.2f} s: {happening.robot} drops {order} at {place}, which '
+                    f'is occupied by {self._stands[place]}')
             if place in self._storage:
                 self._stands[place] = order
 
@@ -44,11 +44,12 @@ class LoadJudge:
         for order, (pick, drop) in sorted(cancelled.items()):
             where = self._where.get(order, pick)
             if order in self._on:
-                self.violations.append(f'{order} is called cancelled, but {self._on[order]} has '
-                                       'its load')
+                self.violations.append(f'{order} is reported as cancelled, but {self._on[order]} '
+                                       'carries its load')
             elif where != pick and (where == drop or where not in self._storage):
-                self.violations.append(f'{order} is called cancelled, but its load, picked at '
-                                       f'{pick}, stands at {where}')
+                self.violations.append(f'{order} is reported as cancelled, but its load, picked '
+                                       f'at {pick}, is at {where}')
         for order, kept in sorted(promised.items()):
             if not kept:
-                self.violations.append(f'{order} was to be cancelled, as was answered, and is not')
+                self.violations.append(f'the cancellation of {order} was acknowledged but not '
+                                       'carried out')

@@ -32,7 +32,7 @@ class LeaderJudge:
         if leader_id not in known:
             known.add(leader_id)
             if len(known) > 1:
-                self.violations.append(f'term {term} has the leaders {sorted(known)}')
+                self.violations.append(f'term {term} has several leaders: {sorted(known)}')
 
     @property
     def most_in_a_term(self) -> int:
@@ -72,7 +72,7 @@ class PrefixJudge:
         if known[0] != term or known[1] != data:
             self.violations.append(f'entry {index}: {replica} has term {term}, {known[2]} has '
                                    f'term {known[0]}' + ('' if known[0] != term
-                                                         else ' with other data'))
+                                                         else ' with different data'))
         return False
 
 
@@ -98,7 +98,7 @@ class LossJudge:
             if held not in (entry[0], -1):
                 self.violations.append(
                     f'{leader_id} leads term {term} without entry {index} of term {entry[0]}, '
-                    f'which {entry[-1]} called committed; it has {held} there')
+                    f'which {entry[-1]} reported as committed; it has {held} there')
                 return
 
 
@@ -228,8 +228,8 @@ class OwnerJudge:
         """Judge the nodes whose heir a robot believes to be."""
         for node in nodes:
             if node not in self.awaited_by(robot) + self.nodes_of(robot):
-                self.violations.append(f'{time_s:.2f} s: {robot} takes itself for the heir of '
-                                       f'node {node}, which the log does not say')
+                self.violations.append(f'{time_s:.2f} s: {robot} assumes that it is the next '
+                                       f'holder of node {node}, but the log disagrees')
 
     def nodes_of(self, robot: str) -> list:
         """Return what a robot owns."""
@@ -244,8 +244,8 @@ class OwnerJudge:
             differ = sorted(node for node in owner.keys() | self.owner.keys()
                             if owner.get(node) != self.owner.get(node))
             self.violations.append(
-                f'{time_s:.2f} s: after entry {self.index} {replica} has other owners of the '
-                f'nodes {differ} than the rules give')
+                f'{time_s:.2f} s: after entry {self.index} {replica} has the wrong holder for '
+                + ', '.join(f'node {node}' for node in differ))
 
     def believe(self, time_s: float, robot: str, held) -> None:
         """Judge what a robot believes to hold now; () when its program dies or begins anew."""
@@ -258,13 +258,13 @@ class OwnerJudge:
         for node in held:
             other = self._holders.setdefault(node, robot)
             if other != robot:
-                self.violations.append(f'{time_s:.2f} s: {robot} and {other} both believe to '
-                                       f'hold node {node}')
+                self.violations.append(f'{time_s:.2f} s: {robot} and {other} both assume that '
+                                       f'they have reserved node {node}')
             by = self.owner.get(node)
             if by is None or self.names[by] != robot:
                 owner = 'nobody' if by is None else self.names[by]
-                self.violations.append(f'{time_s:.2f} s: {robot} believes to hold node {node}, '
-                                       f'which belongs to {owner}')
+                self.violations.append(f'{time_s:.2f} s: {robot} assumes that it has reserved '
+                                       f'node {node}, which belongs to {owner}')
 
 
 class AckJudge:
@@ -292,8 +292,8 @@ class AckJudge:
         self.acked[order_id] = time_s
         entry = self.placed.get(order_id)
         if entry is None:
-            self.violations.append(f'{time_s:.2f} s: {replica} acknowledges {order_id}, which no '
-                                   'committed entry accepts')
+            self.violations.append(f'{time_s:.2f} s: {replica} acknowledges {order_id}, which is '
+                                   'in no committed entry')
         elif holds(*entry) < needed:
             self.violations.append(f'{time_s:.2f} s: {replica} acknowledges {order_id}, but entry '
                                    f'{entry[0]} is on {holds(*entry)} disks, not on {needed}')

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The judges of a simulated fleet in one place: what is shown to whom, and when."""
 
+from robot_swarm_orch.domain.node_names import with_node_names
 from robot_swarm_orch.sim.checkers.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
@@ -36,7 +37,8 @@ class Judges:
 
     def violations(self) -> list:
         """Return all that any judge found."""
-        return self.failures + [text for judge in self.__dict__.values()
+        return self.failures + [with_node_names(self.cluster.world.site, text)
+                                for judge in self.__dict__.values()
                                 for text in getattr(judge, 'violations', ())]
 
     def committed(self, name, entry) -> None:
@@ -50,7 +52,7 @@ class Judges:
 
     def failed(self, name, error) -> None:
         """Note that a program broke: an error that no fault explains."""
-        self.failures.append(f'{self.cluster.now_s:.2f} s: {name} ended with '
+        self.failures.append(f'{self.cluster.now_s:.2f} s: {name} crashed with '
                              f'{type(error).__name__}: {error}')
 
     def moved(self, happenings) -> None:

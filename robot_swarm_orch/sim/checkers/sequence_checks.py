@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A judge of orders that belong together: whose turn it was when a robot began one."""
+"""Checks that no order starts before its earliest start time or its predecessors."""
 
 from typing import Any, Dict, List, Mapping, Set
 
@@ -30,9 +30,9 @@ class SequenceChecker:
             return
         self._begun.add(order_id)
         if time_s < order.not_before_s:
-            self.violations.append(f'{time_s:.2f} s: {robot} begins {order_id}, which was not to '
-                                   f'begin before {order.not_before_s:.2f} s')
+            self.violations.append(f'{time_s:.2f} s: {robot} starts {order_id}, which must not '
+                                   f'start before {order.not_before_s:.2f} s')
         for other in order.after:
             if orders[other].drop not in self._dropped.get(other, ()):
-                self.violations.append(f'{time_s:.2f} s: {robot} begins {order_id} before {other} '
+                self.violations.append(f'{time_s:.2f} s: {robot} starts {order_id} before {other} '
                                        'is done')

@@ -56,12 +56,12 @@ class StopChecker:
         self._received[journal] = program, written, last
         due = (written | last) - self._released
         for reason in sorted(due - held):
-            self._find(now_s, f'{robot} has ended {reason!r}, for which no release was meant')
+            self._find(now_s, f'{robot} has ended the stop {reason!r} without a release for it')
         for reason in sorted(held):
             if self._scopes.get(reason, '') not in ('', robot):
-                self._find(now_s, f'{robot} keeps {reason!r}, which is for another robot')
+                self._find(now_s, f'{robot} keeps the stop {reason!r}, which is for another robot')
         if moves and (due or held):
-            self._find(now_s, f'{robot} moves during {min(due | held)!r}')
+            self._find(now_s, f'{robot} moves during the stop {min(due | held)!r}')
 
     def _find(self, now_s: float, text: str) -> None:
         if len(self.violations) < 10:

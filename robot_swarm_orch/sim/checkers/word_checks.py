@@ -78,8 +78,8 @@ class LeaseJudge:
                                              sent_s + lease.duration_s * self._stretch)
         until_s = self._until.get(robot, -inf)
         if moves and time_s > until_s + _SLACK_S:
-            self.violations.append(f'{time_s:.2f} s: {robot} is told to move, but its lease ended '
-                                   f'at {until_s:.2f} s')
+            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move, but its lease '
+                                   f'expired at {until_s:.2f} s')
 
     def term(self, robot: str) -> int:
         """Return the highest term of a lease that reached the robot's program."""
@@ -113,13 +113,13 @@ class CommandJudge:
         for record, before in accepted:
             copies = [command for command in commands if command.seq == record.seq]
             if not any(self._is_fresh(time_s, robot, command) for command in copies):
-                self._tell(time_s, robot, record.seq, 'no fresh copy of it has just come')
+                self._tell(time_s, robot, record.seq, 'it has not just received a fresh copy')
             elif all(command.term < term for command in copies):
-                self._tell(time_s, robot, record.seq, f'it is of a term before {term}')
+                self._tell(time_s, robot, record.seq, f'the command is from a term before {term}')
             known = before.accepted
             if known is not None and (record.seq < known.seq or record.seq == known.seq and (
                     before.started or before.finished)):
-                self._tell(time_s, robot, record.seq, f'it has carried out {known.seq} before')
+                self._tell(time_s, robot, record.seq, f'it has already executed {known.seq}')
         if answers is None:
             return
         for command in commands:
@@ -133,7 +133,7 @@ class CommandJudge:
         life_s = min(command.ttl_s, self._ttl_max_s) * self._stretch
         return sent_s is not None and time_s <= sent_s + life_s + _SLACK_S
 
-    def _tell(self, time_s, robot, seq, why, does='carries out'):
+    def _tell(self, time_s, robot, seq, why, does='executes'):
         self.violations.append(f'{time_s:.2f} s: {robot} {does} command {seq}, but {why}')
 
 
@@ -150,11 +150,11 @@ class MandateJudge:
         """Judge a lease; `contact_s` is when its giver could last exchange words with most."""
         age_s = time_s - contact_s
         if age_s > self._age_max_s:
-            self.violations.append(f'{time_s:.2f} s: {leader_id} gives a lease, cut off from a '
-                                   f'majority for {age_s:.2f} s')
+            self.violations.append(f'{time_s:.2f} s: {leader_id} grants a lease after {age_s:.2f} '
+                                   's without a quorum')
         elif duration_s > self._lease_s - age_s + self._slack_s:
-            self.violations.append(f'{time_s:.2f} s: {leader_id} gives a lease of '
-                                   f'{duration_s:.2f} s, cut off for {age_s:.2f} s')
+            self.violations.append(f'{time_s:.2f} s: {leader_id} grants a lease of '
+                                   f'{duration_s:.2f} s after {age_s:.2f} s without a quorum')
 
 
 class RestJudge:
@@ -191,7 +191,7 @@ class RestJudge:
             if robot not in self._told:
                 self._told.add(robot)
                 self.violations.append(f'{time_s:.2f} s: {robot} moves {since_s:.2f} s after '
-                                       f'consensus was lost; the bound is {self.bound_s:.2f} s')
+                                       f'quorum was lost; the limit is {self.bound_s:.2f} s')
 
 
 class HushJudge:
@@ -215,8 +215,8 @@ class HushJudge:
             self._refused_s[boot_id] = time_s
         since_s = time_s - self._refused_s.get(boot_id, -inf)
         if has_told and is_joining and since_s < self._silent_s:
-            self.violations.append(f'{time_s:.2f} s: a program of {robot} was refused '
-                                   f'{since_s:.2f} s ago, and speaks to its base')
+            self.violations.append(f'{time_s:.2f} s: a process of {robot} was rejected '
+                                   f'{since_s:.2f} s ago, but still commands its base')
 
 
 class LimiterJudge:
@@ -237,14 +237,14 @@ class LimiterJudge:
         """
         for which, want, have in (('speed', asked[0], told[0]), ('yaw rate', asked[1], told[1])):
             if abs(have) > abs(want) + 1e-9 or have * want < 0.0:
-                self.violations.append(f'{time_s:.2f} s: {robot} is told a {which} of {have:.3f}, '
-                                       f'but only {want:.3f} was asked for')
+                self.violations.append(f'{time_s:.2f} s: {robot} is commanded a {which} of '
+                                       f'{have:.3f}, but only {want:.3f} was requested')
         if told == (0.0, 0.0):
             return
         if odometry_age_s is None or abs(odometry_age_s) > self._odometry_stale_s:
-            self.violations.append(f'{time_s:.2f} s: {robot} is told to move on odometry that is '
-                                   f'{odometry_age_s} s old')
+            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move on odometry '
+                                   f'that is {odometry_age_s} s old')
         if (abs(scan_age_s) > self._scan_stale_s if scan_age_s is not None
                 else self._scan_required):
-            self.violations.append(f'{time_s:.2f} s: {robot} is told to move on a laser scan that '
-                                   f'is {scan_age_s} s old')
+            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move on a laser scan '
+                                   f'that is {scan_age_s} s old')

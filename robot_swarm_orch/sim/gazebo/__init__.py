@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Gazebo: the hall as a world file, and a server of our own that moves bodies in it."""
+"""Gazebo integration: the site as a world file, and a server that moves the robots in it."""

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What ros_gz_bridge has to carry between robots that live in Gazebo and their edge nodes.
+Configures ros_gz_bridge between robots in Gazebo and their edge nodes.
 
 Topics are named as Gazebo's own systems name them: DiffDrive, OdometryPublisher and
 LinearBatteryPlugin by the model, and a laser whose `<topic>` is /model/<robot>/scan.

@@ -158,8 +158,8 @@ class Engine:
 
     def _ended(self) -> InvariantError:
         """Return the error of a server that is gone."""
-        return InvariantError('the Gazebo server of the simulation ended '
-                              f'(status {self._server.poll()}); what it printed says why')
+        return InvariantError('the Gazebo server of the simulation exited (status '
+                              f'{self._server.poll()}); see its output for the cause')
 
 
 def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str]:
@@ -173,7 +173,7 @@ def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str
             env={**os.environ, **gazebo_environment(),
                  **{name: str(number) for name, number in passed.items()}})
     except OSError as error:
-        raise NoGazebo(f'SWARM_GAZEBO_PYTHON names {python}, which does not start: {error}'
+        raise NoGazebo(f'cannot start {python} (SWARM_GAZEBO_PYTHON): {error}'
                        ) from error
     assert server.stdout is not None
     line = server.stdout.readline()
@@ -183,10 +183,9 @@ def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str
     _end(server)
     distro = os.environ.get('ROS_DISTRO', 'jazzy')
     raise NoGazebo(
-        f'the physics gazebo needs Gazebo and its Python modules: apt install ros-{distro}-gz-sim-'
-        'vendor, or name a Python that has them in SWARM_GAZEBO_PYTHON '
-        '(docs/how_to/simulate.md), or '
-        f'choose the physics kinematic ({said["error"]})')
+        'physics gazebo needs Gazebo and its Python modules: apt install '
+        f'ros-{distro}-gz-sim-vendor, or set SWARM_GAZEBO_PYTHON to a Python that has them '
+        f'(docs/how_to/simulate.md), or use physics kinematic ({said["error"]})')
 
 
 def _end(server: Any) -> None:

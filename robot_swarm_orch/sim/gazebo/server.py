@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A Gazebo server that moves bodies as it is told: `python server.py DRIVE WORLD.sdf ROBOT ...`.
+A Gazebo server that moves bodies on request: `python server.py DRIVE WORLD.sdf ROBOT ...`.
 
 `engine.py` starts it in a process of its own, with whichever Python has Gazebo's modules: theirs
 and those of ROS may want different versions of the same libraries, and Gazebo takes the signals of
@@ -97,7 +97,8 @@ class Wishes:
             self._color = self._kind('material_color', 'MaterialColor')
             self._colors = self._node.advertise(f'{_WORLD}/material_color', self._color)
         except ImportError as error:
-            print(f'Gazebo shows robots in one colour, and no obstacles: {error}', file=sys.stderr)
+            print('Gazebo will show all robots in one color, and no obstacles: '
+                  f'{error}', file=sys.stderr)
 
     def _kind(self, file: str, name: str) -> Any:
         """Return a class of messages."""

@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a simulated robot is made of: body, physics, scanner, payload device and camera."""
+"""Simulated hardware: mobile base, physics, lidar, payload device, camera, doors and lifts."""

@@ -110,5 +110,5 @@ class KinematicBodies:
 
     def push(self, robot: int, force_n, for_s: float) -> None:
         """Refuse: nothing has mass here."""
-        raise ConfigError('nobody can push a robot whose physics is kinematic, since it has no '
-                          'mass: choose the physics mujoco or gazebo')
+        raise ConfigError('a robot with kinematic physics has no mass and cannot be pushed: use '
+                          'physics mujoco or gazebo')

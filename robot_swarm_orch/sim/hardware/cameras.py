@@ -100,9 +100,9 @@ def _load_mujoco():
         import mujoco
     except (ImportError, OSError, AttributeError, RuntimeError) as error:
         raise NoPicture(
-            f'no pictures: {error}. Cameras of the simulation need MuJoCo '
-            f'({pip_install("mujoco")}) '
-            'and OpenGL: apt install libosmesa6, or a driver and MUJOCO_GL=egl') from error
+            f'cannot render images: {error}. Simulated cameras need MuJoCo '
+            f'({pip_install("mujoco")}) and OpenGL: apt install libosmesa6, or set MUJOCO_GL=egl '
+            'with a graphics driver') from error
     return mujoco
 
 
@@ -147,9 +147,9 @@ class Camera:
             self._renderer = mujoco.Renderer(self._model, HEIGHT_PX, WIDTH_PX, GEOMS_MAX)
         except Exception as error:
             raise NoPicture(
-                f'no pictures: OpenGL ({os.environ["MUJOCO_GL"]}) does not start: {error!r}. '
-                'apt install libosmesa6 for drawing in software, or set MUJOCO_GL=egl with a '
-                'graphics driver') from error
+                f'cannot render images: OpenGL ({os.environ["MUJOCO_GL"]}) does not start: '
+                f'{error!r}. apt install libosmesa6 for software rendering, or set MUJOCO_GL=egl '
+                'with a graphics driver') from error
         for flag in (mujoco.mjtRndFlag.mjRND_SHADOW, mujoco.mjtRndFlag.mjRND_REFLECTION,
                      mujoco.mjtRndFlag.mjRND_SKYBOX):
             self._renderer.scene.flags[flag] = 0

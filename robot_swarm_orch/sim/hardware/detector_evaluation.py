@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How often a detector finds what is in drawn pictures, and how often it sees what is not."""
+"""Measures a detector's recall and false positives on rendered images."""
 
 from dataclasses import dataclass, field
 from typing import Any, Dict, Iterable, List, Sequence, Tuple

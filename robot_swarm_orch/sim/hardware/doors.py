@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Simulated doors and lifts: each takes its time, keeps its own light curtain, may have faults.
+Simulated doors and lifts, with opening times, light curtains and faults.
 
 A door hears requests (`types.DeviceRequest`) and tells its state (`types.DeviceState`) at once
 when that changes, else several times a second. Nothing here knows the code that asks. Like real

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What may be wrong with simulated doors and lifts."""
+"""Faults of simulated doors and lifts."""
 
 from dataclasses import dataclass
 from math import inf

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Simulated fire panels: quiet until they are told otherwise, each answers every request."""
+"""Simulated fire panels, which answer every request and raise an alarm on demand."""
 
 from typing import Dict, Iterable, List
 

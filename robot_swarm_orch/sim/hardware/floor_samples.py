@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Random pictures of halls with the boxes of what is in them, to train and to judge detectors.
+Renders random warehouse images with bounding boxes, to train and evaluate detectors.
 
 The renderer itself says which pixels belong to which thing, so what racks or other things hide is
 not in a box. One seed gives the same pictures, as far as the renderer does. A hall is known by its

@@ -52,8 +52,8 @@ class GazeboWheels(GazeboBodies):
 
     def spill(self, patches: Any) -> None:
         """Make the floor slippery around points (k, 2) [m]; only before Gazebo starts."""
-        check(not hasattr(self, '_gazebo'), 'oil cannot come while Gazebo rolls the wheels: leave '
-              'out drive: wheels')
+        check(not hasattr(self, '_gazebo'), 'slippery patches cannot be added while Gazebo '
+              'simulates the wheels: remove drive: wheels')
         super().spill(patches)
 
     def put(self, robot: int, pose: Any) -> None:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Simulated lifts: a cabin that opens at one level, shuts, rides, and takes along who stands in it.
+Simulated lifts: a cabin that opens, closes and carries a robot between levels.
 
 All levels lie in one plane, so a body in the cabin is set down elsewhere when the ride ends. Like
 a real one it does not begin to shut while somebody is in its door, or moves towards it, and rides

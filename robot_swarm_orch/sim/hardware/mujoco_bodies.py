@@ -61,8 +61,8 @@ class MujocoBodies(WheeledBodies):
             self._data.xfrc_applied[self._bases, :2] = self._pushed(step_s)
             self._mujoco.mj_step(self._model, self._data)
         if not np.isfinite(self._data.qacc).all():
-            raise InvariantError('the physics of the simulation diverged: a force, a load or a '
-                                 'step is beyond what its model takes')
+            raise InvariantError('the physics simulation diverged: a force, a load or the step '
+                                 'size is too large for the model')
         self._read(self._q[:, 4:] - turned)
         return np.hypot(*(self._q[:, :2] - before).T)
 
@@ -105,8 +105,8 @@ class MujocoBodies(WheeledBodies):
         circles = self._in_the_way(circles)
         if circles == self._circles:
             return
-        check(len(circles) <= _THINGS, f'{len(circles)} obstacles stand about at once: with the '
-              f'physics mujoco at most {_THINGS} may')
+        check(len(circles) <= _THINGS, f'{len(circles)} obstacles are present at once: physics '
+              f'mujoco supports at most {_THINGS}')
         model, data = self._model, self._data
         for number, body in enumerate(self._things):
             there = number < len(circles)

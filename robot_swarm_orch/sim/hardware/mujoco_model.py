@@ -46,8 +46,8 @@ def load_mujoco():
         import mujoco
         return mujoco
     except ModuleNotFoundError as error:
-        raise NoPhysics(f'the physics mujoco needs MuJoCo: {pip_install("mujoco")}, or choose the '
-                        f'physics kinematic ({error})') from error
+        raise NoPhysics(f'physics mujoco needs MuJoCo: {pip_install("mujoco")}, or use physics '
+                        f'kinematic ({error})') from error
     except (ImportError, OSError, AttributeError, RuntimeError):
         for name in [name for name in sys.modules if name.split('.')[0] in ('mujoco', 'OpenGL')]:
             del sys.modules[name]
@@ -56,8 +56,8 @@ def load_mujoco():
         import mujoco
         return mujoco
     except (ImportError, OSError, AttributeError, RuntimeError) as error:
-        raise NoPhysics(f'the physics mujoco needs MuJoCo, which does not load here: {error}. '
-                        f'{pip_install("--force-reinstall mujoco")}, or choose the physics '
+        raise NoPhysics(f'physics mujoco needs MuJoCo, which failed to load: {error}. '
+                        f'{pip_install("--force-reinstall mujoco")}, or use physics '
                         'kinematic') from error
     finally:
         os.environ['MUJOCO_GL'] = chosen

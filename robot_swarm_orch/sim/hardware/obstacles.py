@@ -62,17 +62,17 @@ def parse_obstacle(text: str) -> Obstacle:
         raise ConfigError(f'obstacle {text!r}: must be `x y radius [kind [from [until]]]`')
     kind = words[3] if len(words) > 3 else 'pallet'
     if kind not in HEIGHTS_M:
-        raise ConfigError(f'obstacle {text!r}: {kind!r} is none of {", ".join(HEIGHTS_M)}')
+        raise ConfigError(f'obstacle {text!r}: {kind!r} is not one of {", ".join(HEIGHTS_M)}')
     try:
         x_m, y_m, radius_m, *times = map(float, words[:3] + words[4:])
     except ValueError as error:
         raise ConfigError(f'obstacle {text!r}: {error}') from error
     from_s, until_s = (times + [0.0, inf][len(times):])
     if not (abs(x_m) < _FAR_M and abs(y_m) < _FAR_M and 0.0 < radius_m <= _RADIUS_MAX_M):
-        raise ConfigError(f'obstacle {text!r}: no place, or no radius of at most '
-                          f'{_RADIUS_MAX_M} m')
+        raise ConfigError(f'obstacle {text!r}: it needs a valid position, and a radius above 0 '
+                          f'and at most {_RADIUS_MAX_M} m')
     if not (isfinite(from_s) and from_s < until_s):
-        raise ConfigError(f'obstacle {text!r}: it must go after it came')
+        raise ConfigError(f'obstacle {text!r}: `until` must be later than `from`')
     return Obstacle(x_m, y_m, radius_m, kind, from_s, until_s)
 
 

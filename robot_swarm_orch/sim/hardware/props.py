@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How robots of the fleet, people and lost things look to simulated cameras."""
+"""The appearance of robots, people and dropped objects in simulated camera images."""
 
 from math import cos, sin
 from typing import Any

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Where cameras and things may be in random scenes: on the streets of a site, not in its racks."""
+"""Places cameras and objects in random scenes: on the lanes of a site, outside its racks."""
 
 from math import cos, pi, sin
 from typing import Any, Tuple

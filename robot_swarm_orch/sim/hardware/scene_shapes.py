@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Bodies of plain shape in the scene that MuJoCo draws, and to which thing each belongs."""
+"""Primitive shapes in the scene that MuJoCo renders, and the object that each belongs to."""
 
 from math import cos, sin
 from typing import Any, Optional, Sequence

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What two driven wheels and the floor do to each other, for all bases at once.
+Tire model: the forces between two driven wheels and the floor, for all bases at once.
 
 A wheel touches the floor in one point. As long as the floor takes it, that point does not slide:
 neither along the heading, where the wheel rolls, nor across it. What the floor takes is friction

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Bases on two driven wheels: what they have in common, whichever engine moves the bodies.
+The differential-drive base model that all physics engines share.
 
 The base's controller ramps the velocity that it was told at the configured limits and turns each
 wheel accordingly, by torques that accelerate what has to be accelerated (a base knows its load)

@@ -140,9 +140,10 @@ class Customers:
         for order_id in self.ended(OrderState.DONE):
             if self.orders[order_id].repeat:
                 if state.order(order_id + _NEXT) is None:
-                    found.append(f'{order_id} was begun, and nothing was placed to repeat it')
+                    found.append(f'{order_id} was started, but its next repetition was not '
+                                 'scheduled')
                 others = [name for name in state.live if name.startswith(f'{order_id}.19')]
-                found += [f'{order_id} is to be repeated as {name}, too' for name in others
+                found += [f'{order_id} has an extra repetition, {name}' for name in others
                           if name != order_id + _NEXT]
         return found
 

@@ -20,36 +20,36 @@ KINDS = {
     'crash_leader': 'kill the leader; it restarts after `down`',
     'crash_coordinator': 'kill any coordinator; it restarts after `down`',
     'crash_majority': 'kill a majority of coordinators at once; they restart after `outage`',
-    'crash_at_write': 'cut the power in the midst of one of the next changes to a disk',
-    'crash_voter': 'kill a coordinator just after its next vote has left; it restarts at once',
-    'flap_leaders': 'kill or cut off one leader after the other, each for a moment',
+    'crash_at_write': 'cut the power during one of the next disk writes',
+    'crash_voter': 'kill a coordinator just after it sends its next vote; it restarts at once',
+    'flap_leaders': 'briefly kill or isolate one leader after another',
     'rolling_restart': 'restart all coordinators one after another',
-    'freeze_leader': 'stop the leader as by SIGSTOP, for `frozen`',
-    'freeze_coordinator': 'stop any coordinator as by SIGSTOP, for `frozen`',
-    'slow_disk': 'let each sync of one coordinator take long, for `spell`',
-    'full_disk': 'let one coordinator run out of disk, for `spell`',
-    'isolate_leader': 'cut the leader off the other coordinators, not off the robots',
-    'split': 'divide coordinators and robots into two sides that do not hear each other',
-    'one_way': 'let a coordinator be heard by its peers but not hear them, or the other way round',
-    'cut_robots': 'cut some robots off some coordinators, in one direction or in both',
-    'storm': 'lose, repeat, delay and reorder words on all links, for `spell`',
-    'hold_words': 'hold back some words of all links by 0.5 to 60 s, for `spell`',
-    'crash_robot': "kill a robot's program; it restarts after `down`",
-    'crash_robot_at_write': "kill a robot's program at the next write to its journal",
-    'freeze_robot': "stop a robot's program, for `frozen`",
-    'jump_ros_time': "set a robot's ROS time, back or ahead",
-    'drift': "change the rate of somebody's steady clock",
-    'stale_odometry': "let a robot's odometry stop, for `spell`",
-    'stale_scan': "let a robot's laser stop, for `spell`",
-    'second_program': 'start another program under the name of a robot, on its base, for `spell`',
-    'second_base': 'let another base under the name of a robot, `apart` ahead of it, speak on its '
-                   'odometry, in turns with its own, for `spell`',
-    'refuse_words': 'let a robot refuse most of its odometry, as when values make no sense, for '
-                    '`spell`',
-    'set_sensor_clock': "set the clock that stamps a robot's sensors, back or ahead, for `spell`",
-    'wipe_disk': 'kill a coordinator and let it come back, under its name, with an empty disk',
-    'replace': 'let a coordinator die for good; a new one takes its place by membership change',
-    'change_site': 'let the fleet go over to a changed site',
+    'freeze_leader': 'freeze the leader as with SIGSTOP, for `frozen`',
+    'freeze_coordinator': 'freeze any coordinator as with SIGSTOP, for `frozen`',
+    'slow_disk': 'slow down every disk sync of one coordinator, for `spell`',
+    'full_disk': 'fill the disk of one coordinator, for `spell`',
+    'isolate_leader': 'isolate the leader from the other coordinators, but not from the robots',
+    'split': 'partition coordinators and robots into two sides',
+    'one_way': 'cut the links between a coordinator and its peers in one direction',
+    'cut_robots': 'cut the links between some robots and some coordinators, in one or both '
+    'directions',
+    'storm': 'drop, duplicate, delay and reorder messages on all links, for `spell`',
+    'hold_words': 'hold back some messages on all links by 0.5 to 60 s, for `spell`',
+    'crash_robot': "kill a robot's process; it restarts after `down`",
+    'crash_robot_at_write': "kill a robot's process at its next journal write",
+    'freeze_robot': "freeze a robot's process, for `frozen`",
+    'jump_ros_time': "make a robot's ROS time jump backward or forward",
+    'drift': "change the rate of one host's steady clock",
+    'stale_odometry': "interrupt a robot's odometry, for `spell`",
+    'stale_scan': "interrupt a robot's lidar, for `spell`",
+    'second_program': "start a second process with a robot's name on the same base, for `spell`",
+    'second_base': "interleave a robot's odometry with that of a second base, `apart` ahead of "
+    'it, for `spell`',
+    'refuse_words': 'make a robot reject most of its odometry as invalid, for `spell`',
+    'set_sensor_clock': "shift the clock that stamps a robot's sensor data, for `spell`",
+    'wipe_disk': 'kill a coordinator and restart it under the same name with an empty disk',
+    'replace': 'kill a coordinator permanently and replace it through a membership change',
+    'change_site': 'switch the fleet to a changed site',
     'alarm': 'send all robots to refuges, for `spell`',
 }
 """Every kind of fault; `down`, `outage`, `frozen` and `spell` are ranges of `FaultOptions`."""
@@ -90,30 +90,33 @@ ASKED_FOR = frozenset(('alarms', 'stops'))
 class FaultOptions:
     """How many faults of which size; every range is [least, most]."""
 
-    start_s: float = param(4.0, 'the first fault comes after this time [s]', 0.0, 600.0)
+    start_s: float = param(4.0, 'time before the first fault [s]', 0.0, 600.0)
     phase_s: Tuple[float, float] = param(
-        (26.0, 40.0), 'length of the phase with faults, in which only safety is asked [s]')
+        (26.0, 40.0), 'duration of the fault phase, in which only safety is checked [s]')
     gap_s: Tuple[float, float] = param((0.5, 4.0), 'time from one fault to the next [s]')
-    profile: str = param('', "one of PROFILES; empty: drawn from the seed; 'none': no faults")
+    profile: str = param('', "fault profile; empty: chosen by the seed; 'none': no faults")
     keep_ratio: float = param(
-        0.7, "share of a profile's kinds of fault that a seed keeps", 0.05, 1.0)
+        0.7, "fraction of a profile's fault kinds that a seed uses", 0.05, 1.0)
     down_s: Tuple[float, float] = param(
-        (0.02, 6.0), 'how long a killed program is down, short times as likely as long [s]')
+        (0.02, 6.0), 'downtime of a killed process; short times are as likely as long ones [s]')
     outage_s: Tuple[float, float] = param((0.5, 7.0), 'how long a majority is down [s]')
-    frozen_s: Tuple[float, float] = param((0.05, 10.0), 'how long a program is stopped [s]')
+    frozen_s: Tuple[float, float] = param((0.05, 10.0), 'how long a process is frozen [s]')
     cut_s: Tuple[float, float] = param((0.1, 8.0), 'how long a partition lasts [s]')
-    spell_s: Tuple[float, float] = param((0.5, 6.0), 'how long bad disks, links, sensors last [s]')
-    loss_ratio: Tuple[float, float] = param((0.0, 0.5), 'share of words lost in a storm')
-    duplicate_ratio: Tuple[float, float] = param((0.0, 0.3), 'share of words doubled in a storm')
-    delay_s: Tuple[float, float] = param((0.0, 0.15), 'mean delay in a storm; it reorders [s]')
-    hold_ratio: Tuple[float, float] = param((0.02, 0.9), 'share of words that are held back')
-    hold_s: Tuple[float, float] = param((0.5, 60.0), 'how long a word is held back [s]')
-    sync_s: Tuple[float, float] = param((0.005, 0.6), 'time of a sync of a slow disk [s]')
+    spell_s: Tuple[float, float] = param(
+        (0.5, 6.0), 'duration of disk, link and sensor faults [s]')
+    loss_ratio: Tuple[float, float] = param((0.0, 0.5), 'fraction of messages lost in a storm')
+    duplicate_ratio: Tuple[float, float] = param(
+        (0.0, 0.3), 'fraction of messages duplicated in a storm')
+    delay_s: Tuple[float, float] = param(
+        (0.0, 0.15), 'mean latency in a storm, which reorders messages [s]')
+    hold_ratio: Tuple[float, float] = param((0.02, 0.9), 'fraction of messages that are held back')
+    hold_s: Tuple[float, float] = param((0.5, 60.0), 'how long a message is held back [s]')
+    sync_s: Tuple[float, float] = param((0.005, 0.6), 'duration of a sync on a slow disk [s]')
     drift_ratio: float = param(
-        0.002, 'steady clocks are fast or slow by up to this share', 0.0, 0.05)
+        0.002, 'maximum drift of steady clocks, as a fraction', 0.0, 0.05)
     jump_s: Tuple[float, float] = param((0.05, 3600.0), 'how far ROS time jumps, either way [s]')
     apart_m: Tuple[float, float] = param(
-        (1.5, 6.0), 'how far ahead of a robot another one of its name stands [m]')
+        (1.5, 6.0), 'how far ahead of a robot a second base with its name is [m]')
 
     def __post_init__(self):
         """Check ranges."""
@@ -121,12 +124,12 @@ class FaultOptions:
                      'loss_ratio', 'duplicate_ratio', 'delay_s', 'hold_ratio', 'hold_s', 'sync_s',
                      'jump_s', 'apart_m'):
             low, high = object.__getattribute__(self, name)
-            check(0.0 <= low <= high, f'{name} must be two numbers, the least and the most, not '
+            check(0.0 <= low <= high, f'{name} must be two numbers, minimum and maximum, not '
                   f'{low}, {high}')
             check(not name.endswith('ratio') or high < 1.0, f'{name} must stay below 1')
         check(self.gap_s[0] > 0.0, 'gap_s must be above 0')
         check(self.profile in ('', 'none', *PROFILES),
-              f'profile {self.profile!r} is none of {sorted(PROFILES)}')
+              f'profile {self.profile!r} is not one of {sorted(PROFILES)}')
         check_ranges(self)
 
 

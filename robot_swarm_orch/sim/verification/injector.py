@@ -85,7 +85,7 @@ class Injector:
         """End all faults: everybody runs, hears everybody, and has a good disk and sensors."""
         self.healed = True
         cluster = self.cluster
-        self._say('everything heals')
+        self._say('all faults end')
         self.links.heal()
         self._ends.clear()
         self._down.clear()
@@ -167,7 +167,7 @@ class Injector:
             return ''
         disk = self.cluster.hosts[name].disk
         disk.crash_at = disk.steps + rng.randint(1, 12)
-        return f'{name} at change {disk.crash_at}'
+        return f'{name} at disk operation {disk.crash_at}'
 
     def _flap_leaders(self, fault, rng):
         """Take the lead away several times in a row, by death or by a short cut."""
@@ -227,7 +227,7 @@ class Injector:
             return ''
         self.cluster.hosts[name].disk.sync_s = fault.size
         self._later(fault.lasts_s, lambda: self._set_disk(name, 'sync_s', 0.0))
-        return f'{name}, {fault.size:.3f} s a sync, for {fault.lasts_s:.2f} s'
+        return f'{name}, {fault.size:.3f} s per sync, for {fault.lasts_s:.2f} s'
 
     def _full_disk(self, fault, rng):
         name = self._up(rng)

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Changes to a site as people make them, drawn from a seed: what fleets under test go over to."""
+"""Generates realistic site changes from a seed, for fleets under test."""
 
 from copy import deepcopy
 import json
@@ -68,20 +68,20 @@ class SiteEdits:
         nodes[new] = [x + dx, y + dy]
         drawing['edges'].append([name, new])
         drawing['places'][f'{kind}_{new}'] = [kind, new]
-        return f'{kind}_{new} beside {name}'
+        return f'{kind}_{new} is added next to {name}'
 
     def remove_place(self, drawing: Drawing) -> str:
         """Remove a place and the dead end where it is."""
         name = self._free_place(drawing)
         node = drawing['places'][name][1]
-        return f'{name} goes' if self._without(drawing, {node}) else ''
+        return f'{name} is removed' if self._without(drawing, {node}) else ''
 
     def remove_aisle(self, drawing: Drawing) -> str:
         """Remove the streets between two crossings, with all places on them."""
         site = load_site(drawing)
         aisle = self._rng.choice(aisles_of(site))
         nodes = {site.node_names[node] for node in aisle.nodes}
-        return f'{aisle.name} goes' if self._without(drawing, nodes) else ''
+        return f'{aisle.name} is removed' if self._without(drawing, nodes) else ''
 
     def move_node(self, drawing: Drawing) -> str:
         """Move a node by some centimetres along its street, which stays straight."""
@@ -95,7 +95,7 @@ class SiteEdits:
         shift = self._rng.uniform(-_SHIFT_M, _SHIFT_M) / hypot(dx, dy)
         x, y = nodes[name]
         nodes[name] = [round(x + shift * dx, 3), round(y + shift * dy, 3)]
-        return f'{name} moves'
+        return f'{name} is moved'
 
     def turn_street(self, drawing: Drawing) -> str:
         """Let a street be driven in another direction, or in both."""
@@ -103,7 +103,7 @@ class SiteEdits:
         index = self._rng.randrange(len(edges))
         a, b = edges[index][:2]
         edges[index] = self._rng.choice(([b, a, 'oneway'], [a, b]))
-        return f'{a} - {b} is turned'
+        return f'{a} - {b} changes direction'
 
     def _free_place(self, drawing: Drawing) -> str:
         return self._rng.choice(sorted(drawing['places'].keys() - self._kept))

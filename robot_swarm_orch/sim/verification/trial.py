@@ -241,12 +241,12 @@ class Run:
         cluster, bounds, healed_s = self.cluster, self.bounds, self.cluster.now_s
         self._start = cluster.world.x.copy(), cluster.world.y.copy()
         if not self._until(lambda: cluster.leader() is not None, bounds.leader_s):
-            return self._miss(outcome, f'nobody leads {bounds.leader_s:.1f} s after all healed')
+            return self._miss(outcome, f'no leader {bounds.leader_s:.1f} s after the last fault')
         outcome.leader_found_s = cluster.now_s - healed_s
         self._order_drives()
         left_s = healed_s + bounds.orders_s - cluster.now_s
         if not self._until(self._is_through, left_s):
-            return self._miss(outcome, f'{bounds.orders_s:.0f} s after all healed '
+            return self._miss(outcome, f'{bounds.orders_s:.0f} s after the last fault, '
                               + self._what_is_left())
         outcome.orders_ended_s = cluster.now_s - healed_s
         return None
@@ -265,7 +265,7 @@ class Run:
         state = None if leader is None else self.cluster.replicas[leader].state
         if state is None or state.versions.coming is None:
             return []
-        return in_the_way(state) or ['the site is about to be open']
+        return in_the_way(state) or ['the new site version is about to take effect']
 
     def _unmoved(self):
         """Return the robots that have not moved since all healed; give them a reason to."""
@@ -338,7 +338,7 @@ class Run:
             {name: (customers.orders[name].pick, customers.orders[name].drop)
              for name in customers.ended(OrderState.CANCELLED)}, customers.promised())
         outcome.violations = judges.violations() + order_violations(customers.history) + [
-            f'{name} was amended, as was answered, and is not'
+            f'the amendment of {name} was acknowledged but not applied'
             for name in customers.amended_in_vain()] + outcome.violations
         if cluster.leader() is not None:
             outcome.violations += customers.broken_series(cluster.replicas[cluster.leader()].state)

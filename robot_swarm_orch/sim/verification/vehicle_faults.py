@@ -97,7 +97,7 @@ class FaultyVehicles(MixedCluster):
         elif kind == 'charge':
             if robot.is_idle:
                 robot.charging = True
-                self._note(name, 'begins to charge by itself')
+                self._note(name, 'starts charging by itself')
         else:
             lasts_s = rng.uniform(*_SPELL_S)
             self._ends_s[name] = self.now_s + lasts_s
@@ -110,7 +110,7 @@ class FaultyVehicles(MixedCluster):
             if here.robot.paused and self.robots[name].hardware.vehicle.pause.owner == (
                     Owner.UNKNOWN):
                 here.robot.paused = False
-                self._note(name, 'is resumed by a person')
+                self._note(name, 'is resumed by an operator')
 
     def _note(self, name: str, text: str) -> None:
         self.log.append(f'{self.now_s:7.2f} s  vehicle {name} {text}')

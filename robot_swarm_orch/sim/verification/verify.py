@@ -25,13 +25,14 @@ from robot_swarm_orch.util.yaml_files import read_yaml
 
 _PROGRESS_EVERY = 50
 _LABELS = {
-    'virtual_s': 'virtual time [s]', 'faults': 'faults', 'leader_changes': 'changes of leader',
+    'virtual_s': 'virtual time [s]', 'faults': 'faults', 'leader_changes': 'leader changes',
     'orders_done': 'orders done', 'orders_failed': 'orders failed',
-    'orders_cancelled': 'orders cancelled', 'calls': 'calls of customers',
+    'orders_cancelled': 'orders cancelled', 'calls': 'client calls',
     'stop_acts': 'emergency stops and releases',
-    'refused_stale': 'stale commands refused', 'held_back': 'words held back',
-    'leader_found_s': 'leader after healing [s]', 'orders_ended_s': 'orders ended after [s]',
-    'rest_s': 'motion after loss of consensus [s]'}
+    'refused_stale': 'stale commands rejected', 'held_back': 'messages held back',
+    'leader_found_s': 'leader after last fault [s]', 'orders_ended_s': 'orders ended after last '
+    'fault [s]',
+    'rest_s': 'motion after loss of quorum [s]'}
 
 
 @dataclass(frozen=True)
@@ -51,11 +52,11 @@ def read_faults(path: str, profile: str) -> FaultOptions:
     """Return the options in a YAML file (empty: the defaults); ConfigError names what is wrong."""
     values = {}
     if path:
-        values = read_yaml(path, 'file of faults') or {}
+        values = read_yaml(path, 'faults file') or {}
         known = {item.name for item in fields(FaultOptions)}
         if not isinstance(values, dict) or not known.issuperset(values):
             unknown = sorted(set(values) - known) if isinstance(values, dict) else values
-            raise ConfigError(f'{path}: {unknown} are no options of faults; known: '
+            raise ConfigError(f'{path}: unknown fault options {unknown}; valid options: '
                               f'{", ".join(sorted(known))}')
         values = {name: tuple(value) if isinstance(value, list) else value
                   for name, value in values.items()}
@@ -64,7 +65,7 @@ def read_faults(path: str, profile: str) -> FaultOptions:
     try:
         return FaultOptions(**values)
     except (TypeError, ValueError) as error:
-        raise ConfigError(f'{path}: each range is a list of two numbers ({error})') from error
+        raise ConfigError(f'{path}: each range must be a list of two numbers ({error})') from error
 
 
 def replay_command(seed: int, options: VerifyOptions) -> str:
@@ -128,7 +129,7 @@ def failure_text(outcome: Outcome, options: VerifyOptions,
 def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
     """Return the table of medians."""
     failed = [outcome.seed for outcome in outcomes if outcome.violations]
-    lines = [f'{"of all seeds":36}{"median":>10}{"least":>10}{"most":>10}']
+    lines = [f'{"over all seeds":36}{"median":>10}{"min":>10}{"max":>10}']
     for name in summary_fields():
         values = [getattr(outcome, name) for outcome in outcomes]
         lines.append(f'{_LABELS[name]:36}{median(values):10.4g}{min(values):10.4g}'
@@ -138,12 +139,12 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
     for outcome in outcomes:
         profiles[outcome.profile] = profiles.get(outcome.profile, 0) + 1
     lines += [
-        f'bounds: a leader {bounds.leader_s:.1f} s after healing, orders '
-        f'{max(outcome.bounds.orders_s for outcome in outcomes):.0f} s after it, rest '
-        f'{bounds.rest_s:.2f} s after the loss of consensus',
+        f'limits: a leader within {bounds.leader_s:.1f} s and all orders ended within '
+        f'{max(outcome.bounds.orders_s for outcome in outcomes):.0f} s of the last fault; robots '
+        f'stopped within {bounds.rest_s:.2f} s of losing quorum',
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '
         f'{wall_s:.0f} s on {options.workers} '
-        + (f'workers of Ray ({options.ray}): ' if options.ray else f'of {os.cpu_count()} cores: ')
+        + (f'Ray workers ({options.ray}): ' if options.ray else f'of {os.cpu_count()} cores: ')
         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed')]
     return '\n'.join(lines)
