@@ -1,8 +1,8 @@
-# One emergency stop that is in force.
+# An active emergency stop.
 # Part of StopState, on /fleet/<site>/robot_stops and /fleet/<site>/fleet_stops.
 
-string id                           # what a release names in EmergencyStop.ends
-bool fleet                          # true: it stops all robots; false: one robot
+string id                           # ID of the stop, to list in EmergencyStop.ends when releasing it
+bool fleet                          # true: stops all robots; false: stops one robot
 string source                       # EmergencyStop.source
 uint64 seq                          # EmergencyStop.seq
 string reason                       # EmergencyStop.reason

@@ -1,9 +1,9 @@
-# What the leader wants of a door, gate or lift on the way of robots. docs/devices.md shows how to answer it.
-# Topic: /fleet/<site>/device_request, reliable, for each device five times a second, and at once when it changes.
+# The leader's request to a door, gate or lift. See docs/how_to/devices.md for how to respond.
+# Topic: /fleet/<site>/device_request, reliable, at 5 Hz for each device and immediately on change.
 
-std_msgs/Header header              # stamp: ROS time of sending, for people
-string site_id                      # shard that the device belongs to
-string device                       # its name in the site file
-string opening                      # `open` while a robot needs it, of a lift the level; empty: nobody does, it may shut
-uint64 seq                          # grows from request to request, whoever leads; obey the highest one heard
-string leader_id                    # coordinator that asks
+std_msgs/Header header              # stamp: ROS time when sent, informational only
+string site_id                      # ID of the device's site
+string device                       # name of the device in the site file
+string opening                      # `open` (for a lift: the level) while a robot needs it; empty: not needed, it may close
+uint64 seq                          # increases with each request, also across leaders; obey the highest one received
+string leader_id                    # ID of the leader that sent the request

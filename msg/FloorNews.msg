@@ -1,9 +1,9 @@
-# All that one robot has seen lying about of late. Advice for routes and for people: it frees and gives nothing.
-# Topic: /fleet/<site>/floor_news, best effort, several times when something is new, then every five seconds.
+# The obstacles that one robot has seen recently. Advisory, for routing and operators: it changes no reservation.
+# Topic: /fleet/<site>/floor_news, best effort, several times after a change, then every five seconds.
 
-std_msgs/Header header              # stamp: ROS time of sending, for people
-string site_id                      # shard that the robot belongs to
-string robot_id                     # the robot that saw it, whoever passes this on
-uint64 seq                          # grows with each change; of a robot's news the highest count
-FloorSighting[] sightings           # at most 16
-bool asks                           # true from a robot that has just come: tell it what you know
+std_msgs/Header header              # stamp: ROS time when sent, informational only
+string site_id                      # ID of the robot's site
+string robot_id                     # robot that saw the obstacles, even if another one relays the message
+uint64 seq                          # increases with each change; for each robot, the highest one applies
+FloorSighting[] sightings           # observations, at most 16
+bool asks                           # true from a robot that has just started: requests the obstacles that others know of

@@ -1,6 +1,6 @@
-# What a robot saw on the way to a node of the roadmap. Part of FloorNews.
+# What a robot saw on the lane to a roadmap node. Part of FloorNews.
 
-uint32 node                         # roadmap node to which the way is barred, or clear again
-string what                         # what lies there, as a camera names it, or `something`; empty: the way is clear
-float32 age                         # [s] since the robot looked
-int32 start                         # neighbouring node from which that way leads; -1: from anywhere
+uint32 node                         # roadmap node to which the lane is obstructed, or clear again
+string what                         # camera class of the obstacle, or `something`; empty: the lane is clear
+float32 age                         # [s] time since the observation
+int32 start                         # neighboring node at which that lane starts; -1: any

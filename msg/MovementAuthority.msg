@@ -1,34 +1,34 @@
-# What one robot owns in the replicated log: where it may drive. States applied state and nothing else,
-# so it does no harm however old, lost, repeated or reordered.
-# Topic: /fleet/<site>/robot/<robot>/authority, best effort; repeated until the robot's report shows it.
+# The nodes reserved for one robot in the replicated log: where it may drive. It contains only applied state,
+# so a delayed, lost, duplicated or reordered message is harmless.
+# Topic: /fleet/<site>/robot/<robot>/authority, best effort; repeated until the robot's report confirms it.
 
-std_msgs/Header header              # stamp: ROS time of sending, for people
-string site_id                      # shard that the robot belongs to
-string robot_id                     # the robot
-uint64 boot_id                      # boot of the robot that the log knows
-uint64 site_hash                    # hash of the roadmap that the log knows
-uint64 term                         # consensus term of the sender
-uint64 seq                          # commit index of the state told
-uint64 ack_seq                      # newest report of this robot that the log has applied
-uint64 heard_seq                    # newest report of this robot that the sender has heard
+std_msgs/Header header              # stamp: ROS time when sent, informational only
+string site_id                      # ID of the robot's site
+string robot_id                     # robot ID
+uint64 boot_id                      # boot ID of the robot according to the log
+uint64 site_hash                    # hash of the site according to the log
+uint64 term                         # Raft term of the sender
+uint64 seq                          # commit index of this state
+uint64 ack_seq                      # seq of the latest report from this robot that the log has applied
+uint64 heard_seq                    # seq of the latest report that the sender received from this robot
 
-uint8 STATUS_VALID=0                # nodes may be accepted by the rule of ack_seq
-uint8 STATUS_FENCED=1               # this boot is no longer the robot's: stand, join anew
-uint8 STATUS_REFUSED=2              # join refused; see reason; stand
-uint8 STATUS_UNENROLLED=3           # the log does not know this robot: a person enrols it first
-uint8 STATUS_MANUAL=4               # as VALID, and a person has taken the robot over: it does not drive by itself
+uint8 STATUS_VALID=0                # the robot may accept `nodes`, subject to the check of ack_seq
+uint8 STATUS_FENCED=1               # this boot ID is no longer valid: stop and join again
+uint8 STATUS_REFUSED=2              # the join was rejected: stay stopped; see reason
+uint8 STATUS_UNENROLLED=3           # the robot is unknown: an operator must enroll it first
+uint8 STATUS_MANUAL=4               # like STATUS_VALID, but in manual mode: the robot does not drive by itself
 uint8 status                        # one of STATUS_*
 
-uint32[] nodes                      # all nodes that the robot owns, ascending
-int64 advice                        # node that the robot should want first; -1: none
-uint8 advice_lookahead              # how many nodes it should want at most; 0: no limit
-string reason                       # for people; empty when all is well
+uint32[] nodes                      # all nodes reserved for the robot, sorted
+int64 advice                        # deadlock resolution: node that the robot should request first; -1: none
+uint8 advice_lookahead              # maximum number of nodes that it should request; 0: no limit
+string reason                       # human-readable reason; empty if there is no problem
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned
 
-uint64 group_id                     # group of coordinators that speaks, a random number; 0: unknown
-bool stays                          # true: just enrolled by a person, it stands until its first command
-uint32[] successions                # ascending: those of `nodes` that have an heir, and other nodes, whose heir is this robot
-uint64[] succession_entries         # for each, the log entry that named the heir
-bool queue_moves                    # true: the queue that the robot waits in moves, so it need not look for another way
+uint64 group_id                     # random ID of the sender's coordinator cluster; 0: unknown
+bool stays                          # true: just enrolled by an operator; the robot stays stopped until its first command
+uint32[] successions                # moving block: those of `nodes` that have a next holder, and other nodes whose next holder is this robot, sorted
+uint64[] succession_entries         # for each of `successions`, the log entry that named the next holder
+bool queue_moves                    # true: the robot's queue is moving, so it need not look for another route

@@ -1,7 +1,7 @@
-# One line of an order's history.
-uint64 index                        # log entry that brought it about
-builtin_interfaces/Time stamp       # ROS time of the leader that proposed it; zero: unknown
+# One entry of an order's history.
+uint64 index                        # index of the log entry that caused it
+builtin_interfaces/Time stamp       # ROS time of the leader that proposed the entry; zero: unknown
 uint8 state                         # one of TaskStatus.STATE_*
-string robot_id                     # robot that had the order then; empty: none
-string reason                       # why, for people
-string who                          # person or client that acted; empty: the fleet itself
+string robot_id                     # robot assigned to the order at that time; empty: none
+string reason                       # human-readable reason
+string who                          # operator or client that caused it; empty: the fleet itself

@@ -1,11 +1,11 @@
-# What an order asks for, and when it was taken and done. Stands beside its TaskStatus, which is part of services and
-# so keeps its fields.
+# The contents of an order, and when it was accepted and ended. Accompanies its TaskStatus, which is used in
+# services and therefore cannot gain fields.
 
 uint8 kind                          # one of TaskOrder.KIND_*
-string load_id                      # the load; of a sequence that of the part under way; empty: it has no name
-string pick                         # where the load is fetched; empty: nowhere
-string drop                         # where the load, or the robot, goes or went; empty: open
-string client                       # who handed it in
-string group                        # group that it belongs to; empty: none
+string load_id                      # load ID (for a sequence: of the current leg); empty: unnamed
+string pick                         # place where the load is picked up; empty: none
+string drop                         # destination of the load or robot; empty: not decided yet
+string client                       # client that submitted the order
+string group                        # order group; empty: none
 builtin_interfaces/Time accepted    # ROS time at which it was accepted; zero: unknown
-builtin_interfaces/Time ended       # ROS time at which it ended; zero: it has not
+builtin_interfaces/Time ended       # ROS time at which it ended; zero: not ended

@@ -1,5 +1,5 @@
-# What has become of orders, with what they ask for. Sent after commit only; each TaskStatus is said on its own, too.
+# Status updates of orders, with their contents. Sent only after commit. Each TaskStatus is also published by itself.
 # Topic: /fleet/<site>/order_news, reliable.
 
-TaskStatus[] orders                 # the news
-OrderFacts[] facts                  # of each order, in the same order
+TaskStatus[] orders                 # status updates
+OrderFacts[] facts                  # details of each entry of `orders`

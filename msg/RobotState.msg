@@ -1,32 +1,32 @@
-# Where one robot is and what it does, told to its neighbours.
-# Topic: /fleet/<site>/zone/<zone>/robot_state, best effort, 5 Hz while moving, each tick in a free zone. Whole state: losing one is harmless.
+# A robot's pose and state, for its neighbors. Each message is complete, so a lost one is harmless.
+# Topic: /fleet/<site>/zone/<zone>/robot_state, best effort, at 5 Hz while moving, every tick in a free zone.
 
 std_msgs/Header header              # stamp: ROS time of the pose; frame_id: the map frame
-string site_id                      # shard that the robot belongs to
-string robot_id                     # the robot's id, which is also its namespace
-uint64 boot_id                      # random number that the robot drew when its process started
-uint64 seq                          # incarnation << 32 | counter; grows by one with each report
+string site_id                      # ID of the robot's site
+string robot_id                     # robot ID, which is also its namespace
+uint64 boot_id                      # random ID chosen when the robot's process starts
+uint64 seq                          # incarnation << 32 | counter; increases by one with each report
 
 uint8 MODE_UNKNOWN=0                # never sent by a healthy robot
-uint8 MODE_JOINING=1                # stands until the coordinators have told it what it owns
-uint8 MODE_AUTOMATIC=2              # drives under movement authority
-uint8 MODE_MANUAL=3                 # a person drives; nothing is freed or wanted
-uint8 MODE_LOST=4                   # does not know where it is; stands
+uint8 MODE_JOINING=1                # stopped until the coordinators confirm its reservations
+uint8 MODE_AUTOMATIC=2              # driving under movement authority
+uint8 MODE_MANUAL=3                 # driven by an operator; no nodes are released or requested
+uint8 MODE_LOST=4                   # not localized; stopped
 uint8 mode                          # one of MODE_*
 
-float64 x                           # [m] in the map frame, centre of rotation
+float64 x                           # [m] center of rotation, in the map frame
 float64 y                           # [m] in the map frame
 float32 yaw                         # [rad] counter-clockwise from map x, -pi to pi
-float32 speed                       # [m/s] along the heading, negative backwards
+float32 speed                       # [m/s] along the heading, negative in reverse
 float32 yaw_rate                    # [rad/s] counter-clockwise
-float32 pose_error                  # [m] bound on the pose error, one that the robot vouches for
-float32 footprint_radius            # [m] circle around the loaded footprint
-uint32[] held                       # roadmap nodes held (the base), in driving order
+float32 pose_error                  # [m] upper bound on the pose error, guaranteed by the robot
+float32 footprint_radius            # [m] radius of the loaded robot
+uint32[] held                       # reserved nodes (the base), in driving order
 bool carrying                       # true while a load is on board
-uint64 roster                       # in a free zone: commit_index of the newest FleetStatus that it reckons with; 0: elsewhere
+uint64 roster                       # in a free zone: commit_index of the latest FleetStatus that it takes into account; 0 elsewhere
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned
 
-# Behind all else, so that robots of an older release read what comes before.
-Vow[] vows                          # how far it has left nodes that have an heir
+# Appended last, for compatibility with older releases.
+Vow[] vows                          # clearance guarantees: how far it has left the nodes that have a next holder

@@ -1,4 +1,4 @@
-# One part of an order of several, done by one robot in turn; see TaskOrder.
+# One leg of a sequence order. One robot executes all legs in turn; see TaskOrder.
 uint8 kind                          # one of TaskOrder.KIND_*, but not KIND_SEQUENCE
 string pick                         # as in TaskOrder
 string drop                         # as in TaskOrder

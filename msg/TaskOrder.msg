@@ -1,38 +1,38 @@
-# An order for the fleet. The same order_id sent again is the same order, whoever sends it; with other content it is refused.
-# Topic: /fleet/<site>/order, reliable. Repeat it until a TaskStatus names it.
+# An order for the fleet. Resending an order_id is idempotent, from any client; with different contents it is rejected.
+# Topic: /fleet/<site>/order, reliable. Repeat it until a TaskStatus with its order_id arrives.
 
-std_msgs/Header header              # stamp: ROS time of sending, or when the client made the order up: if the fleet may have forgotten the id since, it is refused; zero: not said
-string site_id                      # shard that is to carry the order out
-string order_id                     # idempotency key, 1 to 56 of [A-Za-z0-9_.-]; known for four weeks after its end
-string trace_id                     # follows the order through every log and message; empty: one is made
+std_msgs/Header header              # stamp: ROS time when the order was created or sent; rejected if so old that its ID may have expired; zero: not specified
+string site_id                      # ID of the site that is to execute the order
+string order_id                     # idempotency key, 1 to 56 characters of [A-Za-z0-9_.-]; retained for four weeks after the order ends
+string trace_id                     # follows the order through all logs and messages; empty: generated
 
-uint8 KIND_MOVE=1                   # pick a load up at `pick`, set it down at `drop`
+uint8 KIND_MOVE=1                   # pick up a load at `pick` and set it down at `drop`
 uint8 KIND_GO=2                     # drive to `drop`
-uint8 KIND_INSPECT=3                # look at each of `places`
-uint8 KIND_CHARGE=4                 # charge at `drop`; empty: at a charger that is free
+uint8 KIND_INSPECT=3                # inspect each of `places`
+uint8 KIND_CHARGE=4                 # charge at `drop`; if that is empty, at any free charger
 uint8 KIND_PARK=5                   # park at `drop`
-uint8 KIND_SEQUENCE=6               # do `legs` one after the other, all with one robot
-uint8 KIND_ACT=7                    # do an action of your own at `drop`; OrderTerms name it
+uint8 KIND_SEQUENCE=6               # execute `legs` in turn, all with one robot
+uint8 KIND_ACT=7                    # run a custom action at `drop`; OrderTerms names the action
 uint8 kind                          # one of KIND_*
 
-string pick                         # station or storage place where the load stands (KIND_MOVE)
-string drop                         # station or storage place where it goes; empty with KIND_MOVE or KIND_GO: only asks what has become of order_id
-string[] alternates                 # KIND_MOVE: where else it may go if `drop` is blocked or taken, best first
-string[] places                     # KIND_INSPECT: what to look at
-TaskLeg[] legs                      # KIND_SEQUENCE: the parts
-string load_id                      # name of the pallet, for people; may be empty
+string pick                         # KIND_MOVE: station or storage place where the load is
+string drop                         # destination place; empty with KIND_MOVE or KIND_GO: only queries the status of order_id
+string[] alternates                 # KIND_MOVE: alternative destinations if `drop` is blocked or occupied, best first
+string[] places                     # KIND_INSPECT: places to inspect
+TaskLeg[] legs                      # KIND_SEQUENCE: the legs
+string load_id                      # ID of the load, such as a pallet number; optional
 
-uint8 PRIORITY_LOW=0                # when nothing else is left
-uint8 PRIORITY_NORMAL=100           # the usual
-uint8 PRIORITY_HIGH=200             # before the usual
-uint8 priority                      # 0 to 255, higher first; left out: PRIORITY_LOW
+uint8 PRIORITY_LOW=0                # executed when no other order is waiting
+uint8 PRIORITY_NORMAL=100           # normal priority
+uint8 PRIORITY_HIGH=200             # executed before normal orders
+uint8 priority                      # 0 to 255, higher first; default: PRIORITY_LOW
 
 builtin_interfaces/Time deadline    # ROS time by which it should be done; zero: none
 
-string robot_id                     # the only robot that may do it; empty: any
-float32 load_mass_kg                # [kg] of the load; 0: unknown
-string[] tools                      # what the robot must have
-string client                       # who hands it in, for people and quotas; may be empty
+string robot_id                     # the only robot that may execute it; empty: any
+float32 load_mass_kg                # [kg] mass of the load; 0: unknown
+string[] tools                      # tools that the robot must have
+string client                       # name of the submitting client, for display and quotas; optional
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned

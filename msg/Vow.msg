@@ -1,7 +1,7 @@
-# A robot's word to the heir of one of its nodes: it uses the node for nothing but to drive on out of it.
-# Part of RobotState. True however late it is heard.
+# A clearance guarantee (moving block): a robot promises a node's next holder to use the node only to drive out of it.
+# Part of RobotState. It remains valid however late it is received.
 
-uint32 node                         # node that is being left
-uint64 entry                        # log entry that named its heir
-uint32 to                           # node to which the robot drives from there
-float64 along                       # [m] how far it is on that street; infinite: it has left the node
+uint32 node                         # node that the robot is leaving
+uint64 entry                        # log entry that named the next holder
+uint32 to                           # node to which the robot is driving from there
+float64 along                       # [m] distance driven along that lane; infinite: it has left the node
