@@ -46,7 +46,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
         print(f'swarm: {where}{error.strerror or error}', file=sys.stderr)
         return USAGE_ERROR
     except ImportError as error:
-        print(f'swarm: {error}: ROS 2 or the messages of this package are not in the environment: '
+        print(f"swarm: {error}: ROS 2 or this package's messages were not found: "
               f'{how_to_get_ros()}', file=sys.stderr)
         return USAGE_ERROR
     except KeyboardInterrupt:

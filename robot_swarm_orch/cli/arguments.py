@@ -77,17 +77,17 @@ def a_parameter(text: str) -> Tuple[str, Value]:
 
 def a_share(text: str) -> float:
     """Read a share of a whole."""
-    return _number(float, text, 0.0, 1.0, 'a share of 0 to 1')
+    return _number(float, text, 0.0, 1.0, 'a fraction from 0 to 1')
 
 
 def a_delay(text: str) -> float:
     """Read a time of at least 0 seconds."""
-    return _number(float, text, 0.0, 60.0, 'seconds, 0 to 60')
+    return _number(float, text, 0.0, 60.0, 'a number of seconds from 0 to 60')
 
 
 def a_domain(text: str) -> int:
     """Read a ROS domain whose ports exist."""
-    return _number(int, text, 0, 101, 'a whole number of 0 to 101')
+    return _number(int, text, 0, 101, 'a whole number from 0 to 101')
 
 
 def _number(kind, text, low, high, words):

@@ -9,27 +9,28 @@ from robot_swarm_orch.config import DEFAULT_SITE
 def add_common(command) -> None:
     """Add what every verb that talks to a running fleet needs."""
     command.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                         help='site id of the fleet (default: %(default)s)')
+                         help='site ID of the fleet (default: %(default)s)')
     command.add_argument('--timeout', type=a_positive, default=5.0, metavar='SECONDS',
-                         help='how long to wait for an answer (default: %(default)g)')
+                         help='time to wait for a response, in seconds (default: %(default)g)')
 
 
 def add_json(command) -> None:
     """Add the option of every verb that can print for programs."""
-    command.add_argument('--json', action='store_true', help='print JSON for programs')
+    command.add_argument('--json', action='store_true', help='print JSON instead of text')
 
 
 def add_site_file(command) -> None:
     """Add the option of every verb that names places."""
     command.add_argument('--site-file', default='', metavar='YAML',
-                         help='names the places (default: the demo warehouse, if it fits)')
+                         help="site file that provides place and node names (default: the fleet's "
+                         'site or the demo warehouse, if available)')
 
 
 def add_domain(command) -> None:
     """Add the option of every verb that starts a fleet on this machine."""
     command.add_argument('--domain', type=a_domain, metavar='N', default=None,
-                         help=f'ROS domain (default: SWARM_DOMAIN_ID, else {DEMO_DOMAIN}); never '
-                         'leaves this machine')
+                         help='ROS domain ID; traffic stays on this machine (default: '
+                         f'SWARM_DOMAIN_ID, else {DEMO_DOMAIN})')
 
 
 def on_fleet(show, options) -> int:

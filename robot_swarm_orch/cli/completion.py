@@ -13,7 +13,7 @@ def add_completion(verbs, root=None) -> None:
         'completion', help=help_of('completion'),
         description='Print a completion script. For bash: swarm completion bash > '
         '~/.local/share/bash-completion/completions/swarm')
-    command.add_argument('shell', choices=('bash', 'zsh', 'tcsh'))
+    command.add_argument('shell', choices=('bash', 'zsh', 'tcsh'), help='shell to complete for')
     command.set_defaults(verb=lambda options: _completion(root, options.shell))
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The start of an installed `swarm`: in surroundings where ROS and our messages are found.
+Entry point of the installed `swarm` command; locates ROS and this package's messages.
 
 pip puts their libraries into `lib/` of its environment, where the system looks only if that was
 said before the process began. The wheels of ROS 2 restart every Python for this, but keep whatever

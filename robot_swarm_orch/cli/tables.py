@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a table in a file says, shown to people, who agree before anything is done with it."""
+"""Preview of a table read from a file, and the confirmation prompt that follows it."""
 
 from datetime import datetime
 import sys
@@ -14,15 +14,17 @@ PROBLEMS_SHOWN = 20
 
 def add_reading(add: Any) -> None:
     """Add the options of commands that read a table; add: `add_argument` of one."""
-    add('--sheet', default='', metavar='NAME', help='of an XLSX file, if several may be meant')
+    add('--sheet', default='', metavar='NAME', help='worksheet of an XLSX file (default: the one '
+        'with known columns)')
     add('--encoding', default='', metavar='NAME',
-        help='of a CSV file that is not in Unicode, such as cp1252')
+        help='character encoding of a CSV file, such as cp1252 (default: detected)')
 
 
 def add_asking(add: Any, done: str) -> None:
     """Add the options of commands that ask first; done: as in `place the orders`."""
-    add('--yes', action='store_true', help=f'{done} without a question, as in scripts')
-    add('--dry-run', action='store_true', help='show them only; status 1 if something is wrong')
+    add('--yes', action='store_true', help=f'{done} without asking for confirmation')
+    add('--dry-run', action='store_true', help='only preview and validate; exit status 1 on '
+        'errors')
 
 
 def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequence[Any]],
@@ -52,17 +54,17 @@ def printable(text: str) -> str:
 def notes_of(remarks: Iterable[str], problems: Sequence[Problem]) -> List[str]:
     """Return what people should know of a table, and what is wrong in it, as lines."""
     lines = [f'note: {printable(remark)}' for remark in remarks]
-    lines += [f'wrong: {printable(str(problem))}' for problem in problems[:PROBLEMS_SHOWN]]
+    lines += [f'error: {printable(str(problem))}' for problem in problems[:PROBLEMS_SHOWN]]
     if len(problems) > PROBLEMS_SHOWN:
-        lines.append(f'wrong: {len(problems) - PROBLEMS_SHOWN} more')
+        lines.append(f'error: {len(problems) - PROBLEMS_SHOWN} more')
     return lines
 
 
 def sum_of(what: str, count: int, problems: Sequence[Problem]) -> str:
     """Return the line below a table: how much there is of something, and what holds it up."""
     wrong = len({problem.row for problem in problems})
-    return f'{what}: {count}' + (f'; rows that are wrong: {wrong}. Correct them in the file: '
-                                 'nothing is done before') * bool(wrong)
+    return f'{what}: {count}' + (f'; rows with errors: {wrong}. Nothing was done: correct the '
+                                 'file and try again') * bool(wrong)
 
 
 def is_agreed(question: str, options: Any, nothing: str) -> bool:
@@ -70,7 +72,7 @@ def is_agreed(question: str, options: Any, nothing: str) -> bool:
     if options.yes:
         return True
     if not sys.stdin.isatty():
-        raise ConfigError(f'{nothing}: in a script give --yes to do it, or --dry-run')
+        raise ConfigError(f'{nothing}: in a script, pass --yes to confirm or --dry-run to preview')
     if input(f'{question} [y/N] ').strip().lower() in ('y', 'yes'):
         return True
     print(nothing)

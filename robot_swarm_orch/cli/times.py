@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Times and durations as people type them."""
+"""Parsers for the times and durations given on the command line."""
 
 import argparse
 from datetime import datetime, timedelta
@@ -23,7 +23,7 @@ _EPOCH_S = 1e9  # a bare number from there on is a time as logs print it
 def duration_s(text: str) -> float:
     """Return the seconds of 90s, 10m, 1h30m, `2 hours`, ...; ValueError for anything else."""
     if not _DURATION(text.strip()):
-        raise ValueError(f'{text!r} is no duration such as 90s, 10m, 2h or 1d')
+        raise ValueError(f'{text!r} is not a duration such as 90s, 10m, 2h or 1d')
     return sum(float(number.replace(',', '.')) * _UNITS_S[unit[0].lower()]
                for number, unit in re.findall(_PART, text, re.IGNORECASE))
 
@@ -92,7 +92,7 @@ def a_moment(text: str) -> float:
     try:
         return TypedTime.read(moment_s, text)
     except ValueError:
-        raise argparse.ArgumentTypeError(f'{text!r} is no time: give 10m, 2h, 1d, a time of day '
+        raise argparse.ArgumentTypeError(f'{text!r} is not a time: use 10m, 2h, 1d, a time of day '
                                          'such as 13:00, or 2026-05-04T13:00') from None
 
 
@@ -101,7 +101,7 @@ def a_moment_to_come(text: str) -> float:
     try:
         return TypedTime.read(coming_s, text)
     except ValueError as error:
-        raise argparse.ArgumentTypeError(f'{text!r} is no moment such as 14:30, 2h or '
+        raise argparse.ArgumentTypeError(f'{text!r} is not a time such as 14:30, 2h or '
                                          '2026-05-04T06:00') from error
 
 

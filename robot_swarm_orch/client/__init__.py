@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A client of a running fleet: what it may ask, and the rules by which it is answered.
+The ROS-independent client of a running fleet: requests, retries and responses.
 
 The `swarm` verbs, the gateway, the demo and the benchmarks are such clients. `port.py` says what a
 fleet can be asked. `desk.py` is that port over a radio, which `nodes/client/radio.py` gives it.

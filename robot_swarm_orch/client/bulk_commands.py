@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-One word on a part of the floor, or on several robots: from names to the one act that it takes.
+Turn a request for an area, an aisle or several robots into one operator command.
 
 A part is an area, an aisle, or all between two places (`site/named_areas.py`). To *close* it is to
 block the ways that lead into it: who is in there drives out, and nobody comes in. To *open* it
@@ -66,15 +66,15 @@ class Asked:
         given = [name for name in ('area', 'between', 'robots', 'is_all') if getattr(self, name)]
         if len(given) != 1:
             more = '' if self.verb in ON_WAYS else ', robots, or all'
-            raise Misnamed((given or ['area'])[-1], f'{self.verb} what? Name one of these: an '
-                           f'area or aisle, two places{more}')
+            raise Misnamed((given or ['area'])[-1], f'{self.verb} needs exactly one of: an area '
+                           f'or aisle, two places{more}')
         if self.between and len(self.between) != 2:
-            raise Misnamed('between', 'name two places: where it begins and where it ends')
+            raise Misnamed('between', 'give two places: the start and the end')
         if self.verb in ON_WAYS and not self.part:
-            raise Misnamed(given[0], f'{self.verb} is for an area, an aisle, or all between two '
-                           'places')
+            raise Misnamed(given[0], f'{self.verb} applies to an area, an aisle, or the stretch '
+                           'between two places')
         if self.verb in BY_HAND and not self.robots:
-            raise Misnamed(given[0], 'whoever drives robots by hand names each of them')
+            raise Misnamed(given[0], 'manual control needs the ID of each robot')
 
     @property
     def part(self) -> str:
@@ -119,7 +119,7 @@ async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: st
     """
     view = port.view()
     if view is None:
-        raise NoConsensus('no leader was heard lately', port.leader(), 1.0)
+        raise NoConsensus('no recent message from a leader', port.leader(), 1.0)
     part, robots = _part_of(asked, site), tuple(dict.fromkeys(asked.robots))
     if part is not None and asked.verb in ON_ORDERS:
         robots = robots_in(part, view, _newest(await port.reports()))
@@ -127,7 +127,7 @@ async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: st
         robots = view.drained if asked.verb == 'undrain' else view.robots
     if part is None or asked.verb in ON_ORDERS:
         if not robots and asked.verb not in PAUSES:
-            return Outcome(True, f'no robot to {asked.verb} is there now')
+            return Outcome(True, f'there is no robot to {asked.verb}')
         done, reason = await port.operate(_act_on_robots(asked, robots, who))
         if not done and len(robots) == 1 and robots[0] not in view.robots:
             reason += did_you_mean(robots[0], view.robots)
@@ -152,7 +152,7 @@ def _part_of(asked: Asked, site: Optional[Site]) -> Optional[Area]:
     if site is None:
         if asked.verb in PAUSES:
             return Area(asked.part, frozenset())
-        raise Misnamed('area', f'where {asked.part} is stands in the site file: give --site-file')
+        raise Misnamed('area', f'the site file is needed to locate {asked.part}: pass --site-file')
     part = part_named(asked.part, site)
     if part is not None:
         return part
@@ -161,7 +161,7 @@ def _part_of(asked: Asked, site: Optional[Site]) -> Optional[Area]:
             raise Misnamed(f'between/{number}', f'there is no place or node {place!r}'
                            + did_you_mean(place, [*site.places, *site.node_names]))
     if site.node_named(asked.area) is not None:
-        raise Misnamed('area', f'{asked.area} is a single place: block it, or name two places')
+        raise Misnamed('area', f'{asked.area} is a single place: block it, or give two places')
     raise Misnamed('area', f'there is no area or aisle {asked.area!r}'
                    + did_you_mean(asked.area, part_names(site)))
 
@@ -182,5 +182,5 @@ def _act_on_part(asked: Asked, site: Optional[Site], part: Area, who: str) -> An
     ways = ways_in(site, part.nodes)
     if not ways:
         raise Misnamed('area' if asked.area else 'between',
-                       f'{part.name} is all of the floor: pause the fleet instead')
+                       f'{part.name} covers the whole site: pause the fleet instead')
     return Blockage((), ways, asked.verb == 'close', who)

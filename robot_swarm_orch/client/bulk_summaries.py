@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What was done to a part of the floor, or to several robots, as people say it."""
+"""Readable summaries of a command applied to an area, an aisle or several robots."""
 
 from typing import List, Mapping, Optional, Sequence, Tuple
 
@@ -10,11 +10,11 @@ from robot_swarm_orch.types import FleetView, Mode, Report
 
 _NAMED_AT_MOST = 6
 _ON_ROBOTS = {
-    'pause': ('comes to rest', 'come to rest'), 'resume': ('goes on', 'go on'),
+    'pause': ('is pausing', 'are pausing'), 'resume': ('resumes', 'resume'),
     'drain': ('gets no new orders', 'get no new orders'),
     'undrain': ('gets orders again', 'get orders again'),
-    'manual': ('is driven by hand', 'are driven by hand'),
-    'automatic': ('drives by itself again', 'drive by themselves again')}
+    'manual': ('is under manual control', 'are under manual control'),
+    'automatic': ('is under automatic control again', 'are under automatic control again')}
 
 
 def names(some: Sequence[str]) -> str:
@@ -52,17 +52,17 @@ def on_part(verb: str, part: Area, site: Optional[Site], view: FleetView,
     view: as it was before. site: None if it is not known here, and so neither who is where.
     """
     if site is None:
-        return (f'{part.name} is paused: who is in it comes to rest, and nobody enters'
-                if verb == 'pause' else f'{part.name} goes on')
+        return (f'{part.name} is paused: robots inside stop, and no robot enters'
+                if verb == 'pause' else f'{part.name} is resumed')
     is_between = BETWEEN in part.name and all(area.name != part.name for area in site.areas)
     name = f'{part.name}, both ends included,' if is_between else part.name
     robots, count = robots_in(part, view, reports), len(places_in(part, site))
     size = _count(count, 'place') if count else _count(len(part.nodes), 'node')
     if verb == 'pause':
         rest = f'{names(robots)} {_ON_ROBOTS[verb][len(robots) > 1]} in it, and ' * bool(robots)
-        return f'{name} is paused: {rest}nobody enters'
+        return f'{name} is paused: {rest}no robot enters'
     if verb == 'resume':
-        return '; '.join([f'{name} goes on', *_still_paused(part, site, view, robots)])
+        return '; '.join([f'{name} is resumed', *_still_paused(part, site, view, robots)])
     if verb == 'close':
         return '; '.join([f'{name} is closed: {size}', *_inside(robots, view, reports)])
     return '; '.join([f'{name} is open: {size}', *_still_shut(part, site, view)])
@@ -94,8 +94,10 @@ def _still(paused: Sequence[str]) -> List[str]:
 def _inside(robots: Sequence[str], view: FleetView, reports: Mapping[str, Report]) -> List[str]:
     """Return who drives out of what was closed, and who stands there."""
     out = [robot for robot in robots if _drives(robot, view, reports.get(robot))]
-    return [*_said(out, 'drives out', 'drive out'),
-            *_said([robot for robot in robots if robot not in out], 'stands there', 'stand there')]
+    return [*_said(out, 'is driving out', 'are driving out'),
+            *_said([robot for robot in robots if robot not in out], 'is stopped '
+                   'inside', 'are stopped '
+                   'inside')]
 
 
 def _drives(robot: str, view: FleetView, report: Optional[Report]) -> bool:

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Whose view of the fleet counts: that of the coordinator whose leases are heard.
+Choose the fleet view of the current leader: the coordinator whose leases are received.
 
 A FleetStatus is latched, so that a screen sees the fleet at once. Who comes late may so hear the
 last word of a coordinator that led long ago and is cut off or hangs. A lease is never latched: it

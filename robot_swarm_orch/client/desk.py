@@ -47,7 +47,7 @@ AT_ONCE = 100
 # With so many more orders in a message it is said again later by one first pause.
 _LONGER_EVERY = 20
 # What is to be said of an order or act that nobody has answered.
-_UNKNOWN = '; whether it was done is not known: repeating it does no harm'
+_UNKNOWN = '; the outcome is unknown, and it is safe to retry'
 # A status waits so long for the news that says what the order asks for; an earlier release says no
 # news. After an act the leader is asked for loads, until the others know of it, too [s].
 NEWS_S, ACT_KNOWN_S = 0.5, 1.0
@@ -179,7 +179,7 @@ class Desk:
             if circles:
                 first, why_not = next(iter(circles.items()))
                 return [known.get(id(order)) or _refused(
-                    order, f'all or none were to be accepted, and order {first} is in {why_not}')
+                    order, f'the batch is all or nothing, and order {first} is in {why_not}')
                     for order in orders]
             parts = [turns]
         else:
@@ -235,7 +235,7 @@ class Desk:
         self._acted_s = self._timeout_s()
         if not done and code_of(reason) is Refusal.UNDECIDED:
             reason = words_of(reason)
-            raise self._nobody(f'{reason}; whether it was done is not known: look, then repeat it',
+            raise self._nobody(f'{reason}; the outcome is unknown: check before you retry',
                                reason=reason)
         return done, reason
 
@@ -260,7 +260,7 @@ class Desk:
                 if future.done():
                     return future.result()
                 left_s = 0.0 if self.simulation() is None else until_s - self._timeout_s()
-            raise self._nobody('nothing of the fleet was heard')
+            raise self._nobody('no message received from the fleet')
         finally:
             self._calls.pop(number, None)
 
@@ -294,7 +294,7 @@ class Desk:
         """
         wait_s = self.breaker.wait_s(self._timeout_s())
         if wait_s > 0.0:
-            raise self._nobody('nobody has answered for a while', wait_s)
+            raise self._nobody('recent requests got no response', wait_s)
         until_s, attempt = self._timeout_s() + self._config.answer_s, 0
         while not future.done():
             left_s = until_s - self._timeout_s()
@@ -302,7 +302,7 @@ class Desk:
                 if not is_paused(self.simulation()):
                     self.breaker.failed(self._timeout_s())
                 raise self._nobody(
-                    f'nobody answered within {self._config.answer_s:g} s{unknown}')
+                    f'no response within {self._config.answer_s:g} s{unknown}')
             if attempt == 0 or again_s is not None:
                 say()
             wait_s = left_s if again_s is None else pause_s(
@@ -314,8 +314,8 @@ class Desk:
 
     def _nobody(self, text, retry_s=1.0, reason=''):
         leader = self.leader()
-        known = (f'{leader["leader"]} leads' if leader['leader']
-                 else 'no leader is known: the coordinators are electing one, or are out of reach')
+        known = (f'The leader is {leader["leader"]}' if leader['leader']
+                 else 'There is no leader: the coordinators are electing one or are unreachable')
         if is_paused(self.simulation()):
             known = PAUSED
         return NoConsensus(f'{text}. {known}', leader, retry_s, reason)

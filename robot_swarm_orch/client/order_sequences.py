@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Orders that come after each other: in which turn they are handed in, and who is in a circle."""
+"""Sort orders by their dependencies for submission, and detect dependency cycles."""
 
 from graphlib import TopologicalSorter
 from typing import Dict, List, Sequence, Set, Tuple
@@ -52,8 +52,9 @@ def _circles(after: Dict[str, Sequence[str]]) -> Dict[str, str]:
 def _described(ring: List[str]) -> Dict[str, str]:
     """Return the description of a circle for each of its orders; a long one is abridged."""
     if len(ring) <= _NAMED_MAX:
-        return dict.fromkeys(ring, 'a circle: ' + ' comes after '.join([*ring, ring[0]]))
-    return {one: f'a circle: {one} comes after {other}, and so on through {len(ring)} orders'
+        return dict.fromkeys(ring, 'a dependency cycle: ' + ' comes after '.join([*ring, ring[0]]))
+    return {one: f'a dependency cycle: {one} comes after {other}, and so on through {len(ring)} '
+            'orders'
             for one, other in zip(ring, [*ring[1:], ring[0]])}
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Say it again until it is answered: a word may be lost, and it does no harm said twice.
+Resend an idempotent request until it is answered, because messages can be lost.
 
 Time comes in as a number [s, steady clock], randomness as a generator.
 """

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Viewers of a gateway's page: they hear what the page hears, and draw nothing."""
+"""Simulated web UI viewers, which receive its streams but render nothing."""
 
 from contextlib import suppress
 import multiprocessing

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Which robots wait for others, or for the way to be free, by what they report."""
+"""Determine from robot reports which robots are waiting for others or for a clear route."""
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.types import Reason, Report

@@ -27,9 +27,9 @@ def restore(backup: str, data_dir: str, site_id: str, cluster_id: str, node_id: 
     """
     target = Path(data_dir)
     check(not target.exists() or target.is_dir() and not any(target.iterdir()),
-          f'{target} is not empty: nothing is written over. Move it away first')
+          f'{target} is not empty and will not be overwritten. Move it away first')
     check(node_id in voters, f'--node {node_id} is not among --voters {",".join(voters)}')
-    check(len(set(voters)) == len(voters), f'--voters {",".join(voters)} names one twice')
+    check(len(set(voters)) == len(voters), f'--voters {",".join(voters)} contains a duplicate')
     result = _newest(Path(backup), voters)
     store = FileStore(target, f'{site_id}/{cluster_id}/{node_id}')
     try:
@@ -50,8 +50,8 @@ def _newest(source: Path, voters: tuple) -> Restored:
     """
     folders = [source] if holds_log(source) else [
         folder for folder in sorted(source.glob('coordinator_*')) if holds_log(folder)]
-    check(bool(folders), f'{source} is no copy of a data_dir: it holds no segment-*.log, nor does '
-          'a coordinator_* below it')
+    check(bool(folders), f'{source} is not a copy of a data_dir: no segment-*.log in it or in a '
+          'coordinator_* subfolder')
     return max((_read(folder, voters) for folder in folders),
                key=lambda result: (result.snapshot.term, result.snapshot.index))
 
@@ -74,8 +74,9 @@ def _lines(result: Restored, target, cluster_id, node_id, voters) -> list:
     def named(names):
         return ', '.join(names) or 'none'
     return [
-        f'{target}: first memory of {node_id}, cluster_id {cluster_id}, voters '
+        f'{target}: initial state of {node_id}, cluster_id {cluster_id}, voters '
         f'{",".join(voters)}, up to entry {result.snapshot.index} of the backup',
-        f'robots to enrol where they stand: {named(result.robots)}',
-        f'orders in doubt, for a person to settle: {named(result.in_doubt)}',
-        f'orders that FAILED, since they may have been done: {named(result.given_up)}']
+        f'robots to enroll at their current positions (`swarm enrol`): {named(result.robots)}',
+        f'orders in doubt, for an operator to settle: {named(result.in_doubt)}',
+        'orders marked FAILED because they may already have been executed: '
+        f'{named(result.given_up)}']

@@ -11,20 +11,21 @@ def add_coordinators(verbs) -> None:
     """Add `swarm coordinators` and its acts."""
     command = verbs.add_parser(
         'coordinators', help=help_of('coordinators'),
-        description='Show who leads, who votes, who lags; the exit status is 1 while '
-        'nobody leads. Or change the group: docs/how_to/operate.md says how.')
+        description='Show the leader, the voters and replication lag; the exit status is 1 if '
+        'there is no leader. The subcommands change the cluster; see docs/how_to/operate.md.')
     add_common(command)
     add_json(command)
     command.set_defaults(verb=_coordinators)
-    acts = command.add_subparsers(metavar='ACT')
+    acts = command.add_subparsers(metavar='SUBCOMMAND')
     for act, text, needs_id in (
-            ('add', 'take a coordinator into the group: it copies the log, then votes', True),
-            ('remove', 'take a coordinator out of the group', True),
-            ('transfer', 'hand the lead over, to ID or to whoever is furthest', False)):
+            ('add', 'add a coordinator to the cluster: it copies the log, then becomes a '
+             'voter', True),
+            ('remove', 'remove a coordinator from the cluster', True),
+            ('transfer', 'transfer leadership to ID, or to the most up-to-date follower', False)):
         one = acts.add_parser(act, help=text, description=f'{text[0].upper()}{text[1:]}.')
         add_common(one)
         one.add_argument('coordinator', metavar='ID', nargs=None if needs_id else '?',
-                         help='its node_id')
+                         help='node_id of the coordinator')
         one.set_defaults(verb=_change_group, act=act)
     _add_restore(acts)
 
@@ -32,18 +33,22 @@ def add_coordinators(verbs) -> None:
 def _add_restore(acts) -> None:
     """Add `swarm coordinators restore`."""
     command = acts.add_parser(
-        'restore', help='make the first memory of a new group from a backup',
-        description="Write a founder's data directory from a copy of an old one. Every robot is "
-        'fenced until it is enrolled again, and open orders are not carried out. Run it once for '
-        'each founder, from the same backup. It needs no ROS; docs/how_to/operate.md.')
+        'restore', help='create the initial state of a new cluster from a backup',
+        description="Write the data directory of a new cluster's coordinator from a backup. Every "
+        'robot is fenced until it is enrolled again, and open orders are not executed. Run it '
+        'once for each initial voter, from the same backup. It does not need ROS. See '
+        'docs/how_to/upgrade_and_backup.md.')
     add = command.add_argument
-    add('backup', metavar='BACKUP', help="copy of a coordinator's data_dir; it is not changed")
-    add('data_dir', metavar='DATA_DIR', help='data_dir to write, empty or missing')
-    add('--node', required=True, metavar='ID', help='node_id of the coordinator that gets it')
-    add('--voters', required=True, metavar='ID,ID,...', help='all founders of the new group')
-    add('--cluster', required=True, metavar='ID', help='cluster_id of the new group, a new one')
+    add('backup', metavar='BACKUP', help="copy of a coordinator's data_dir; it is only read")
+    add('data_dir', metavar='DATA_DIR', help='data_dir to write; must be empty or missing')
+    add('--node', required=True, metavar='ID', help='node_id of the coordinator that will use '
+        'DATA_DIR')
+    add('--voters', required=True, metavar='ID,ID,...', help='node_ids of all initial voters of '
+        'the new cluster')
+    add('--cluster', required=True, metavar='ID', help='cluster_id of the new cluster; must '
+        'differ from the old one')
     add('--site', default=DEFAULT_SITE, metavar='ID',
-        help='site id of the fleet (default: %(default)s)')
+        help='site ID of the fleet (default: %(default)s)')
     command.set_defaults(verb=_restore)
 
 

@@ -22,19 +22,19 @@ def add_gateway(verbs) -> None:
     chosen = GatewayConfig()
     command = verbs.add_parser(
         'gateway', help=help_of('gateway'),
-        description='Serve a running fleet over HTTP until Ctrl-C; docs/how_to/integrate.md. '
-        'Without '
-        '--keys it serves this machine only. The same as gateway.launch.py.')
+        description='Serve the HTTP API and web UI for a running fleet until Ctrl-C, like '
+        'gateway.launch.py. Without --keys, only this machine can connect. See '
+        'docs/how_to/integrate.md.')
     add = command.add_argument
-    add('--site-file', default='', metavar='YAML', help='site of the fleet (default: the demo '
-        'warehouse)')
-    add('--site', default='', metavar='ID', help='site id (default: the name in the site file)')
+    add('--site-file', default='', metavar='YAML', help='site file of the fleet (default: the '
+        'demo warehouse)')
+    add('--site', default='', metavar='ID', help='site ID (default: the name in the site file)')
     add('--address', default=chosen.address, help='address to listen on (default: %(default)s)')
     add('--port', type=int, default=chosen.port, help='port to listen on (default: %(default)s)')
-    add('--keys', default='', metavar='FILE', help='keys of those whose tokens count, made by '
-        '`swarm token key`')
-    add('--params-file', default='', metavar='YAML', help='more parameters, as '
-        'config/gateway.yaml has them')
+    add('--keys', default='', metavar='FILE', help='key set that verifies access tokens, created '
+        'by `swarm token key` (default: no authentication)')
+    add('--params-file', default='', metavar='YAML', help='additional parameters in the format of '
+        'config/gateway.yaml (default: none)')
     command.set_defaults(verb=_gateway)
 
 
@@ -59,33 +59,35 @@ def add_token(verbs) -> None:
     """Add `swarm token` and its acts."""
     command = verbs.add_parser(
         'token', help=help_of('token'),
-        description='Make keys of a gateway, and give out tokens that are good for a short time. '
-        'docs/how_to/integrate.md.')
-    acts = command.add_subparsers(metavar='ACT', required=True)
+        description='Create gateway keys and issue short-lived access tokens. See '
+        'docs/how_to/authentication.md.')
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     key = acts.add_parser(
-        'key', help='make a key',
-        description='Make a key: write its private part to KID.private.json, and add what the '
-        'gateway needs to the key set that its keys_file names.')
-    key.add_argument('kid', metavar='KID', help='name of the key, such as wms-2026')
+        'key', help='create a signing key',
+        description='Create a signing key: write the private key to KID.private.json and add the '
+        "verification key to the gateway's key set (keys_file).")
+    key.add_argument('kid', metavar='KID', help='key ID, such as wms-2026')
     key.add_argument('--alg', choices=_ALGORITHMS, default='EdDSA',
-                     help='how it signs (default: %(default)s); HS256 is a shared secret')
+                     help='signature algorithm; HS256 uses a shared secret (default: %(default)s)')
     key.add_argument('--keys', default='gateway_keys.json', metavar='FILE',
-                     help='the key set (default: %(default)s)')
-    key.add_argument('--dir', default='.', metavar='DIR', help='where the private part goes, a '
-                     'place that only the issuer of tokens reads (default: here)')
+                     help='key set to add the key to (default: %(default)s)')
+    key.add_argument('--dir', default='.', metavar='DIR', help='folder for the private key; only '
+                     'the token issuer should be able to read it (default: the current folder)')
     key.set_defaults(verb=_make_key)
-    give = acts.add_parser('issue', help='give a token out', description='Print a token.')
-    give.add_argument('key', metavar='KEYFILE', help='private part of the key')
+    give = acts.add_parser('issue', help='issue an access '
+                           'token', description='Print a signed access '
+                           'token.')
+    give.add_argument('key', metavar='KEYFILE', help='private key file, KID.private.json')
     give.add_argument('--for', dest='subject', required=True, metavar='NAME',
-                      help='who gets it; orders and acts carry this name')
+                      help='subject of the token; recorded with its orders and operator commands')
     give.add_argument('--role', choices=ROLES, default='viewer',
-                      help='what it allows (default: %(default)s)')
+                      help='role that the token grants (default: %(default)s)')
     give.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                      help='site id, the audience (default: %(default)s)')
+                      help="site ID, the token's audience (default: %(default)s)")
     give.add_argument('--issuer', default='swarm', metavar='NAME',
-                      help="as the gateway's parameter says (default: %(default)s)")
+                      help="issuer; must match the gateway's parameter (default: %(default)s)")
     give.add_argument('--life', type=a_positive, default=900.0, metavar='SECONDS',
-                      help='how long it is good (default: %(default)g)')
+                      help='lifetime of the token in seconds (default: %(default)g)')
     give.set_defaults(verb=_issue)
 
 
@@ -93,12 +95,12 @@ def _make_key(options) -> int:
     from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key, write_private
     private = Path(options.dir) / f'{options.kid}.private.json'
     if private.exists():
-        raise ConfigError(f'{private} is there already: choose another KID, or take it away')
+        raise ConfigError(f'{private} already exists: choose another KID or remove the file')
     key = make_key(options.kid, options.alg)
     add_to_set(Path(options.keys), key)
     write_private(private, key)
-    print(f'{private}: private, for `swarm token issue`; whoever reads it can give out tokens\n'
-          f'{options.keys}: for the gateway, keys_file')
+    print(f'{private}: private key for `swarm token issue`; anyone who can read it can issue '
+          f"tokens\n{options.keys}: key set for the gateway's keys_file")
     return 0
 
 
@@ -108,10 +110,10 @@ def _issue(options) -> int:
         key = json.loads(Path(options.key).read_bytes())
         known = key['alg'] in _ALGORITHMS and ('d' in key or key['alg'] == 'HS256') and key['kid']
     except (ValueError, KeyError, TypeError) as error:
-        raise ConfigError(f'{options.key} is no key that `swarm token key KID` made: '
+        raise ConfigError(f'{options.key} is not a key created by `swarm token key KID`: '
                           f'{error!r}') from error
     if not known:
-        raise ConfigError(f'{options.key} is no private key: name the file KID.private.json')
+        raise ConfigError(f'{options.key} is not a private key: pass the file KID.private.json')
     print(issue(key, options.subject, options.role, options.issuer, options.site, options.life,
                 time.time()))
     return 0

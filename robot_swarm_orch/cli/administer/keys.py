@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of `swarm keys`: who belongs to a fleet that signs its words."""
+"""`swarm keys`: manage the keys for message authentication."""
 
 import argparse
 from pathlib import Path
@@ -13,42 +13,45 @@ from robot_swarm_orch.config import DEFAULT_SITE
 
 _ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 _HELP = """\
-Make and change the keys of a fleet that signs its words (docs/how_to/authentication.md). Each
-machine gets the roster and the keys of those who speak there; running processes notice new files
-by themselves."""
+Create and manage the keys for message authentication. Each machine needs the
+roster and the keys of the members that run on it. Running processes reload
+changed files automatically. See docs/how_to/authentication.md."""
 
 
 def add_keys(verbs: Any) -> None:
     """Add `swarm keys`."""
     command = verbs.add_parser('keys', help=help_of('keys'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)
-    acts = command.add_subparsers(metavar='ACT', required=True)
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
 
-    first = _act(acts, 'init', 'make the folder that signs keys, for one site', _init)
+    first = _act(acts, 'init', 'create the key authority for one site', _init)
     first.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                       help='site id of the fleet (default: %(default)s)')
+                       help='site ID of the fleet (default: %(default)s)')
 
-    issue = _act(acts, 'issue', 'make keys for new members', _issue)
+    issue = _act(acts, 'issue', 'create keys for new members', _issue)
     issue.add_argument('role', choices=_ROLES, metavar='ROLE',
-                       help='what they may say: ' + ', '.join(_ROLES))
-    _add_names(issue, 'robot ids, coordinator ids, or names of people and programs')
+                       help='role, which determines the messages that a member may '
+                       'send: ' + ', '.join(_ROLES))
+    _add_names(issue, 'robot IDs, coordinator IDs, or names of people and programs')
 
-    rotate = _act(acts, 'rotate', 'make new keys for members; the present ones end later', _rotate)
-    _add_names(rotate, 'members')
+    rotate = _act(acts, 'rotate', 'create new keys for members; their current keys expire '
+                  'later', _rotate)
+    _add_names(rotate, 'member names')
     rotate.add_argument('--keep', type=a_positive, default=24.0, metavar='HOURS',
-                        help='how long the present keys are good (default: %(default)g)')
+                        help='hours for which the current keys stay valid (default: %(default)g)')
 
-    _add_names(_act(acts, 'revoke', 'shut members out, as when a robot was stolen', _revoke),
-               'members')
-    _act(acts, 'list', 'who has a key', _list)
-    _act(acts, 'policy', 'print the policy by which SROS2 guards all members', _policy)
+    _add_names(_act(acts, 'revoke', 'revoke the keys of members, for example of a stolen '
+                    'robot', _revoke),
+               'member names')
+    _act(acts, 'list', 'list the members and their keys', _list)
+    _act(acts, 'policy', 'print the SROS2 access control policy for all members', _policy)
 
 
 def _act(acts: Any, name: str, does: str, verb: Any) -> Any:
     """Add one act, with the option that all have."""
     act = acts.add_parser(name, help=does, description=does[0].upper() + does[1:] + '.')
     act.add_argument('--keys', type=Path, default=Path('keys'), metavar='DIR',
-                     help='folder that signs keys (default: %(default)s)')
+                     help='folder of the key authority (default: %(default)s)')
     act.set_defaults(verb=verb)
     return act
 
@@ -60,24 +63,24 @@ def _add_names(act: Any, what: str) -> None:
 def _init(options: argparse.Namespace) -> int:
     from robot_swarm_orch.security.key_authority import AUTHORITY, found
     found(options.keys, options.site)
-    print(f'{options.keys / AUTHORITY}: signs keys of site {options.site}; keep it where no robot '
-          'and no coordinator runs, and keep a copy')
+    print(f'{options.keys / AUTHORITY}: signing key of site {options.site}. Back it up, and keep '
+          'it off robots and coordinators')
     return 0
 
 
 def _issue(options: argparse.Namespace) -> int:
     from robot_swarm_orch.security.key_authority import KeyAuthority
     made = KeyAuthority(options.keys).issue(options.role, options.names)
-    return _tell(made, options.keys, 'Give every machine the new roster, and these keys to those '
-                 'alone whose names they bear')
+    return _tell(made, options.keys, 'Copy the new roster to every machine, and each key only to '
+                 'the member that it names')
 
 
 def _rotate(options: argparse.Namespace) -> int:
     from robot_swarm_orch.security.key_authority import KeyAuthority
     now_s = time.time()
     made = KeyAuthority(options.keys).rotate(options.names, now_s + 3600.0 * options.keep, now_s)
-    return _tell(made, options.keys, 'Give every machine the new roster first, then these keys to '
-                 f'their machines within {options.keep:g} h')
+    return _tell(made, options.keys, 'Copy the new roster to every machine first, then these keys '
+                 f'to their machines within {options.keep:g} h')
 
 
 def _tell(made: List[Path], folder: Path, what: str) -> int:
@@ -90,8 +93,8 @@ def _tell(made: List[Path], folder: Path, what: str) -> int:
 def _revoke(options: argparse.Namespace) -> int:
     from robot_swarm_orch.security.key_authority import KeyAuthority, ROSTER
     KeyAuthority(options.keys).revoke(options.names, time.time())
-    print(f'{options.keys / ROSTER}\nGive every machine this roster: whoever has it no longer '
-          f'hears {", ".join(options.names)}.')
+    print(f'{options.keys / ROSTER}\nCopy this roster to every machine. Machines that have it '
+          f'reject messages from {", ".join(options.names)}.')
     return 0
 
 

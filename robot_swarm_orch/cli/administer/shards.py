@@ -17,18 +17,20 @@ def add_shards(verbs) -> None:
     """Add `swarm shards`."""
     command = verbs.add_parser(
         'shards', help=help_of('shards'),
-        description='Several sites from one file (config/shards.yaml), each a shard with its own '
-        'coordinators, topics, log and ROS domain. docs/how_to/launch.md.')
-    acts = command.add_subparsers(metavar='ACT', required=True)
-    check = acts.add_parser('check', help='say what a file starts; status 2 if it is wrong')
+        description='Run several sites from one file (see config/shards.yaml). Each site is a '
+        'shard with its own coordinators, topics, log and ROS domain. See docs/how_to/launch.md.')
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
+    check = acts.add_parser('check', help='validate a file and show what it starts; exit status 2 '
+                            'if it is invalid')
     check.set_defaults(verb=_check)
-    run = acts.add_parser('run', help='run them all on this machine until Ctrl-C, as '
-                          '`ros2 launch robot_swarm_orch shards.launch.py` does')
+    run = acts.add_parser('run', help='run all sites on this machine until Ctrl-C, like `ros2 '
+                          'launch robot_swarm_orch shards.launch.py`')
     run.set_defaults(verb=_run)
     for act in (check, run):
-        act.add_argument('file', metavar='FILE', help='which sites there are')
+        act.add_argument('file', metavar='FILE', help='YAML file that lists the sites')
         act.add_argument('--data-dir', default='swarm-shards', metavar='DIR',
-                         help='logs and journals, a folder for each site (default: %(default)s)')
+                         help='folder for logs and journals, with a subfolder per site (default: '
+                         '%(default)s)')
 
 
 def _check(options) -> int:
@@ -59,7 +61,7 @@ def _run(options) -> int:
         for plan in plans:
             print(f'{plan.site_id} runs on ROS domain {plan.domain}: SWARM_DOMAIN_ID={plan.domain}'
                   f' swarm top --site {plan.site_id}', flush=True)
-        print(f'logs are in {data_dir / "logs"}; Ctrl-C ends all', flush=True)
+        print(f'logs are in {data_dir / "logs"}; Ctrl-C stops all sites', flush=True)
         while not asked.wait(_CHECK_S):
             supervisor.check()
     except ProcessDied as error:

@@ -11,25 +11,26 @@ def add_insight(verbs) -> None:
     """Add `swarm why`, `swarm doctor` and `swarm top`."""
     def add(name, verb, more, timeout=3.0):
         text = help_of(name)
-        command = verbs.add_parser(name, help=text, description=f'Show {text}.{more}')
+        command = verbs.add_parser(name, help=text,
+                                   description=f'{text[0].upper()}{text[1:]}.{more}')
         add_common(command)
         command.set_defaults(verb=verb, timeout=timeout)
         add_site_file(command)
         add_json(command)
         return command
-    why = add('why', _why, ' One sentence with the chain of causes; docs/how_to/troubleshoot.md '
-              'lists '
-              'them.')
-    why.add_argument('subject', metavar='ROBOT|ORDER', help='id of a robot or of an order')
-    why.add_argument('--order', action='store_true', help='it is an order, not a robot')
-    doctor = add('doctor', _doctor, ' Each finding names its remedy; the exit status is 1 if '
-                 'there is one.')
-    doctor.add_argument('--data', default='', metavar='DIR', help='data directory whose disk is '
-                        "timed (default: the coordinators' if it is here, else this one)")
-    top = add('top', _top, ' q or Ctrl-C ends it.')
-    top.add_argument('--once', action='store_true', help='print the table once')
+    why = add('why', _why, ' Prints the chain of causes in one sentence. See '
+              'docs/how_to/troubleshoot.md.')
+    why.add_argument('subject', metavar='ROBOT|ORDER', help='robot ID or order ID')
+    why.add_argument('--order', action='store_true', help='treat the ID as an order ID')
+    doctor = add('doctor', _doctor, ' Each finding comes with a fix. The exit status is 1 if '
+                 'there are findings.')
+    doctor.add_argument('--data', default='', metavar='DIR', help='data directory in which to '
+                        "measure disk latency (default: the coordinators' if it is on this "
+                        'machine, else the current folder)')
+    top = add('top', _top, ' Press q or Ctrl-C to quit.')
+    top.add_argument('--once', action='store_true', help='print the table once and exit')
     top.add_argument('--interval', type=a_positive, default=1.0, metavar='SECONDS',
-                     help='time between two looks (default: %(default)g)')
+                     help='refresh interval in seconds (default: %(default)g)')
 
 
 def _why(options) -> int:

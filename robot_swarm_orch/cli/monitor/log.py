@@ -19,6 +19,7 @@ from robot_swarm_orch.cli.times import moment_s, when
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
+from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.domain.orders import LogLine
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -31,32 +32,31 @@ def add_log(verbs) -> None:
     """Add `swarm log` and `swarm log export`."""
     command = verbs.add_parser(
         'log', help=help_of('log'),
-        description='Show what the coordinators decided and what people did, from the event log '
-        "of the running fleet's leader, or with --data from a coordinator's data_dir, whether it "
-        'runs or not. docs/concepts/consensus.md.')
+        description="Show the coordinators' decisions and the operator commands. Reads the event "
+        "log of the running fleet's leader or, with --data, a coordinator's data_dir, even while "
+        'it runs. See docs/concepts/consensus.md.')
     add = command.add_argument
     add('--site', default=DEFAULT_SITE, metavar='ID',
-        help='site id of the fleet (default: %(default)s)')
+        help='site ID of the fleet (default: %(default)s)')
     add('--timeout', type=a_positive, default=5.0, metavar='SECONDS',
-        help='how long to wait for an answer (default: %(default)g)')
+        help='time to wait for a response, in seconds (default: %(default)g)')
     _add_data(command, required=False)
-    add('--order', default='', metavar='ID', help='only what concerns this order')
-    add('--robot', default='', metavar='ID', help='only what concerns this robot')
-    add('--since', default='', metavar='TIME', help='from 90s, 10m, 2h, 1d ago on, or from a time '
-        f'such as 13:00 or 2026-05-04T13:00; all: from the beginning (default: {_RECENT}; all, '
-        'with --order or --robot)')
-    add('--follow', action='store_true', help='go on with what happens from now on')
-    add('--json', action='store_true', help='print a JSON object for each line')
+    add('--order', default='', metavar='ID', help='only events of this order')
+    add('--robot', default='', metavar='ID', help='only events of this robot')
+    add('--since', default='', metavar='TIME', help='start time: 90s, 10m, 2h or 1d ago, 13:00, '
+        f'2026-05-04T13:00, or all (default: {_RECENT}; all with --order or --robot)')
+    add('--follow', action='store_true', help='keep printing new events')
+    add('--json', action='store_true', help='print one JSON object per line')
     command.set_defaults(verb=_log)
-    export = command.add_subparsers(metavar='ACT').add_parser(
-        'export', help='write it into a file for Foxglove and ros2 bag',
-        description='Write the event log into an MCAP file: statuses of orders and of the fleet, '
-        'movement authorities and log lines, at the times of the log. Needs mcap, from pip.')
+    export = command.add_subparsers(metavar='SUBCOMMAND').add_parser(
+        'export', help='export the event log for Foxglove and ros2 bag',
+        description='Write the event log to an MCAP file: order and fleet statuses, movement '
+        'authorities and log lines, with their original timestamps. Needs the pip package mcap.')
     _add_data(export)
     export.add_argument('--mcap', required=True, metavar='FILE', help='file to write; it must not '
                         'exist')
     export.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                        help='site id that topics are named by (default: %(default)s)')
+                        help='site ID used in topic names (default: %(default)s)')
     export.add_argument('--from', dest='first', type=a_whole, default=0, metavar='INDEX',
                         help='first log entry (default: the oldest that can be rebuilt)')
     export.add_argument('--to', dest='last', type=a_whole, default=0, metavar='INDEX',
@@ -68,22 +68,24 @@ def add_replay(verbs) -> None:
     """Add `swarm replay`."""
     command = verbs.add_parser(
         'replay', help=help_of('replay'),
-        description="Rebuild the fleet's state at an entry of the log, from a coordinator's "
-        'data_dir, whether it runs or not, and show it. docs/concepts/consensus.md.')
+        description="Rebuild and show the fleet's state at a log entry. Reads a coordinator's "
+        'data_dir, even while it runs. See docs/concepts/consensus.md.')
     _add_data(command)
     which = command.add_mutually_exclusive_group()
     which.add_argument('--at', type=a_whole, default=None, metavar='INDEX',
-                       help='after this log entry (default: the newest)')
+                       help='show the state after this log entry (default: the newest)')
     which.add_argument('--order', default='', metavar='ID',
-                       help='when this order last changed; its history is shown, too')
-    command.add_argument('--site-file', default='', metavar='YAML', help='names the nodes')
+                       help="show the state at this order's last change, and its history")
+    command.add_argument('--site-file', default='', metavar='YAML',
+                         help='site file that provides node names (default: the site stored with '
+                         'the log; --json then prints node numbers)')
     add_json(command)
     command.set_defaults(verb=_replay)
 
 
 def _add_data(command, required=True) -> None:
     command.add_argument('--data', required=required, default='', metavar='DIR',
-                         help="a coordinator's data_dir, or a copy of it")
+                         help='read this data_dir of a coordinator, or a copy of it')
 
 
 def _replay(options) -> int:
@@ -116,7 +118,7 @@ def data_dir(data: str, name: str) -> Path:
     folder = Path(data)
     below = sorted(str(path.parent) for path in folder.glob(f'*/{name}'))
     if below and not (folder / name).is_file():
-        raise ConfigError(f'{folder} holds the data of several coordinators: name one of '
+        raise ConfigError(f'{folder} contains the data of several coordinators: choose one of '
                           f'{", ".join(below)}')
     return folder
 
@@ -126,6 +128,7 @@ class _FileLog:
 
     def __init__(self, chronicle):
         self._chronicle = chronicle
+        self._site = logged_site(chronicle)
 
     def now_ms(self) -> int:
         """Return the ROS time of the newest entry [ms]; durations count back from there."""
@@ -139,7 +142,7 @@ class _FileLog:
 
     def page(self, after: int, order_id: str, robot: str):
         """Return (lines, next `after`)."""
-        return self._chronicle.lines(after, LINES_MAX, order_id, robot)
+        return self._chronicle.lines(after, LINES_MAX, order_id, robot, self._site)
 
     def robots(self):
         """Return the robots that it tells of."""
@@ -168,7 +171,7 @@ def _nothing_about(log, options) -> str:
     whom = [f'order {options.order!r}'] * bool(options.order)
     whom += [f'robot {options.robot!r}'] * bool(options.robot)
     robots = log.robots() if options.robot else ()
-    return f'swarm: the log holds nothing about {" with ".join(whom)}' + (
+    return f'swarm: the log has no events for {" with ".join(whom)}' + (
         did_you_mean(options.robot, robots) if options.robot not in robots else '')
 
 
@@ -180,7 +183,7 @@ def _begin(log, options) -> int:
     try:
         return log.index_at(int(1000 * moment_s(since, 0.001 * log.now_ms())))
     except ValueError:
-        raise ConfigError(f'--since {since!r} is no time: give 90s, 10m, 2h, 1d, all, a time of '
+        raise ConfigError(f'--since {since!r} is not a time: use 90s, 10m, 2h, 1d, all, a time of '
                           'day such as 13:00, or 2026-05-04T13:00') from None
 
 

@@ -3,14 +3,17 @@
 """A replayed state of the fleet as tables for people and as JSON for programs."""
 
 from dataclasses import asdict
+from functools import partial
 import json
 
 from robot_swarm_orch.cli.times import when
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
+from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.coordinator.event_log.replay import state_at
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
+from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.domain.orders import OrderKind, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
@@ -21,13 +24,14 @@ def show_replay(chronicle: Chronicle, options) -> int:
     """Print the state that the options ask for."""
     history = chronicle.order_history(options.order) if options.order else []
     if options.order and not history:
-        raise ConfigError(f'{chronicle.path}: nothing is kept of an order {options.order!r}')
+        raise ConfigError(f'{chronicle.path}: no record of order {options.order!r}')
     index = options.at
     if index is None:
         index = history[-1].index if history else chronicle.reach()[1]
     state = state_at(chronicle, index)
     kept = next(chronicle.entries(index, index), None)
-    facts = picture(state, _namer(options.site_file, state))
+    facts = picture(state, _namer(options.site_file, state) if options.json or options.site_file
+                    else partial(node_label, logged_site(chronicle, state)))
     facts['term'] = kept.entry.term if kept else 0
     facts['ros_time_s'] = 0.001 * kept.ros_time_ms if kept else 0.0
     if options.order:
@@ -43,8 +47,8 @@ def _namer(site_file, state):
         return str
     site = load_site(site_file)
     if site.hash != state.keeper.site_hash:
-        raise ConfigError(f'{site_file} is another roadmap than that of the log')
-    return lambda node: site.node_names[node]
+        raise ConfigError(f'{site_file} does not match the site in the log')
+    return lambda node: site.node_names[node] if site.is_point(node) else node_label(site, node)
 
 
 def picture(state: FleetState, name_of=str) -> dict:
@@ -96,22 +100,22 @@ def lines_of(facts: dict) -> list:
                                                      'nodes')),
              '', *_table(facts['orders'], 'orders', ('order_id', 'kind', 'state', 'robot', 'pick',
                                                      'drop', 'priority', 'reason')),
-             f'{facts["done"]} done and {facts["failed"]} not; {facts["remembered"]} ended orders '
-             'answer for their ids']
+             f'{facts["done"]} done, {facts["failed"]} failed; IDs of {facts["remembered"]} ended '
+             'orders retained']
     blocked = facts['blocked']
-    told = [f'node {node}' for node in blocked['nodes']]
-    told += [f'street {"-".join(edge)}' for edge in blocked['streets']]
-    told += [f'node {node} by the body of {robot}' for node, robot in blocked['bodies']]
+    told = list(blocked['nodes'])
+    told += [f'lane {"-".join(edge)}' for edge in blocked['streets']]
+    told += [f'{node} occupied by {robot}' for node, robot in blocked['bodies']]
     lines += ['', 'blocked: ' + ('; '.join(told) or 'nothing')]
     paused = facts['paused']
     told = ['the fleet'] * paused['fleet'] + paused['robots']
     told += [f'area {area}' for area in paused['areas']]
-    lines += ['paused: ' + ('; '.join(told) or 'nobody')]
-    lines += ['drained: ' + ('; '.join(facts['drained']) or 'nobody')]
+    lines += ['paused: ' + ('; '.join(told) or 'none')]
+    lines += ['drained: ' + ('; '.join(facts['drained']) or 'none')]
     told = [f'{load or "a load"} on {place}' for place, load in facts['loads'].items()]
     lines += ['loads in storage: ' + ('; '.join(told) or 'none known')]
     if 'history' in facts:
-        lines += ['', 'history of the order']
+        lines += ['', 'order history']
         lines += [f'{when(event["time_s"])}  {event["index"]:>8}  {event["state"]:12} '
                   f'{event["robot"]:10} {event["reason"]}'.rstrip() for event in facts['history']]
     return lines

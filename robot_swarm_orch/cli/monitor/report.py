@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The command line of `swarm report`: what the fleet did, over any hours of the last year.
+`swarm report`: fleet statistics for any period of the last year.
 
 With --data it reads a coordinator's data_dir, running or not, and needs no ROS.
 """
@@ -37,22 +37,21 @@ def add_report(verbs: Any) -> None:
     """Add `swarm report`."""
     command = verbs.add_parser(
         'report', help=help_of('report'),
-        description='Sum up what the fleet did: orders, waiting, driving, handling, lateness, and '
-        'how robots spent their time. Whole hours count, of the last 400 days. '
-        'docs/how_to/reports.md '
-        'says what the figures mean. Times are those of this machine; TZ=Europe/Berlin before '
-        'the command chooses another zone.')
+        description='Summarize orders, waiting, driving, handling, lateness and robot '
+        "utilization, in whole hours over the last 400 days. Times use this machine's time zone; "
+        'set TZ (such as TZ=Europe/Berlin) for another. See docs/how_to/reports.md for the '
+        'metrics.')
     add_common(command)
     add = command.add_argument
-    add('--since', default='today', metavar='TIME', help='from 2h, 7d, 4w ago on, or from a time '
-        'such as yesterday, 13:00, 2026-05-04 or 2026-05-04T13:00; all: from the beginning '
-        '(default: %(default)s)')
-    add('--until', default='', metavar='TIME', help='up to such a time; a date means to the end '
-        'of that day (default: now)')
-    add('--by', type=_groups, default=('', ''), metavar='WHAT', help='a row for each station, '
-        'robot, kind (of order), hour or day; also two of them, such as day,station')
-    add('--data', default='', metavar='DIR', help="read a coordinator's data_dir, or a copy of it")
-    add('--csv', action='store_true', help='print a table for spreadsheets')
+    add('--since', default='today', metavar='TIME', help='start time: 2h, 7d or 4w ago, '
+        'yesterday, 13:00, 2026-05-04, 2026-05-04T13:00, or all (default: %(default)s)')
+    add('--until', default='', metavar='TIME', help='end time, in the same formats; a date means '
+        'the end of that day (default: now)')
+    add('--by', type=_groups, default=('', ''), metavar='WHAT', help='group by station, robot, '
+        'kind (of order), hour or day, or by two such as day,station (default: totals only)')
+    add('--data', default='', metavar='DIR', help='read this data_dir of a coordinator, or a copy '
+        'of it (default: query the running fleet)')
+    add('--csv', action='store_true', help='print CSV')
     add('--out', default='', metavar='FILE', help='write the table to a new .xlsx or .csv file')
     add_json(command)
     command.set_defaults(verb=_report)
@@ -98,7 +97,7 @@ def _moment(option: str, text: str, now_s: float) -> float:
     try:
         return moment_s(text, now_s)
     except (ValueError, OverflowError):
-        raise ConfigError(f'{option} {text!r} is no time: give 2h, 7d, yesterday, a time of day '
+        raise ConfigError(f'{option} {text!r} is not a time: use 2h, 7d, yesterday, a time of day '
                           'such as 13:00, 2026-05-04, or 2026-05-04T13:00') from None
 
 
@@ -125,7 +124,7 @@ def _show(ask: Callable[[Sequence[int], str], Report], since_s: float, until_s: 
         raise ConfigError(report.reason)
     lines = list(lines_of(report, spans, group))
     if not lines:
-        print('nothing is known of that time', file=sys.stderr)
+        print('no data for that period', file=sys.stderr)
     if options.out:
         _write(options.out, report, spans, group)
     elif options.json:

@@ -38,44 +38,49 @@ def add_acts(verbs) -> None:
     given = add('amend', _amendment)
     _add_orders(given)
     given('--priority', type=a_priority, default=-1, metavar='0-255',
-          help='higher goes first; low, normal (100) and high (200) are known, too')
+          help='new priority, higher goes first; also low, normal (100) or high (200) (default: '
+          'unchanged)')
     given('--deadline', type=a_duration, default=0.0, metavar='SECONDS',
-          help='to be done within this time from now; 10m and 2h are known, too')
-    given('--no-deadline', action='store_true', help='take its deadline away')
-    given = add('clear', _clearance, ' Others may then drive where it stood, so it says where '
-                'that was and asks twice. Nodes that its body still occupies are named with '
-                '--occupied, and stay blocked.')
-    given('robot', metavar='ROBOT', help='id of the robot')
-    given('--occupied', type=_numbers, default=(), metavar='NODE,NODE',
-          help='numbers of the nodes that it stands on')
+          help='new deadline in seconds from now, or a duration such as 10m or 2h (default: '
+          'unchanged)')
+    given('--no-deadline', action='store_true', help='remove the deadline')
+    given = add('clear', _clearance, ' Other robots may then drive through its last position, so '
+                'the command shows that position and asks for confirmation twice. Nodes given '
+                'with --occupied stay blocked.')
+    given('robot', metavar='ROBOT', help='robot ID')
+    given('--occupied', type=_nodes, default=(), metavar='NODE,NODE',
+          help='nodes that the robot still occupies, by place or node name; digits alone are '
+          'a node number (default: none)')
     given('--confirm', action='append', default=[], metavar='ROBOT',
-          help='answers a question beforehand, for scripts: give it twice')
+          help='confirm without a prompt, for scripts; give it twice')
     given = add('settle', lambda options: Settlement(options.robot,
                                                      options.happened == 'happened'))
-    given('robot', metavar='ROBOT', help='id of the robot')
-    given('happened', choices=('happened', 'not'), help='what you found')
+    given('robot', metavar='ROBOT', help='robot ID')
+    given('happened', choices=('happened', 'not'), help='whether the pick or drop took place')
     given = add('strand', lambda options: Stranding(options.robot, options.place))
-    given('robot', metavar='ROBOT', help='robot that had the load')
-    given('place', metavar='PLACE', help='where it stands')
+    given('robot', metavar='ROBOT', help='robot that carried the load')
+    given('place', metavar='PLACE', help='place where the load is now')
     given = add('unload', lambda options: Unloading(options.robot, options.place),
-                ' So it is with a robot that comes back with a load that was said to stand '
-                'elsewhere, or that somebody loaded by hand.')
-    given('robot', metavar='ROBOT', help='robot that has the load')
-    given('place', metavar='PLACE', help='where the load is to go')
+                ' Use it when a robot returns with a load that was recorded elsewhere, or was '
+                'loaded by hand.')
+    given('robot', metavar='ROBOT', help='robot that carries the load')
+    given('place', metavar='PLACE', help='place to deliver the load to')
 
 
-def _numbers(text):
-    return tuple(int(part) for part in text.split(',') if part.strip())
+def _nodes(text):
+    parts = filter(None, map(str.strip, text.split(',')))
+    return tuple(int(part) if part.lstrip('+-').isdecimal() else part for part in parts)
 
 
 def _add_orders(given):
-    given('order', metavar='ORDER', nargs='?', default='', help='its id')
-    given('--group', default='', metavar='NAME', help='all orders of this group, instead')
+    given('order', metavar='ORDER', nargs='?', default='', help='order ID')
+    given('--group', default='', metavar='NAME', help='apply to all orders of this group instead '
+          'of one order')
 
 
 def _check_orders(options):
     if bool(options.order) == bool(options.group):
-        raise ConfigError('give the id of an order, or --group NAME')
+        raise ConfigError('give either an order ID or --group NAME')
 
 
 def _cancellation(options):
@@ -86,7 +91,7 @@ def _cancellation(options):
 def _amendment(options):
     _check_orders(options)
     if not -1 <= options.priority <= 255:
-        raise ConfigError(f'--priority {options.priority} must lie in 0 to 255')
+        raise ConfigError(f'--priority {options.priority} must be between 0 and 255')
     if options.deadline and options.no_deadline:
         raise ConfigError('give --deadline or --no-deadline, not both')
     if options.priority < 0 and not options.deadline and not options.no_deadline:
@@ -99,18 +104,17 @@ def _amendment(options):
 
 def _clearance(options, last_place=''):
     """Return the act, once two questions are answered; last_place: in words, '' if unknown."""
-    where = f'It was last at {last_place}. ' if last_place else ''
-    questions = (f'{where}Is {options.robot} switched off, or gone? Nobody will stop for it. Its '
-                 'id: ',
-                 f'Its nodes become free for others'
-                 f'{" but for " + str(list(options.occupied)) if options.occupied else ""}. '
-                 'Its id again: ')
+    where = f'Its last position was {last_place}. ' if last_place else ''
+    kept = f' except {", ".join(map(str, options.occupied))}' if options.occupied else ''
+    questions = (f'{where}Is {options.robot} switched off or removed? Other robots will not stop '
+                 'for it. Type its ID: ',
+                 f'Its nodes will be released{kept}. Type its ID again: ')
     answers = list(options.confirm)
     for question in questions:
         if not answers:
             if not sys.stdin.isatty():
-                raise ConfigError(f'clear asks twice: in a script give --confirm {options.robot} '
-                                  f'--confirm {options.robot}')
+                raise ConfigError('clear needs two confirmations: in a script, pass --confirm '
+                                  f'{options.robot} --confirm {options.robot}')
             answers.append(input(question))
         if answers.pop(0).strip() != options.robot:
             raise ConfigError(f'{options.robot} was not confirmed, so nothing was done')
@@ -122,11 +126,15 @@ def _send(options) -> int:
     # Whoever is asked is told first what the fleet knows.
     asks = options.act_of is _clearance and sys.stdin.isatty()
     act_of_verb = None if asks else options.act_of(options)
-    from robot_swarm_orch.cli.verbs.coordinator_verbs import act, last_place_of
+    from robot_swarm_orch.cli.verbs.coordinator_verbs import (
+        act, last_place_of, node_numbers, site_of_fleet)
     from robot_swarm_orch.nodes.client.fleet_client import operator
 
     def send(client, _):
         made = _clearance(options, last_place_of(client, options)) if asks else act_of_verb
+        if options.act_of is _clearance and any(isinstance(one, str) for one in options.occupied):
+            made = Clearance(options.robot,
+                             node_numbers(options.occupied, site_of_fleet(client, options)))
         if options.act_of is _amendment and options.deadline:
             made = replace(made, deadline_s=client.fleet_time_s() + options.deadline)
         return act(client, options, replace(made, operator_id=operator()))

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of alarms: raise one, end it, or look whether there is one."""
+"""`swarm alarm`: raise, end or show a fire alarm."""
 
 from typing import Any
 
@@ -15,15 +15,16 @@ def add_alarm(verbs: Any) -> None:
     """Add `swarm alarm`."""
     text = help_of('alarm')
     command = verbs.add_parser(
-        'alarm', help=text, description=f'{text[0].upper()}{text[1:]}. Robots leave escape routes '
-        'first, then all stand in refuges, and keep their orders and loads until a person ends '
-        'the alarm. It warns no people, and is no certified safety function.')
+        'alarm', help=text, description=f'{text[0].upper()}{text[1:]}. Robots clear the escape '
+        'routes first, then stop in refuges. They keep their orders and loads until an operator '
+        'ends the alarm. It does not warn people and is not a certified safety function.')
     add_common(command)
     add_json(command)
     command.add_argument('text', metavar='WHERE', nargs='?', default='',
-                         help=f'where, or what, in words; `{_END}` ends the alarm; without it you '
-                         'are told whether there is one, and who is still in escape routes')
-    command.add_argument('--why', default='', metavar='TEXT', help='for the record')
+                         help=f'location or cause, as free text; `{_END}` ends the alarm '
+                         '(default: show the alarm state and the robots still in escape routes)')
+    command.add_argument('--why', default='', metavar='TEXT', help='reason to record in the event '
+                         'log (default: none)')
     command.set_defaults(verb=_alarm)
 
 

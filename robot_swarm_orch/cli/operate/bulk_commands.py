@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The command line of acts on parts of the floor, and on several robots at once.
+Commands that apply to an area, an aisle or several robots at once.
 
 `close`, `open`, `pause`, `resume`, `drain`, `undrain` and `manual` name them in the same words.
 All that is named is done in one act of the log, or none of it; the answer says what that means.
@@ -12,17 +12,18 @@ from typing import Any, Callable
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
 
-_PAUSE = (' Robots keep their orders and what they own, and stand at the end of it; it is in the '
-          'log and survives restarts. It is no stop in an emergency: that is `swarm estop`.')
+_PAUSE = (' Paused robots keep their orders and stop at the end of their reserved route. A pause '
+          'survives restarts. It is not an emergency stop: use `swarm estop` for that.')
 _MORE = {
-    'close': ' Who is in there drives out, and nobody comes in; orders from or to it wait. '
-             'Without a name it lists all areas and aisles, and which are closed.',
-    'open': ' What somebody has blocked inside (`swarm block`) stays blocked.',
+    'close': ' Robots inside drive out and no robot enters; orders from or to it wait. Without a '
+             'name, list all areas and aisles and their state.',
+    'open': ' Nodes and lanes blocked with `swarm block` stay blocked.',
     'pause': _PAUSE, 'resume': _PAUSE,
-    'drain': ' With --area or --between: those that are there now.',
-    'undrain': ' With --area or --between: those that are there now.',
-    'manual': ' It brakes, then sends its base nothing more: who drives it guards it. It keeps '
-              'its order and its nodes. Give it back where it stands at a node.'}
+    'drain': ' --area and --between select the robots that are there now.',
+    'undrain': ' --area and --between select the robots that are there now.',
+    'manual': ' The robot brakes and then gets no velocity commands from the fleet: the operator '
+              'is responsible for its safety. It keeps its order and its reserved nodes. Stop it '
+              'at a node before you switch it back.'}
 
 
 def add_at_once(verbs: Any) -> None:
@@ -45,21 +46,21 @@ def _add_whom(name: str, given: Callable[..., Any]) -> None:
     """Add the arguments that say on whom or what."""
     if name in ('drain', 'undrain', 'manual', 'pause', 'resume'):
         given('robot', metavar='ROBOT', nargs='+' if name == 'manual' else '*',
-              help='ids of the robots')
+              help='robot IDs')
     if name == 'manual':
-        given('--off', action='store_true', help='give it back: it goes on by itself')
+        given('--off', action='store_true', help='switch back to automatic control')
         return
     if name in ('close', 'open'):
         given('area', metavar='AREA', nargs='?', default='',
-              help='an area of the site file, or an aisle')
+              help='name of an area in the site file, or of an aisle')
     else:
         given('--robot', nargs='+', default=(), dest='robots', metavar='ID',
-              help='these robots only')
+              help='select these robots (same as ROBOT)')
         given('--area', default='', metavar='NAME',
-              help='an area of the site file, or an aisle')
-        given('--all', action='store_true', help='the whole fleet')
+              help='select an area in the site file, or an aisle')
+        given('--all', action='store_true', help='select the whole fleet')
     given('--between', nargs=2, default=(), metavar='PLACE',
-          help='all from one place to the other, both included')
+          help='select everything between two places, including both')
 
 
 def asked_of(options: Any) -> Any:

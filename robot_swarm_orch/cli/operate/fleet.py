@@ -9,7 +9,8 @@ from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_
 def add_glances(verbs) -> None:
     """Add `swarm robots` and `swarm leader`."""
     for name, verb in (('robots', _robots), ('leader', _leader)):
-        command = verbs.add_parser(name, help=help_of(name), description=f'Show {help_of(name)}.')
+        command = verbs.add_parser(name, help=help_of(name),
+                                   description=f'{help_of(name).capitalize()}.')
         add_common(command)
         add_json(command)
         if name == 'robots':
@@ -21,22 +22,25 @@ def add_stop(verbs) -> None:
     """Add `swarm estop`."""
     command = verbs.add_parser(
         'estop', help=help_of('estop'),
-        description='Stop the whole fleet, or some robots, at once. The stop latches: only '
-        '--release ends it. Releasing the fleet leaves the stops of single robots in force, and '
-        'releasing a robot those of the fleet. It needs no leader. It is no certified safety '
+        description='Stop the whole fleet, or selected robots, immediately. The stop is latched '
+        'until --release. Fleet stops and robot stops are released separately: releasing one kind '
+        'leaves the other in force. The command needs no leader. It is not a certified safety '
         'function.')
     add_common(command)
-    command.add_argument('robot', metavar='ROBOT', nargs='*', help='these robots only')
+    command.add_argument('robot', metavar='ROBOT', nargs='*', help='robot IDs (default: the whole '
+                         'fleet)')
     command.add_argument('--robot', nargs='+', default=(), dest='robots', metavar='ID',
-                         help='the same')
+                         help='select these robots (same as ROBOT)')
     instead = command.add_mutually_exclusive_group()
     instead.add_argument('--release', action='store_true',
-                         help='end the stops of the fleet, or of the robots that are named')
-    instead.add_argument('--list', action='store_true', help='show the stops in force')
+                         help='release the stops of the fleet, or of the selected robots')
+    instead.add_argument('--list', action='store_true', help='list the stops in force')
     command.add_argument('--json', action='store_true', help='with --list: print JSON')
     command.add_argument('--only', action='append', default=[], metavar='STOP',
-                         help='with --release: end only the stop with this id; may be repeated')
-    command.add_argument('--reason', default='by hand', metavar='TEXT', help='for the record')
+                         help='with --release: release only the stop with this ID; may be '
+                         'repeated (default: all)')
+    command.add_argument('--reason', default='by hand', metavar='TEXT', help='reason to record '
+                         '(default: %(default)s)')
     command.set_defaults(verb=_estop)
 
 
@@ -44,13 +48,13 @@ def add_enrol(verbs) -> None:
     """Add `swarm enrol`."""
     command = verbs.add_parser(
         'enrol', help=help_of('enrol'),
-        description='Let a robot stand at a node of the roadmap. You vouch that it stands there; '
-        'it is refused while somebody else holds the node.')
+        description='Register a robot at a node of the roadmap. Make sure that the robot really '
+        'is there. The command is rejected while another robot has reserved the node.')
     add_common(command)
-    command.add_argument('robot', metavar='ROBOT', help='id of the robot')
+    command.add_argument('robot', metavar='ROBOT', help='robot ID')
     command.add_argument('node', metavar='NODE', nargs='?', default='',
-                         help='place, node or its number (default: the node where the robot says '
-                         'that it stands)')
+                         help='place name, node name or node number (default: the node at the '
+                         'position that the robot reports)')
     add_site_file(command)
     command.set_defaults(verb=_enrol)
 
@@ -60,13 +64,15 @@ def add_block(verbs) -> None:
     for name in ('block', 'unblock'):
         text = help_of(name)
         command = verbs.add_parser(
-            name, help=text, description=text.capitalize() + '. A node is a place, node or its '
-            'number; a street is NODE-NODE. Robots plan around what is blocked at once; who is '
-            'on it goes on to its end. What is blocked is in the log and survives restarts.')
+            name, help=text, description=text.capitalize() + '. Robots replan around blocked '
+            'nodes and lanes immediately; a robot already on a lane drives to its end. Blocks '
+            'survive restarts.')
         add_common(command)
-        command.add_argument('ways', metavar='NODE|NODE-NODE', nargs='+')
+        command.add_argument('ways', metavar='NODE|NODE-NODE', nargs='+',
+                             help='a node (place name, node name or number), or a lane')
         command.add_argument('--one-way', action='store_true',
-                             help='streets only from the first node to the second')
+                             help='apply to lanes only in the direction from the first node to '
+                             'the second (default: both directions)')
         add_site_file(command)
         command.set_defaults(verb=_block, is_blocked=name == 'block')
 

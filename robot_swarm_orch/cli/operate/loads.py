@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of loads: `swarm where`, and stock-taking by `swarm occupy` and `vacate`."""
+"""`swarm where`, `occupy` and `vacate`: locate loads and record stock."""
 
 from dataclasses import replace
 from typing import Any, List, Sequence
@@ -18,12 +18,13 @@ from robot_swarm_orch.sheets.writing import check_name
 def add_loads(verbs: Any) -> None:
     """Add `swarm where`, `swarm occupy` and `swarm vacate`."""
     command = verbs.add_parser(
-        'where', help=help_of('where'), description='Show where a load is and where it was: at a '
-        'place, on a robot, or on its way with an order. Without LOAD, show all that stand in '
-        'storage, are on robots or are to be moved.')
+        'where', help=help_of('where'), description='Show the current and past locations of a '
+        'load: at a place, on a robot, or assigned to an order. Without LOAD, list all loads that '
+        'are in storage, on robots or due to be moved.')
     add_common(command)
     command.add_argument('load', metavar='LOAD', nargs='?', default='',
-                         help='name of the load, or id of the order if the load has no name')
+                         help='load name, or the order ID if the load has no name (default: all '
+                         'loads)')
     command.add_argument('--out', default='', metavar='FILE',
                          help='write the table to a new .xlsx or .csv file')
     add_json(command)
@@ -35,12 +36,14 @@ def add_loads(verbs: Any) -> None:
         command = verbs.add_parser(name, help=text, description=f'{text[0].upper()}{text[1:]}.'
                                    f'{more}')
         add_common(command)
-        command.add_argument('place', metavar='PLACE', nargs='*', help='the storage places')
-        command.add_argument('--load', default='', metavar='NAME', help='the load, for people')
+        command.add_argument('place', metavar='PLACE', nargs='*', help='names of storage places')
+        command.add_argument('--load', default='', metavar='NAME', help='name of the load '
+                             '(default: none)')
         add = command.add_argument
-        add('--file', default='', metavar='FILE', help='take those from a CSV or XLSX file that '
-            f'{"have a load" if name == "occupy" else "have none"} in it, once you have seen them')
-        add_asking(add, 'say it')
+        add('--file', default='', metavar='FILE', help='read the places that '
+            f'{"have a load" if name == "occupy" else "have none"} from a CSV or XLSX file, after '
+            'a preview')
+        add_asking(add, 'update the places')
         add_reading(add)
         command.set_defaults(verb=_take_stock, is_occupied=name == 'occupy')
 
@@ -56,7 +59,7 @@ def slot_words(options: Any) -> List[SlotWord]:
     """Return what somebody says of storage places; raises ConfigError."""
     pairs = [text.partition('=') for text in options.place]
     if options.load and len(pairs) > 1:
-        raise ConfigError('--load names one load: write PLACE=LOAD for each of several places')
+        raise ConfigError('--load names one load: for several places, write PLACE=LOAD for each')
     return [SlotWord(place, options.is_occupied, load or options.load)
             for place, _, load in pairs]
 
@@ -65,7 +68,7 @@ def _take_stock(options: Any) -> int:
     if options.file:
         return _take_file(options)
     if not options.place:
-        raise ConfigError('name storage places, or a file with them: --file stock.xlsx')
+        raise ConfigError('give storage places, or a file that lists them: --file stock.xlsx')
     return _say(slot_words(options), options)
 
 
@@ -79,9 +82,9 @@ def _take_file(options: Any) -> int:
         *lines_of(('place', 'load'), rows, [(one.place, one.load) for one in found.held], 1),
         *notes_of(found.remarks, found.problems),
         sum_of('places', len(found.held), found.problems)]))
-    state = 'a load' if options.is_occupied else 'none'
+    state = 'occupied' if options.is_occupied else 'empty'
     if found.problems or options.dry_run or not is_agreed(
-            f'Say that {len(rows)} places hold {state}?', options, 'nothing was said'):
+            f'Mark {len(rows)} places as {state}?', options, 'nothing was changed'):
         return 1 if found.problems or not options.dry_run else 0
     return _say([SlotWord(one.place, options.is_occupied, one.load) for one in found.held],
                 options, rows)

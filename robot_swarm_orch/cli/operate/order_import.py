@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of `swarm import`: orders of a spreadsheet, shown before they are placed."""
+"""`swarm import`: preview and submit the orders in a spreadsheet."""
 
 from datetime import datetime
 import json
@@ -24,35 +24,35 @@ def add_import(verbs: Any) -> None:
     """Add `swarm import`."""
     command = verbs.add_parser(
         'import', help=help_of('import'),
-        description='Read orders from a CSV or XLSX file, show line by line what was understood, '
-        'ask, and hand them in. The same file again places nothing twice. '
-        'docs/how_to/spreadsheets.md says what '
-        'columns may be called.')
+        description='Read orders from a CSV or XLSX file, preview them, and submit them after '
+        'confirmation. Importing the same file again creates no duplicates. See '
+        'docs/how_to/spreadsheets.md for the column names.')
     add_common(command)
     add = command.add_argument
-    add('file', metavar='FILE', help='the table, with a row that names its columns')
-    add_asking(add, 'place the orders')
+    add('file', metavar='FILE', help='CSV or XLSX file with a header row')
+    add_asking(add, 'submit the orders')
     add_reading(add)
     add('--dates', choices=('dmy', 'mdy'), default='',
-        help='how dates such as 03/04/2026 are meant, if the file does not tell')
-    add('--ids', default='', metavar='TEXT', help='how ids begin that the file lacks (default: '
-        'its name); behind it stands the number of the row')
+        help='day and month order in dates such as 03/04/2026 (default: detected from the file)')
+    add('--ids', default='', metavar='TEXT', help='prefix for rows without an order ID; the row '
+        'number is appended (default: the file name)')
     add_json(command)
     command.set_defaults(verb=_import)
 
 
 def _import(options: Any) -> int:
     if options.ids and not (is_id(options.ids) and len(options.ids) <= 50):
-        raise ConfigError(f'--ids {options.ids!r} must be 1 to 50 of A-Z a-z 0-9 _ . -')
+        raise ConfigError(f'--ids {options.ids!r} must be 1 to 50 characters from A-Z a-z 0-9 _ . '
+                          '-')
     if options.json and not (options.yes or options.dry_run):
-        raise ConfigError('--json asks nothing: give --yes or --dry-run, too')
+        raise ConfigError('--json cannot prompt for confirmation: add --yes or --dry-run')
     found = read_orders(options.file, datetime.now(), Settings(
         options.sheet, options.encoding, {'dmy': True, 'mdy': False}.get(options.dates),
         options.ids))
     if not options.json:
         _show(found)
     if found.problems or options.dry_run or not is_agreed(
-            f'Place {len(found.orders)} orders?', options, 'nothing was placed'):
+            f'Submit {len(found.orders)} orders?', options, 'nothing was submitted'):
         if options.json:
             print(json.dumps(_plain(found, ()), indent=2))
         return 1 if found.problems or not options.dry_run else 0
@@ -87,12 +87,12 @@ def _outcome(items: Sequence[Listed], told: Sequence[Tuple[OrderStatus, bool]]) 
     refused = [(item, status) for item, (status, _) in zip(items, told)
                if status.state == OrderState.REFUSED]
     for item, status in refused[:PROBLEMS_SHOWN]:
-        yield f'refused: row {item.row}, {status.order_id}: {words_of(status.reason)}'
+        yield f'rejected: row {item.row}, {status.order_id}: {words_of(status.reason)}'
     if len(refused) > PROBLEMS_SHOWN:
-        yield f'refused: {len(refused) - PROBLEMS_SHOWN} more'
+        yield f'rejected: {len(refused) - PROBLEMS_SHOWN} more'
     new = sum(is_new for _, is_new in told)
-    counts = {'placed': new, 'placed before, so not again': len(told) - new - len(refused),
-              'refused': len(refused)}
+    counts = {'submitted': new, 'already submitted': len(told) - new - len(refused),
+              'rejected': len(refused)}
     yield ', '.join(f'{count} {what}' for what, count in counts.items() if count)
 
 

@@ -12,48 +12,56 @@ def add_order(verbs) -> None:
     """Add `swarm order`."""
     command = verbs.add_parser(
         'order', help=help_of('order'),
-        description='Hand in one order and follow it to its end. The same --id again is the same '
-        'order: it is carried out once.')
+        description='Submit one order and follow it until it ends. An order submitted again with '
+        'the same --id is executed only once.')
     add_common(command)
     add = command.add_argument
     add('drop', metavar='DROP', nargs='?', default='',
-        help='place where the load, or the robot, is to go')
-    add('--pick', metavar='PLACE', help='place where the load stands; without it a robot just '
-        'drives to DROP')
+        help='destination of the load, or of the robot')
+    add('--pick', metavar='PLACE', help='place where the load is picked up (default: none; the '
+        'robot only drives to DROP)')
     add('--alternate', action='append', default=[], metavar='PLACE',
-        help='where the load may go instead if DROP is blocked or taken; may be repeated')
-    add('--inspect', default='', metavar='PLACE,PLACE', help='look at these places, instead')
-    add('--charge', action='store_true', help='charge, at DROP or at any free charger, instead')
-    add('--park', action='store_true', help='park at DROP, instead')
-    add('--act', default='', metavar='ACTION', help='do this action at DROP, instead: one that '
-        'robots have among their tools')
-    add('--repeatable', action='store_true', help='doing the action twice does no harm')
+        help='fallback destination if DROP is blocked or occupied; may be repeated (default: '
+        'none)')
+    add('--inspect', default='', metavar='PLACE,PLACE', help='submit an inspection of these '
+        'places')
+    add('--charge', action='store_true', help='submit a charging order, at DROP or at any free '
+        'charger')
+    add('--park', action='store_true', help='submit a parking order, at DROP')
+    add('--act', default='', metavar='ACTION', help='submit a custom action, run at DROP by a '
+        'robot that lists it among its tools')
+    add('--repeatable', action='store_true', help='declare that the action is safe to run twice')
     add('--parameter', type=a_parameter, action='append', default=[], metavar='NAME=VALUE',
-        help='of the action or inspection, for the payload device; may be repeated')
+        help='parameter of the action or inspection, passed to the payload device; may be '
+        'repeated')
     add('--pick-parameter', type=a_parameter, action='append', default=[], metavar='NAME=VALUE',
-        help='of the pick, such as height_m=1.2')
+        help='parameter of the pick, such as height_m=1.2; may be repeated')
     add('--drop-parameter', type=a_parameter, action='append', default=[], metavar='NAME=VALUE',
-        help='of the drop, such as lane=3')
-    add('--robot', default='', metavar='ID', help='only this robot may do it')
-    add('--mass', type=a_positive, default=0.0, metavar='KG', help='mass of the load')
+        help='parameter of the drop, such as lane=3; may be repeated')
+    add('--robot', default='', metavar='ID', help='assign the order only to this robot (default: '
+        'any robot)')
+    add('--mass', type=a_positive, default=0.0, metavar='KG', help='mass of the load in kg '
+        '(default: unspecified)')
     add('--tool', action='append', default=[], metavar='NAME',
-        help='what the robot must have; may be repeated')
-    add('--id', default='', metavar='ID', help='idempotency key (default: a new one)')
-    add('--load', default='', metavar='NAME', help='name of the load, for people')
+        help='tool that the robot must have; may be repeated (default: none)')
+    add('--id', default='', metavar='ID', help='order ID, used as the idempotency key (default: '
+        'generated)')
+    add('--load', default='', metavar='NAME', help='name of the load (default: none)')
     add('--priority', type=a_priority, default=100, metavar='0-255',
-        help='higher goes first (default: %(default)s)')
+        help='priority, higher goes first; also low, normal or high (default: %(default)s)')
     add('--deadline', type=a_duration, default=0.0, metavar='SECONDS',
-        help='to be done within this time; 10m and 2h are known, too')
-    add('--group', default='', metavar='NAME', help='group that it belongs to, such as a wave')
+        help='deadline in seconds from now, or a duration such as 10m or 2h (default: none)')
+    add('--group', default='', metavar='NAME', help='order group, such as a wave (default: none)')
     add('--after', action='append', default=[], metavar='ORDER',
-        help='it begins once this order is done; may be repeated')
+        help='start only after this order is done; may be repeated (default: none)')
     add('--not-before', type=a_moment_to_come, default=0.0, metavar='TIME',
-        help='it does not begin before this moment: 14:30, 2h, 2026-05-04T06:00')
+        help='earliest start, such as 14:30, 2h or 2026-05-04T06:00 (default: now)')
     add('--at', type=a_moment_to_come, default=0.0, metavar='TIME',
-        help='appointment at its last place: it begins as late as is safe')
+        help='appointment time at the last place; the order starts as late as it safely can '
+        '(default: none)')
     add('--repeat', type=a_rule, default='', metavar="'DAYS TIMES [ZONE]'",
-        help="do it again and again, such as 'mon-fri 06:00'; cancelling the one that waits ends "
-        'it')
+        help="repeat on a schedule, such as 'mon-fri 06:00'; cancel the waiting order to end the "
+        'series (default: run once)')
     add('--no-follow', action='store_true', help='return as soon as the order is accepted')
     command.set_defaults(verb=_order)
 
@@ -61,28 +69,31 @@ def add_order(verbs) -> None:
 def add_orders(verbs) -> None:
     """Add `swarm orders`."""
     text = help_of('orders')
-    command = verbs.add_parser('orders', help=text, description=f'Show {text}.')
+    command = verbs.add_parser('orders', help=text, description=f'{text.capitalize()}.')
     add_common(command)
     add = command.add_argument
     add('--state', action='append', default=[], metavar='NAME',
-        help='only orders in this state, such as accepted (waiting) or in_doubt; may be repeated')
-    add('--all', action='store_true', help='also those that have ended')
+        help='only orders in this state, such as accepted (waiting) or in_doubt; may be repeated '
+        '(default: all open states)')
+    add('--all', action='store_true', help='include orders that have ended')
     add('--robot', default='', metavar='ID', help='only orders of this robot')
-    add('--client', default='', metavar='NAME', help='only orders of this client')
+    add('--client', default='', metavar='NAME', help='only orders from this client')
     add('--load', default='', metavar='NAME', help='only orders that move this load')
-    add('--place', default='', metavar='PLACE', help='only orders that name this place')
+    add('--place', default='', metavar='PLACE', help='only orders that involve this place')
     add('--group', default='', metavar='NAME', help='only orders of this group')
-    add('--since', type=a_moment, default=0.0, metavar='TIME', help='also those that ended since: '
-        '10m, 2h, 1d ago, or a time such as 13:00 or 2026-05-04T13:00')
+    add('--since', type=a_moment, default=0.0, metavar='TIME', help='include orders that ended '
+        'since this time: 10m, 2h or 1d ago, 13:00 or 2026-05-04T13:00 (default: open orders '
+        'only)')
     add('--until', type=a_moment, default=0.0, metavar='TIME',
-        help='only orders that were accepted by then')
-    add('--newest', action='store_true', help='the last that was accepted first, not by id')
+        help='only orders accepted by this time (default: now)')
+    add('--newest', action='store_true', help='sort by acceptance time, newest first (default: by '
+        'ID)')
     add('--fields', default='', metavar='NAME,NAME',
-        help='only these columns, by the names that --json has')
+        help='show only these columns, named as in --json (default: the standard table)')
     add('--limit', type=a_count, default=200, metavar='N',
-        help='at most so many (default: %(default)s)')
+        help='maximum number of orders (default: %(default)s)')
     add('--out', default='', metavar='FILE',
-        help='write them, and what was ordered, to a new .xlsx or .csv file')
+        help='write the orders and their details to a new .xlsx or .csv file')
     add_json(command)
     command.set_defaults(verb=_orders)
 
@@ -90,11 +101,12 @@ def add_orders(verbs) -> None:
 def add_group(verbs) -> None:
     """Add `swarm group`."""
     text = help_of('group')
-    command = verbs.add_parser('group', help=text, description=f'Show {text}.')
+    command = verbs.add_parser('group', help=text, description=f'{text.capitalize()}.')
     add_common(command)
-    command.add_argument('group', metavar='NAME', help='its name, as the orders give it')
+    command.add_argument('group', metavar='NAME', help='name of the order group')
     command.add_argument('--follow', action='store_true',
-                         help='say what changes, until all have ended; status 0 if all are done')
+                         help='print changes until all orders have ended; exit status 0 if all '
+                         'are done')
     add_json(command)
     command.set_defaults(verb=_group)
 

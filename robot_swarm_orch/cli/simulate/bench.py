@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of `swarm bench`."""
+"""`swarm bench`: the benchmark command and the perception benchmarks."""
 
 from typing import Any
 
@@ -18,8 +18,8 @@ def add_bench(verbs: Any) -> None:
     """Add `swarm bench`."""
     parts = verbs.add_parser(
         'bench', help=help_of('bench'),
-        description='Measure a part on this machine; the exit status is 1 if a bound broke.'
-        ).add_subparsers(metavar='PART', required=True)
+        description='Run a benchmark on this machine. The exit status is 1 if a limit is exceeded.'
+        ).add_subparsers(metavar='BENCHMARK', required=True)
     _add_bench_perception(parts)
     _add_bench_offload(parts)
     add_bench_consensus(parts)
@@ -40,16 +40,15 @@ def add_bench(verbs: Any) -> None:
 
 def _add_bench_perception(parts: Any) -> None:
     """Add `swarm bench perception`."""
-    text = 'from a camera image to the verdict on the lane'
-    command = parts.add_parser('perception', help=text, description=f'Time {text}.')
+    text = 'latency from a camera image to the lane check result'
+    command = parts.add_parser('perception', help=text, description=f'Measure the {text}.')
     command.add_argument('--frames', type=a_count, default=500, metavar='N',
-                         help='images of each kind (default: %(default)s)')
+                         help='number of images of each kind (default: %(default)s)')
     command.add_argument('--model', default='', metavar='ONNX',
-                         help='the model (default: as the parameters say, else the one of this '
-                         'package)')
+                         help='model file (default: from the parameters, else the bundled model)')
     command.add_argument('--params-file', default='', metavar='YAML',
-                         help='parameters of a robot, as config/robot.yaml has them: what the '
-                         'model means')
+                         help='robot parameters that describe the model, in the format of '
+                         'config/robot.yaml (default: the built-in values)')
     command.set_defaults(verb=_bench_perception)
 
 
@@ -62,19 +61,19 @@ def _bench_perception(options: Any) -> int:
 def _add_bench_offload(parts: Any) -> None:
     """Add `swarm bench offload`."""
     command = parts.add_parser(
-        'offload', help='a robot that asks a perception node, which dies, lags and lies',
-        description='Let a robot be unsure of every image, and measure how soon a perception node '
-        'answers, and what the robot notices when that is killed, 200 ms late, or talks nonsense. '
-        'docs/reference/performance.md.')
+        'offload', help='offloaded inference when the perception node fails, lags or is faulty',
+        description='Offload every image from a robot to a perception node. Measure the response '
+        'time, and how the robot reacts when the node is killed, answers 200 ms late or returns '
+        'invalid results. See docs/reference/performance.md.')
     add = command.add_argument
     add('--span', type=a_positive, default=20.0, metavar='SECONDS',
-        help='how long to measure each (default: %(default)g)')
+        help='duration of each measurement in seconds (default: %(default)g)')
     add('--ray', default='', metavar='ADDRESS',
-        help='workers of this Ray cluster look; local: one that is started here')
+        help='run inference on this Ray cluster; local starts one here (default: no Ray)')
     add('--workers', type=a_count, default=1, metavar='N',
-        help='how many of them (default: %(default)s)')
+        help='number of inference workers (default: %(default)s)')
     add('--out', default='swarm-bench-offload', metavar='DIR',
-        help='where report and logs go (default: %(default)s)')
+        help='folder for the report and logs (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_offload)

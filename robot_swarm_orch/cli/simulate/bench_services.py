@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`swarm bench`: consensus, and what others get of a fleet."""
+"""`swarm bench`: benchmarks of consensus, the gateway and other services."""
 
 from typing import Any
 
@@ -18,26 +18,29 @@ def add_bench_consensus(parts: Any) -> None:
     """Add `swarm bench consensus`."""
     chosen = BenchOptions()
     command = parts.add_parser(
-        'consensus', help='commits and failovers, beside etcd',
-        description='Measure commit latency, throughput, and the time without a leader after it '
-        'was killed, of three coordinators over DDS and of a three-node etcd with the same timers '
-        'in turns. Without etcd (Debian: etcd-server) ours alone. docs/reference/performance.md.')
+        'consensus', help='commit latency and failover time, compared with etcd',
+        description='Measure commit latency, throughput and failover time of three coordinators '
+        'over DDS, alternating with a three-node etcd that uses the same timers. Without etcd '
+        '(Debian: etcd-server), only the coordinators are measured. See '
+        'docs/reference/performance.md.')
     add = command.add_argument
     add('--trials', type=a_whole, default=chosen.trials, metavar='N',
-        help='how often the leader is killed (default: %(default)s); 0: commits only')
+        help='number of times the leader is killed; 0 measures commits only (default: '
+        '%(default)s)')
     add('--block', type=a_count, default=chosen.block, metavar='N',
-        help='trials of one group before the turn of the other (default: %(default)s)')
+        help='number of trials on one cluster before switching to the other (default: '
+        '%(default)s)')
     add('--writes', type=a_count, default=chosen.writes, metavar='N',
-        help='writes of a block, one after another (default: %(default)s)')
+        help='number of sequential writes per block (default: %(default)s)')
     add('--robots', type=a_whole, default=0, metavar='N',
-        help='a simulated fleet runs beside both groups (default: none)')
+        help='number of simulated robots that run alongside the clusters (default: none)')
     add('--signed', action='store_true',
-        help='a third group takes its turn, whose words are signed '
-        '(docs/how_to/authentication.md)')
+        help='also measure a cluster with message authentication (see '
+        'docs/how_to/authentication.md)')
     add('--seed', type=int, default=chosen.seed, metavar='N',
-        help='of the moments at which leaders are killed (default: %(default)s)')
+        help='random seed for the times at which leaders are killed (default: %(default)s)')
     add('--out', default='swarm-bench', metavar='DIR',
-        help='where reports, logs and data go, on the disk to be measured (default: %(default)s)')
+        help='folder for reports, logs and data, on the disk to measure (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_consensus)
@@ -57,31 +60,31 @@ def _bench_consensus(options: Any) -> int:
 def add_bench_gateway(parts: Any) -> None:
     """Add `swarm bench gateway`."""
     command = parts.add_parser(
-        'gateway', help='orders over HTTP, each accepted once it is on disk on a majority',
-        description='Hand orders in over HTTP at a steady rate, to a gateway before three '
-        'coordinators over DDS, and time each from when it was due until it is answered. No robot '
-        'runs, so orders only wait. The exit status is 1 if the rate was not held, an order was '
-        'not accepted, or the bound on the 99th percentile broke. With --kill and with --robots '
-        'the streams of events are measured instead. docs/reference/performance.md.')
+        'gateway', help='latency of orders submitted over HTTP',
+        description='Submit orders over HTTP at a constant rate to a gateway with three '
+        'coordinators, and time each from its scheduled start to the response, which comes once a '
+        'quorum has stored it. No robots run. The exit status is 1 if the rate is not sustained, '
+        'an order is not accepted, or p99 exceeds its limit. --kill and --robots measure the '
+        'event streams instead. See docs/reference/performance.md.')
     add = command.add_argument
     add('--rate', type=a_positive, default=None, metavar='PER_SECOND',
-        help='orders a second (default: 300, 50 with --kill, 120 with --robots)')
+        help='orders per second (default: 300; 50 with --kill, 120 with --robots)')
     add('--duration', type=a_positive, default=60.0, metavar='SECONDS',
-        help='for how long; --kill takes 30 s for each (default: %(default)g)')
+        help='duration in seconds; --kill takes 30 s per kill instead (default: %(default)g)')
     add('--connections', type=a_count, default=16, metavar='N',
-        help='kept open by the clients (default: %(default)s)')
+        help='number of open client connections (default: %(default)s)')
     add('--p99', type=a_positive, default=0.1, metavar='SECONDS',
-        help='bound on the 99th percentile (default: %(default)g)')
-    add('--kill', type=a_count, default=0, metavar='TIMES', help='kill a gateway so often and '
-        'time how its WebSockets come back, and commits through another one meanwhile')
+        help='limit on the 99th percentile latency, in seconds (default: %(default)g)')
+    add('--kill', type=a_count, default=0, metavar='TIMES', help='kill a gateway this many times; '
+        'measure WebSocket reconnection, and commits through a second gateway (default: none)')
     add('--sockets', type=a_count, default=200, metavar='N',
-        help='WebSockets with --kill (default: %(default)s)')
-    add('--robots', type=a_count, default=0, metavar='N', help='measure the streams beside '
-        'so many robots of the demo, which are under way, and their ticks with and without')
+        help='number of WebSockets with --kill (default: %(default)s)')
+    add('--robots', type=a_count, default=0, metavar='N', help='measure the event streams with '
+        "this many moving robots, and their effect on the robots' ticks (default: none)")
     add('--webhooks', type=a_count, default=0, metavar='N',
-        help='send all events to so many receivers meanwhile, 16 at most')
+        help='also send all events to this many webhook receivers, at most 16 (default: none)')
     add('--out', default='swarm-bench-gateway', metavar='DIR',
-        help='where logs and data go, on the disk to be measured (default: %(default)s)')
+        help='folder for logs and data, on the disk to measure (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_gateway)
@@ -118,24 +121,24 @@ def add_bench_bridge(parts: Any) -> None:
     """Add `swarm bench bridge`."""
     chosen = BridgeOptions()
     command = parts.add_parser(
-        'bridge', help='events into a message broker, while everybody is killed',
-        description='Have orders accepted and cancelled while the gateway that tells a real '
-        'broker of them, the broker and the leader are killed in turns; and time commits with '
-        'that gateway at work and at rest. The exit status is 1 if an event was lost, came twice '
-        'under two ids or out of turn, or if commits took longer. docs/reference/performance.md.')
+        'bridge', help='event delivery to a message broker while processes are killed',
+        description='Submit and cancel orders while the gateway, a real broker and the leader are '
+        'killed in turn, then time commits with the gateway active and idle. The exit status is 1 '
+        'if an event is lost, duplicated under another ID or reordered, or if commits slow down. '
+        'See docs/reference/performance.md.')
     add = command.add_argument
     add('broker', choices=('nats', 'mqtt', 'amqp'),
-        help='NATS JetStream, mosquitto or RabbitMQ, which must be installed')
+        help='broker to use, which must be installed: NATS JetStream, mosquitto or RabbitMQ')
     add('--orders', type=a_count, default=chosen.orders, metavar='N',
-        help='how many; each makes two events (default: %(default)s)')
+        help='number of orders; each produces two events (default: %(default)s)')
     add('--kills', type=a_whole, default=chosen.kills, metavar='N',
-        help='of each of the three (default: %(default)s)')
+        help='number of kills each of gateway, broker and leader (default: %(default)s)')
     add('--rounds', type=a_whole, default=chosen.rounds, metavar='N',
-        help='spans in which commits are timed, of each kind (default: %(default)s)')
+        help='number of timing rounds of each kind (default: %(default)s)')
     add('--round', type=a_positive, default=chosen.round_s, metavar='SECONDS',
-        help='how long each lasts (default: %(default)g)')
+        help='duration of a round in seconds (default: %(default)g)')
     add('--out', default='swarm-bench-bridge', metavar='DIR',
-        help='where report, logs and data go, on the disk to be measured (default: %(default)s)')
+        help='folder for the report, logs and data, on the disk to measure (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_bridge)
@@ -147,7 +150,7 @@ def _bench_bridge(options: Any) -> int:
     try:
         from robot_swarm_orch.evaluation.trials.bridge_bench import run_bench
     except ImportError as error:
-        raise ConfigError(f'swarm bench bridge needs the clients of the brokers ({error}): '
+        raise ConfigError(f'swarm bench bridge needs the broker client libraries ({error}): '
                           + pip_install('aio-pika nats-py paho-mqtt')) from error
     with reserved_domain(domain):
         return run_bench(BridgeOptions(
@@ -159,28 +162,28 @@ def add_bench_overload(parts: Any) -> None:
     """Add `swarm bench overload`."""
     chosen = OverloadOptions()
     command = parts.add_parser(
-        'overload', help='what a fleet gives up when its coordinators get less than they need',
-        description='Let the fleet of the demo drive. In turns, nothing is amiss, or each '
-        'coordinator gets a part only of the processor time that the leader took before, while '
-        'more orders come than its queue takes. Compares telemetry, motion, and how soon an '
-        'emergency stop is obeyed; the exit status is 1 if a bound broke. '
-        'docs/reference/performance.md.')
+        'overload', help='fleet behavior when the coordinators are overloaded',
+        description='Run the demo fleet, alternating normal operation with overload: each '
+        'coordinator gets a fraction of the CPU time that the leader used before, while orders '
+        'overflow its queue. Compares telemetry, motion and emergency stop latency. The exit '
+        'status is 1 if a limit is exceeded. See docs/reference/performance.md.')
     add = command.add_argument
     add('--robots', type=a_count, default=chosen.robots, metavar='N',
-        help='how many robots (default: %(default)s)')
+        help='number of robots (default: %(default)s)')
     add('--rounds', type=a_count, default=chosen.rounds, metavar='N',
-        help='spans of each kind (default: %(default)s)')
+        help='number of rounds of each kind (default: %(default)s)')
     add('--span', type=a_positive, default=chosen.span_s, metavar='SECONDS',
-        help='how long each lasts (default: %(default)g)')
+        help='duration of a round in seconds (default: %(default)g)')
     add('--share', type=a_positive, default=chosen.share, metavar='SHARE',
-        help='of the time that the leader took in the calm span before (default: %(default)g)')
+        help='CPU time under overload, as a fraction of what the leader used in the previous '
+        'normal round (default: %(default)g)')
     add('--flood', type=a_positive, default=chosen.flood_per_s, metavar='PER_SECOND',
-        help='orders that come meanwhile (default: %(default)g)')
+        help='orders per second under overload (default: %(default)g)')
     add('--lease', type=a_positive, default=chosen.lease_s, metavar='SECONDS',
-        help='how long robots move on one word of the leader: repetitions come at least four '
-        'times in it (default: %(default)g)')
+        help='lease duration in seconds; the leader repeats messages at least four times per '
+        'lease (default: %(default)g)')
     add('--out', default='swarm-bench-overload', metavar='DIR',
-        help='where report, logs and data go (default: %(default)s)')
+        help='folder for the report, logs and data (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_overload)
@@ -199,22 +202,23 @@ def _bench_overload(options: Any) -> int:
 def add_bench_shards(parts: Any) -> None:
     """Add `swarm bench shards`."""
     command = parts.add_parser(
-        'shards', help='what a site that is flooded with orders takes from another',
-        description='Two sites of three coordinators each on this machine. One gets orders at a '
-        'steady rate and its commits are timed; the other gets as many, and ten times as many, '
-        'in turns. The exit status is 1 if p99 rises by more than 20 %.')
+        'shards', help='isolation between two sites when one is flooded with orders',
+        description='Run two sites with three coordinators each on this machine. One gets orders '
+        'at a constant rate and its commits are timed; the other alternates between that rate and '
+        'ten times as much. The exit status is 1 if p99 rises by more than 20 %.')
     add = command.add_argument
     add('--windows', type=a_count, default=6, metavar='N',
-        help='of each kind, in turns (default: %(default)s)')
+        help='number of measurement windows of each kind (default: %(default)s)')
     add('--window', type=a_positive, default=10.0, metavar='SECONDS',
-        help='how long each lasts (default: %(default)g)')
+        help='duration of a window in seconds (default: %(default)g)')
     add('--rate', type=a_positive, default=20.0, metavar='PER_SECOND',
-        help='orders of each site, usually (default: %(default)g)')
-    add('--seed', type=int, default=1, metavar='N', help='of orders (default: %(default)s)')
+        help='normal rate per site, in orders per second (default: %(default)g)')
+    add('--seed', type=int, default=1, metavar='N', help='random seed for orders (default: '
+        '%(default)s)')
     add('--domains', type=a_domain, nargs=2, default=(83, 84), metavar='N',
-        help='their ROS domains (default: 83 84); words never leave this machine')
+        help='ROS domain IDs of the two sites; traffic stays on this machine (default: 83 84)')
     add('--out', default='swarm-bench-shards', metavar='DIR',
-        help='where report, logs and data go (default: %(default)s)')
+        help='folder for the report, logs and data (default: %(default)s)')
     add_json(command)
     command.set_defaults(verb=_bench_shards)
 
@@ -230,25 +234,26 @@ def _bench_shards(options: Any) -> int:
 def add_bench_orders(parts: Any) -> None:
     """Add `swarm bench orders`."""
     command = parts.add_parser(
-        'orders', help='what orders cost: to share them out, to remember them, in a snapshot',
-        description='What orders cost a coordinator, without a running fleet; how fast a fleet '
-        'accepts them is `swarm bench gateway`. docs/reference/performance.md.')
+        'orders', help='cost of order allocation, storage and snapshots',
+        description='Measure what orders cost a coordinator, without a running fleet. For the '
+        'acceptance rate, use `swarm bench gateway`. See docs/reference/performance.md.')
     add = command.add_argument
     which = command.add_mutually_exclusive_group(required=True)
     which.add_argument('--allocation', action='store_true',
-                       help='share random orders out among random robots with each strategy, and '
-                       'with peers on the same matrix; then hand 1,000 in at once in virtual time')
+                       help='allocate random orders to random robots with each strategy and with '
+                       'reference solvers, then submit 1,000 at once in virtual time')
     which.add_argument('--memory', type=a_count, default=0, metavar='N',
-                       help='what so many finished orders cost: memory, snapshots, event log')
-    which.add_argument('--snapshots', action='store_true', help='for how long a snapshot holds a '
-                       'coordinator up, with 1,000, 18,000 and 100,000 orders that live')
-    which.add_argument('--days', type=a_count, default=0, metavar='N', help='what reports of so '
-                       'many days with 2,500 orders an hour cost: room, time, memory')
+                       help='measure memory, snapshots and event log size for N finished orders')
+    which.add_argument('--snapshots', action='store_true', help='measure the snapshot pause with '
+                       '1,000, 18,000 and 100,000 open orders')
+    which.add_argument('--days', type=a_count, default=0, metavar='N', help='measure disk space, '
+                       'time and memory of reports over N days at 2,500 orders per hour')
     add('--runs', type=a_count, default=20, metavar='N',
-        help='decisions of each size and strategy (default: %(default)s)')
-    add('--seed', type=int, default=1, metavar='N', help='of robots and orders (default: 1)')
+        help='number of allocation decisions per size and strategy (default: %(default)s)')
+    add('--seed', type=int, default=1, metavar='N', help='random seed for robots and orders '
+        '(default: 1)')
     add('--burst-robots', type=a_count, default=100, metavar='N',
-        help='robots that share the burst (default: %(default)s)')
+        help='number of robots for the burst of 1,000 orders (default: %(default)s)')
     add_json(command)
     command.set_defaults(verb=_bench_orders)
 
@@ -274,19 +279,19 @@ def _bench_orders(options: Any) -> int:
 def add_bench_desk(parts: Any) -> None:
     """Add `swarm bench desk`."""
     command = parts.add_parser(
-        'desk', help='the page of the gateway: time to load, pictures a second, memory, viewers',
-        description='Measure the page that shows the fleet with a headless Chromium, over a fleet '
-        'that is recorded first (a minute). The exit status is 1 if a bound broke. '
+        'desk', help='web UI load time, frame rate, memory and viewers',
+        description='Measure the web UI with headless Chromium, on a fleet that is recorded first '
+        '(about a minute). The exit status is 1 if a limit is exceeded. See '
         'docs/how_to/web_ui.md.')
     command.add_argument('--repeats', type=a_count, default=5, metavar='N',
-                         help='medians of so many (default: %(default)s)')
+                         help='number of repetitions for each median (default: %(default)s)')
     command.add_argument('--pictures', default='', metavar='DIR',
-                         help='write the pictures of the manual there instead')
+                         help="write the manual's screenshots to this folder instead of measuring")
     command.add_argument('--url', default='', metavar='URL',
-                         help='count the pictures a second of this page instead, such as that of '
-                         'a running demo')
+                         help='measure only the frame rate of the web UI at this URL, such as '
+                         'that of a running demo')
     command.add_argument('--site-file', default='', metavar='FILE',
-                         help='the hall (default: the demo warehouse)')
+                         help='site file (default: the demo warehouse)')
     add_json(command)
     command.set_defaults(verb=_bench_desk)
 
@@ -298,7 +303,7 @@ def _bench_desk(options: Any) -> int:
     from robot_swarm_orch.evaluation.bench.services import web_ui
     from robot_swarm_orch.site import load_site
     if options.url:
-        print(f'{web_ui.pictures_of(options.url, options.repeats):.3g} pictures a second')
+        print(f'{web_ui.pictures_of(options.url, options.repeats):.3g} frames per second')
         return 0
     site = load_site(options.site_file or {'name': 'warehouse', 'warehouse': {}})
     if options.pictures:
@@ -312,18 +317,19 @@ def _bench_desk(options: Any) -> int:
 def add_bench_vda5050(parts: Any) -> None:
     """Add `swarm bench vda5050`."""
     command = parts.add_parser(
-        'vda5050', help='what it takes to drive vehicles by VDA 5050',
-        description='Let virtual vehicles work for a coordinator through mosquitto, and '
-        'measure the processor time of the process that drives them, and how soon it passes '
-        'a grant on. The exit status is 1 if a bound broke. docs/reference/performance.md.')
+        'vda5050', help='cost of driving VDA 5050 vehicles',
+        description='Run virtual vehicles for a coordinator through mosquitto. Measure the CPU '
+        'time of the process that drives them and its latency in forwarding a grant. The exit '
+        'status is 1 if a limit is exceeded. See docs/reference/performance.md.')
     add = command.add_argument
     add('--vehicles', type=a_count, default=100, metavar='N',
-        help='how many (default: %(default)s)')
+        help='number of vehicles (default: %(default)s)')
     add('--span', type=a_positive, default=60.0, metavar='SECONDS',
-        help='how long to measure (default: %(default)g)')
-    add('--seed', type=int, default=1, metavar='N', help='of the orders (default: %(default)s)')
+        help='duration of the measurement in seconds (default: %(default)g)')
+    add('--seed', type=int, default=1, metavar='N', help='random seed for orders (default: '
+        '%(default)s)')
     add('--out', default='swarm-bench-vda5050', metavar='DIR',
-        help='where report, logs and data go (default: %(default)s)')
+        help='folder for the report, logs and data (default: %(default)s)')
     add_domain(command)
     add_json(command)
     command.set_defaults(verb=_bench_vda5050)
@@ -341,13 +347,13 @@ def _bench_vda5050(options: Any) -> int:
 
 def add_bench_seals(parts: Any) -> None:
     """Add `swarm bench seals`."""
-    text = 'what it costs a fleet to sign its words'
-    command = parts.add_parser('seals', help=text, description=f'Measure {text}. '
+    text = 'cost of message authentication'
+    command = parts.add_parser('seals', help=text, description=f'Measure the {text}. See '
                                'docs/how_to/authentication.md.')
     command.add_argument('--robots', type=a_count, default=100, metavar='N',
-                         help='how many robots (default: %(default)s)')
+                         help='number of robots (default: %(default)s)')
     command.add_argument('--rounds', type=a_count, default=5000, metavar='N',
-                         help='words of each kind (default: %(default)s)')
+                         help='number of messages of each kind (default: %(default)s)')
     add_json(command)
     command.set_defaults(verb=_bench_seals)
 

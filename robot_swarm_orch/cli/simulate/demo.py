@@ -23,20 +23,22 @@ from robot_swarm_orch.simtime.state import parse_speed
 _HEAR_S = 10.0  # for a running fleet to be heard
 SKIPPED = 77  # exit status that test harnesses know for what a machine can't do
 _CHAOS_HELP = """\
-Run the fleet of `swarm demo` and break it on purpose: real processes, real DDS, real signals. The
-judges are those of the demo; each fault has one of its own besides. Ends with a report; the exit
-status is 0 only if nothing broke, 77 if this machine forbids what the scenario needs.
-docs/how_to/simulate.md explains each scenario and figure.
+Run the demo fleet and inject faults into its real processes and DDS network.
+The demo's invariant checks apply, plus checks for each fault. The run ends
+with a report. The exit status is 0 if all checks pass, and 77 if this machine
+does not permit what the scenario needs. See docs/how_to/simulate.md.
 
 scenarios:
 {scenarios}"""
 _DEMO_HELP = """\
-Run a simulated warehouse over DDS: robots, coordinators, a stream of orders, and processes killed
-on purpose. A web UI shows it meanwhile. The fleet follows the simulator's clock, so a slow machine
-runs it more slowly; --real-time keeps it on the steady clock. Ends with a report
-(report.txt, report.json, drawings); the exit status is 0 only if no invariant and no bound broke,
-3 if all that went wrong is that this machine is too slow for so many robots.
-docs/how_to/simulate.md explains every figure."""
+Run a simulated warehouse over DDS, with robots, coordinators, a stream of
+orders and injected faults, and watch it in the web UI. The fleet follows the
+simulator's clock, so it runs more slowly on a slow machine; --real-time uses
+the system's steady clock instead.
+
+The run ends with a report (report.txt, report.json and plots). The exit status
+is 0 if all invariants and limits hold, and 3 if the only failure is that this
+machine is too slow for the number of robots. See docs/how_to/simulate.md."""
 
 
 def add_demo(verbs) -> None:
@@ -47,46 +49,48 @@ def add_demo(verbs) -> None:
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
     add('--robots', type=a_count, default=None, metavar='N',
-        help=f'how many robots (default: {chosen.robots}; on a site of your own at most one for '
-        'each parking place and charger)')
+        help=f'number of robots (default: {chosen.robots}; on your own site, at most one per '
+        'parking place and charger)')
     pace = command.add_mutually_exclusive_group()
     pace.add_argument('--speed', type=_a_speed, default=chosen.speed, metavar='FACTOR',
-                      help='real-time factor to aim at, such as 0.5 or 2, or max (default: 1)')
+                      help='target real-time factor, such as 0.5, 2 or max (default: 1)')
     pace.add_argument('--real-time', action='store_true',
-                      help='run on the steady clock: a machine that is too slow ticks late')
+                      help='use the steady clock instead of simulation time; a slow machine then '
+                      'has late ticks')
     add('--robots-per-process', type=a_count, default=chosen.robots_per_process, metavar='N',
-        help='at most so many in one process (default: %(default)s); 1 is a process each, as on '
-        'real robots')
+        help='maximum number of robots per process; 1 matches real robots (default: %(default)s)')
     add('--duration', type=a_positive, default=chosen.duration_s, metavar='SECONDS',
-        help='simulated time from the first order to the last (default: %(default)g); throughput '
-        'needs 180 s without faults')
+        help='simulated seconds from the first order to the last; measuring throughput needs 180 '
+        's without faults (default: %(default)g)')
     add('--seed', type=int, default=chosen.seed, metavar='N',
-        help='of orders and simulation (default: %(default)s)')
+        help='random seed for orders and the simulation (default: %(default)s)')
     add('--faults', default=chosen.faults, metavar='LIST',
-        help="what is done to the fleet, and when: 'default' kills a leader and later a majority, "
-        "'none', or KIND[:COORDINATOR]@SECONDS[+SECONDS],... with a kind of "
-        f'{", ".join(sorted(set(KINDS) - NETWORK_KINDS))}; docs/how_to/simulate.md explains them')
+        help='faults to inject: `default` kills the leader and later a majority; `none`; or '
+        'KIND[:COORDINATOR]@SECONDS[+SECONDS],... where KIND is one of '
+        f'{", ".join(sorted(set(KINDS) - NETWORK_KINDS))} (default: %(default)s)')
     add('--coordinators', type=int, choices=(1, 3, 5), default=chosen.coordinators,
-        help='how many coordinators (default: %(default)s)')
+        help='number of coordinators (default: %(default)s)')
     _add_place(command, chosen)
     add('--metrics-port', type=int, default=0, metavar='BASE',
-        help='a Prometheus endpoint for each process, on ports from here on; '
-        'DIR/run/prometheus_targets.json lists them (default: none)')
+        help='serve Prometheus metrics from each process, on ports starting at BASE, listed in '
+        'DIR/run/prometheus_targets.json (default: none)')
     add('--log-format', choices=('text', 'json'), default='text',
-        help='json: each event of an order as a line in DIR/run/logs (default: %(default)s)')
+        help='format of the logs in DIR/run/logs; json writes one line per order event (default: '
+        '%(default)s)')
     add('--camera-frames', type=a_positive, default=0.0, metavar='PER_SECOND',
-        help='robots watch their lanes with cameras, which share so many images a second '
-        '(default: no cameras); needs MuJoCo and OpenGL')
+        help='enable lane cameras, with this many images per second for the whole fleet; needs '
+        'MuJoCo and OpenGL (default: no cameras)')
     add('--physics', choices=('kinematic', 'mujoco', 'gazebo'), default=chosen.physics,
-        help='how bodies move: exactly as they are told, or with wheels that slip, masses and '
-        'contacts, which needs MuJoCo or Gazebo (default: %(default)s)')
-    add('--signed', action='store_true', help='all words are signed, with keys made for this run '
-        '(docs/how_to/authentication.md)')
-    add('--no-gateway', action='store_true', help='serve no page')
+        help='physics engine: kinematic follows commands exactly; mujoco and gazebo simulate '
+        'wheel slip, mass and contacts and must be installed (default: %(default)s)')
+    add('--signed', action='store_true', help='enable message authentication, with keys generated '
+        'for this run (see docs/how_to/authentication.md)')
+    add('--no-gateway', action='store_true', help='do not serve the web UI and HTTP API')
     add('--viewers', type=a_count, default=0, metavar='N',
-        help='so many viewers look at the page from half time on; the report compares the halves '
-        '(default: none but you)')
-    add('--no-open', action='store_true', help='open no browser: only print where the page is')
+        help='connect this many simulated web UI viewers for the second half of the run; the '
+        'report compares the halves (default: none)')
+    add('--no-open', action='store_true', help='print the URL of the web UI without opening a '
+        'browser')
     command.set_defaults(verb=_demo)
 
 
@@ -94,24 +98,23 @@ def _add_place(command, chosen) -> None:
     """Add where a simulated fleet runs, and where its report goes."""
     add = command.add_argument
     add('--out', default=chosen.out, metavar='DIR',
-        help='where the report, logs and data go (default: %(default)s)')
-    add('--site-file', default='', metavar='YAML', help='a site other than the demo warehouse')
+        help='folder for the report, logs and data (default: %(default)s)')
+    add('--site-file', default='', metavar='YAML', help='site file (default: the demo warehouse)')
     add('--retries', type=a_positive, default=0.0, metavar='PER_SECOND',
-        help='the client hands orders in again at random, also long after they have ended '
-        '(default: only until they are answered)')
-    add('--trip', type=a_positive, default=chosen.trip_m, metavar='METRES',
-        help='orders go to stations at most so far from the pick, as the crow flies (default: to '
-        'any)')
+        help='resubmit random orders, including ended ones, at this rate per second (default: '
+        'resubmit only until answered)')
+    add('--trip', type=a_positive, default=chosen.trip_m, metavar='METERS',
+        help='maximum straight-line distance from pick to station, in meters (default: unlimited)')
     add('--handling', type=a_positive, default=chosen.handling_s, metavar='SECONDS',
-        help="time of a pick, and of a drop (default: the simulation's, 5 s)")
+        help="duration of a pick or drop in seconds (default: the simulator's 5 s)")
     add('--backlog', type=a_count, default=chosen.backlog, metavar='N',
-        help='new orders come whenever fewer wait for a robot (default: a quarter of the robots, '
-        'at least 10)')
-    add('--waves', action='store_true', help='orders belong together: they come in groups, some '
-        'after others, and some have appointments')
+        help='submit new orders whenever fewer than N wait for a robot (default: a quarter of the '
+        'robots, at least 10)')
+    add('--waves', action='store_true', help='submit orders in groups, some with dependencies and '
+        'appointments')
     add_domain(command)
     add('--start-timeout', type=a_positive, default=chosen.start_timeout_s, metavar='SECONDS',
-        help='how long the start may take, on simulation time for each 100 robots (default: '
+        help='startup timeout in seconds; on simulation time, per 100 robots (default: '
         '%(default)g)')
 
 
@@ -125,19 +128,20 @@ def add_chaos(verbs) -> None:
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
     add('--scenario', required=True, choices=tuple(SCENARIOS), metavar='NAME',
-        help='what happens to the fleet, see above')
+        help='scenario to run, from the list above')
     add('--robots', type=a_count, default=20, metavar='N',
-        help='how many robots (default: %(default)s)')
+        help='number of robots (default: %(default)s)')
     add('--duration', type=a_positive, default=None, metavar='SECONDS',
-        help="from the first order to the last (default: the scenario's, see above); the scenario "
-        'is repeated as often as it fits')
+        help='seconds from the first order to the last; the scenario repeats as often as it fits '
+        "(default: the scenario's duration)")
     add('--seed', type=int, default=chosen.seed, metavar='N',
-        help='of orders, simulation and schedule (default: %(default)s)')
+        help='random seed for orders, the simulation and the fault schedule (default: '
+        '%(default)s)')
     add('--coordinators', type=int, choices=(3, 5), default=chosen.coordinators,
-        help='how many coordinators (default: %(default)s)')
-    add('--staging', default='', metavar='SITE', help='harm the running fleet of this site '
-        f'instead ({", ".join(STAGED)}), after two questions; its coordinators must run on this '
-        'machine')
+        help='number of coordinators (default: %(default)s)')
+    add('--staging', default='', metavar='SITE', help='inject the faults into the running fleet '
+        'of this site, after two confirmations; its coordinators must run on this machine; '
+        f'scenarios: {", ".join(STAGED)} (default: start a demo fleet)')
     _add_place(command, chosen)
     command.set_defaults(verb=_chaos)
 
@@ -181,14 +185,14 @@ def _warn_if_too_many(robots: int) -> None:
     from robot_swarm_orch.evaluation.demo.capacity import LEAST, MOST, robots_for_this_machine
     fitting = robots_for_this_machine() if robots > LEAST else robots
     if fitting < min(robots, MOST):
-        print(f'this machine runs about {fitting} robots in real time, so {robots} may tick late; '
-              'without --real-time it runs any number, more slowly', flush=True)
+        print(f'this machine can run about {fitting} robots in real time, so {robots} may have '
+              'late ticks; without --real-time it can run any number, more slowly', flush=True)
 
 
 def _gateway_port() -> int:
     """Return a port for the page; 0, having said why, if there can't be one."""
     if not packages.are_installed():
-        print(f'no page in the browser: {packages.HOW_TO_GET}', file=sys.stderr)
+        print(f'the web UI is not available: {packages.HOW_TO_GET}', file=sys.stderr)
         return 0
     return free_port(GatewayConfig().port)
 
@@ -228,8 +232,8 @@ def _run_apart(options: DemoOptions, coordinators) -> int:
     from robot_swarm_orch.evaluation.demo import namespaces
     reason = namespaces.why_not()
     if reason:
-        print(f'swarm: skipped: the scenario {options.scenario} needs network namespaces, and '
-              f'this machine does not give them: {reason}', file=sys.stderr)
+        print(f'swarm: skipped: scenario {options.scenario} needs network namespaces, which this '
+              f'machine does not provide: {reason}', file=sys.stderr)
         return SKIPPED
     namespaces.enter(sys.argv[1:])
     with namespaces.Network(coordinators) as network:

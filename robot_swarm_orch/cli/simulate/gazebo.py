@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of `swarm gazebo`: what Gazebo needs to know of a site."""
+"""`swarm gazebo`: export a site as a Gazebo world, and bridge configurations."""
 
 import argparse
 from pathlib import Path
@@ -15,35 +15,40 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.spelling import is_ros_name
 
 _HELP = """\
-What Gazebo needs to know of a site. The simulation makes its world by itself (`swarm demo
---physics gazebo`); these files are for worlds and robots of your own (docs/how_to/simulate.md)."""
+Export a site for use with your own Gazebo worlds and robots. `swarm demo
+--physics gazebo` generates its world automatically and does not need these
+files. See docs/how_to/simulate.md."""
 
 
 def add_gazebo(verbs: Any) -> None:
     """Add `swarm gazebo`."""
     command = verbs.add_parser('gazebo', help=help_of('gazebo'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)
-    acts = command.add_subparsers(metavar='ACT', required=True)
-    world = acts.add_parser('world', help='write the world of a site: floor, racks, places, walls')
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
+    world = acts.add_parser('world', help='write a site as an SDF world: floor, racks, places and '
+                            'walls')
     add = world.add_argument
-    add('--site-file', default='', metavar='YAML', help='the site (default: the demo warehouse)')
-    add('--out', default='hall.sdf', metavar='SDF', help='(default: %(default)s)')
+    add('--site-file', default='', metavar='YAML', help='site file (default: the demo warehouse)')
+    add('--out', default='hall.sdf', metavar='SDF', help='world file to write (default: '
+        '%(default)s)')
     add('--robots', type=a_count, default=0, metavar='N',
-        help='bodies of so many robots, without wheels or motors of their own (default: none)')
+        help='number of robot bodies to add, without wheels or motors (default: none)')
     add('--walls', default='', metavar='MAP.yaml',
-        help='build the walls of the Nav2 map that the site was made from')
+        help='add the walls of the Nav2 map that the site was imported from (default: none)')
     add('--models', default='', metavar='SDF',
-        help='put the models of this file into it: robots that Gazebo simulates by itself')
+        help='add the robot models in this file, which Gazebo simulates itself (default: none)')
     add('--physics-step', type=a_positive, default=0.004, metavar='SECONDS',
-        help='(default: %(default)g)')
+        help='physics time step in seconds (default: %(default)g)')
     world.set_defaults(verb=_world)
-    bridge = acts.add_parser('bridge', help='write tables of ros_gz_bridge for robots that Gazebo '
-                             'simulates by itself')
-    bridge.add_argument('robots', nargs='+', metavar='ROBOT', help='ids, which their models have')
+    bridge = acts.add_parser('bridge', help='write ros_gz_bridge configurations for robots that '
+                             'Gazebo simulates itself')
+    bridge.add_argument('robots', nargs='+', metavar='ROBOT', help='robot IDs, which are also '
+                        'their model names')
     bridge.add_argument('--out', default='.', metavar='DIR',
-                        help='folder for clock.yaml, robots_1.yaml, ... (default: this one)')
+                        help='folder for clock.yaml, robots_1.yaml, ... (default: the current '
+                        'folder)')
     bridge.add_argument('--robots-per-bridge', type=a_count, default=10, metavar='N',
-                        help='(default: %(default)s)')
+                        help='maximum number of robots per bridge process (default: %(default)s)')
     bridge.set_defaults(verb=_bridge)
 
 
@@ -63,8 +68,8 @@ def _world(options: argparse.Namespace) -> int:
     text = world_sdf(site, robots, hull_of(Chassis(radius_m)), options.physics_step, walls,
                      more=_read(options.models, models_of) if options.models else '')
     Path(options.out).write_text(text, encoding='utf-8')
-    print(f'{options.out}: {len(site.racks)} racks, {len(site.places)} places, '
-          f'{len(walls)} walls, {len(robots)} robots; look at it with: gz sim {options.out}')
+    print(f'{options.out}: {len(site.racks)} racks, {len(site.places)} places, {len(walls)} '
+          f'walls, {len(robots)} robots; view it with: gz sim {options.out}')
     return 0
 
 
@@ -80,7 +85,8 @@ def _bridge(options: argparse.Namespace) -> int:
     """Write the tables of the bridges, and how they are started."""
     from robot_swarm_orch.sim.gazebo.bridge import bridge_yaml, clock_yaml, shares
     for robot in options.robots:
-        check(is_ros_name(robot), f'{robot!r} is no id of a robot: letters, digits, underscores')
+        check(is_ros_name(robot), f'{robot!r} is not a valid robot ID: use letters, digits and '
+              'underscores')
     groups = shares(options.robots, options.robots_per_bridge)
     tables = {'clock': clock_yaml(), **{f'robots_{number}': bridge_yaml(group)
                                         for number, group in enumerate(groups, 1)}}

@@ -9,13 +9,16 @@ from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.sim.verification.faults import PROFILES
 
 _HELP = """\
-Run whole fleets in virtual time under faults, one for each seed: real coordinators and robots on
-simulated networks, disks, clocks and a simulated warehouse. First only safety is asked: eight
-invariants are judged at every step. Then everything heals, and liveness is asked: somebody leads,
-all robots move, every accepted order ends within a bound. One seed replays exactly. A seed that
-fails is printed with its faults, the commit and the command that replays it; the exit status is
-then 1. docs/concepts/verification.md says what is simulated, what is judged, and what this cannot
-show."""
+Run one fleet per seed in virtual time with injected faults: real coordinator
+and robot code on simulated networks, disks, clocks and a simulated warehouse.
+The first phase checks safety: eight invariants at every step. Then all faults
+are removed and liveness is checked: there is a leader, all robots move, and
+every accepted order ends within a time limit.
+
+Runs are deterministic. A failing seed is printed with its faults, the commit
+and the command that replays it, and the exit status is 1. See
+docs/concepts/verification.md for what is simulated and checked, and the limits
+of the method."""
 
 
 def add_verify(verbs) -> None:
@@ -25,20 +28,20 @@ def add_verify(verbs) -> None:
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
     add('--seeds', type=a_count, default=100, metavar='N',
-        help='how many seeds (default: %(default)s)')
-    add('--first-seed', type=int, default=1, metavar='S', help='the first one (default: 1)')
+        help='number of seeds (default: %(default)s)')
+    add('--first-seed', type=int, default=1, metavar='S', help='first seed (default: 1)')
     add('--robots', type=a_count, default=10, metavar='R',
-        help='robots of each fleet (default: %(default)s)')
+        help='number of robots per fleet (default: %(default)s)')
     add('--workers', type=a_count, default=2, metavar='W',
-        help='processes that share the seeds (default: %(default)s)')
+        help='number of worker processes (default: %(default)s)')
     add('--ray', default='', metavar='ADDRESS',
-        help='the workers are on this Ray cluster: host:port; auto: the one of this machine; '
-        'local: one that is started here (default: none)')
+        help='run the workers on a Ray cluster: host:port, auto for the one running on this '
+        'machine, or local to start one (default: none)')
     add('--profile', default='', choices=('none', *PROFILES),
-        help='what the faults are about (default: each seed draws one)')
+        help='fault profile (default: chosen at random per seed)')
     add('--faults', default='', metavar='YAML',
-        help='how many faults of which size: fields of FaultOptions in '
-        'robot_swarm_orch/sim/verification/faults.py')
+        help='file that sets the number and size of faults, with the fields of FaultOptions in '
+        'robot_swarm_orch/sim/verification/faults.py (default: the built-in values)')
     command.set_defaults(verb=_verify)
 
 

@@ -25,40 +25,44 @@ from robot_swarm_orch.site.editing import edited_text
 from robot_swarm_orch.util.text_files import read_text
 
 _HELP = """\
-Roadmaps. FILE is a site file, or anything that can be imported: a MovingAI grid (.map), a Nav2
-occupancy grid (map.yaml), a nav2_route graph (.geojson), a LIF layout (.json).
-docs/reference/site_format.md explains the formats and what is checked."""
+Inspect, validate, import, draw and edit site roadmaps. FILE is a site file or
+an importable map: a MovingAI grid (.map), a Nav2 occupancy grid (map.yaml), a
+nav2_route graph (.geojson) or a LIF layout (.json). See
+docs/reference/site_format.md for the formats and checks."""
 
 
 def add_map(verbs) -> None:
     """Add `swarm map`."""
     command = verbs.add_parser('map', help=help_of('map'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)
-    acts = command.add_subparsers(metavar='ACT', required=True)
-    check = acts.add_parser('check', help='say what is on a map; status 1 if it is wrong')
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
+    check = acts.add_parser('check', help='validate and summarize a map; exit status 1 if it is '
+                            'invalid')
     check.add_argument('--picture', default='', metavar='IMAGE',
-                       help='draw it, what is wrong in red (a wrong map is drawn to '
-                       'FILE.wrong.png in this folder anyway)')
+                       help='draw the map to this file, with errors in red (default: only an '
+                       'invalid map is drawn, to FILE.wrong.png in the current folder)')
     check.set_defaults(verb=_check)
-    show = acts.add_parser('show', help='draw a map into an image file')
-    show.add_argument('--out', default='map.png', metavar='IMAGE', help='(default: %(default)s)')
+    show = acts.add_parser('show', help='draw a map to an image file')
+    show.add_argument('--out', default='map.png', metavar='IMAGE', help='image file to write '
+                      '(default: %(default)s)')
     show.set_defaults(verb=_show)
-    take = acts.add_parser('import', help='make a site file of a map')
+    take = acts.add_parser('import', help='convert a map to a site file')
     take.add_argument('--out', default='', metavar='YAML',
-                      help='the site file (default: standard output)')
+                      help='site file to write (default: standard output)')
     take.add_argument('--picture', default='', metavar='IMAGE',
-                      help='draw it too (default: YAML.png, if it was made from a floor plan)')
+                      help='also draw the site to this file (default: YAML.png when importing a '
+                      'floor plan)')
     take.set_defaults(verb=_import)
-    places = acts.add_parser('places', help='list the places that orders may name')
+    places = acts.add_parser('places', help='list the places that orders can use')
     places.add_argument('--out', default='', metavar='FILE',
-                        help='write them to a new .xlsx or .csv file; with --add, the longer site '
-                        'file')
+                        help='write the places to a new .xlsx or .csv file; with --add, write the '
+                        'extended site file')
     places.add_argument('--add', default='', metavar='TABLE',
                         help='read more places from a CSV or XLSX file (name, kind, and x and y '
-                        'or node), and show at which nodes they are')
-    places.add_argument('--within', type=a_positive, default=0.0, metavar='METRES',
-                        help='of --add: how far a node may lie from x and y (default: as far as '
-                        'two robots must stand apart)')
+                        'or node) and show their nodes')
+    places.add_argument('--within', type=a_positive, default=0.0, metavar='METERS',
+                        help='with --add: maximum distance from x and y to a node, in meters '
+                        '(default: the minimum distance between two robots)')
     add_reading(places.add_argument)
     places.set_defaults(verb=_places)
     for act in (check, show, places, take):
@@ -71,36 +75,41 @@ def _add_reading(act):
     chosen, add = ImportOptions(), act.add_argument
     # A point such as -3,5 is no option either.
     act._negative_number_matcher = re.compile(r'-\.?\d')
-    add('file', metavar='FILE', help='the map')
-    add('--format', choices=FORMATS, default='', help="(default: by the file's name and content)")
-    add('--name', default='', metavar='NAME', help="of the site (default: the file's)")
-    add('--footprint-radius', type=a_positive, default=chosen.footprint_radius, metavar='METRES',
-        help='of the loaded robot (default: %(default)g)')
-    add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METRES',
-        help='that each robot vouches for (default: %(default)g)')
-    add('--spacing', type=a_positive, default=0.0, metavar='METRES',
-        help='between neighbouring nodes of a grid, the side of a cell of a .map '
-        '(default: as near as two robots may stand)')
+    add('file', metavar='FILE', help='site file or map to import')
+    add('--format', choices=FORMATS, default='', help='input format (default: detected from the '
+        "file's name and content)")
+    add('--name', default='', metavar='NAME', help='site name (default: taken from the file)')
+    add('--footprint-radius', type=a_positive, default=chosen.footprint_radius, metavar='METERS',
+        help='footprint radius of a loaded robot, in meters (default: %(default)g)')
+    add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METERS',
+        help='maximum localization error of a robot, in meters (default: %(default)g)')
+    add('--spacing', type=a_positive, default=0.0, metavar='METERS',
+        help='distance between neighboring grid nodes, or the cell size of a .map, in meters '
+        '(default: the minimum distance between two robots)')
     add('--transform', type=_reader(Transform.parse), default=None,
         metavar='X,Y[,DEGREES[,SCALE]]',
-        help="from the file's frame to the map frame: scaled, turned, shifted")
+        help="transform from the file's frame to the map frame: scale, rotate, then shift by X,Y "
+        'meters (default: none)')
     add('--kind', type=_reader(read_rule), action='append', default=[], metavar='PATTERN=KIND',
-        help='what nodes or stations whose names fit are for, such as dock_*=station; kinds: '
-        f'{", ".join(KINDS)}; may be repeated, the first that fits counts')
+        help='assign a kind to the nodes or stations whose names match, such as dock_*=station; '
+        f'kinds: {", ".join(KINDS)}; may be repeated, the first match wins')
     add('--walls', default='', metavar='MAP.yaml',
-        help='draw the walls of this Nav2 map behind the streets (default: of FILE, if it is one)')
+        help='draw the walls of this Nav2 map behind the lanes (default: FILE, if it is a Nav2 '
+        'map)')
     add('--inside', type=_reader(read_point), default=None, metavar='X,Y',
-        help='of a floor plan whose parts do not hang together: a point in the one to take')
-    add('--scenario', default='', metavar='SCEN', help='of a MovingAI map: starts become parking, '
-        'goals storage and stations in turns')
-    add('--robots', type=a_count, default=0, metavar='N', help='only the first N of the scenario')
+        help='for a floor plan with disconnected parts: a point in the part to import, in meters '
+        '(default: the largest part)')
+    add('--scenario', default='', metavar='SCEN', help='scenario file for a MovingAI map: starts '
+        'become parking places, goals alternate between storage and stations (default: none)')
+    add('--robots', type=a_count, default=0, metavar='N', help='use only the first N robots of '
+        'the scenario (default: all)')
     add('--layout', default='', metavar='ID',
-        help='of a LIF file with several layouts; the id of a level takes all of its layouts, a '
-        'mapId the nodes on that map')
-    add('--vehicle-type', default='', metavar='ID', help='of a LIF file: take what this type may '
-        'use (default: what every type may use)')
-    add('--straight', action='store_true', help='of a LIF or GeoJSON file: leave the curves of '
-        'streets out')
+        help='for a LIF file with several layouts: the layout ID, a level ID (all its layouts) or '
+        'a mapId (the nodes on that map)')
+    add('--vehicle-type', default='', metavar='ID', help='for a LIF file: import what this '
+        'vehicle type may use (default: what all types may use)')
+    add('--straight', action='store_true', help='for a LIF or GeoJSON file: import curved lanes '
+        'as straight ones')
 
 
 def _reader(parse):
@@ -133,7 +142,7 @@ def _check(options) -> int:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
     print('\n'.join(report.facts(site)))
-    for text in (*found.remarks, *report.hints(site, ' (--kind gives places)')):
+    for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {text}')
     if options.picture:
         _draw(found, options.picture)
@@ -142,7 +151,7 @@ def _check(options) -> int:
 
 def _draw(found, path, out=None):
     draw_mapping(found.mapping, path, walls=found.walls)
-    print(f'drawn in {path}', file=out)
+    print(f'image written to {path}', file=out)
 
 
 def _show(options) -> int:
@@ -173,11 +182,11 @@ def _places(options) -> int:
 def _add_places(options, found, site) -> int:
     """Show what a table adds to a site, and write the site with it if nothing is wrong."""
     if options.out and not options.out.lower().endswith(('.yaml', '.yml')):
-        raise ConfigError(f'--add makes a site file: --out {options.out} must end in .yaml')
+        raise ConfigError(f'--add writes a site file: --out {options.out} must end in .yaml')
     new = read_places(options.add, site, options.within or site.clearance_m, options.sheet,
                       options.encoding)
     print('\n'.join([
-        *lines_of(('name', 'kind', 'node', 'away [m]'), [one.row for one in new.places],
+        *lines_of(('name', 'kind', 'node', 'distance [m]'), [one.row for one in new.places],
                   [(one.name, one.kind.name.lower(), one.node,
                     '' if one.away_m is None else f'{one.away_m:.2f}') for one in new.places],
                   3),
@@ -211,8 +220,8 @@ def _import(options) -> int:
     for remark in found.remarks:
         print(f'note: {remark}', file=_beside(options))
     if options.out:
-        print(f'{options.out}: {len(found.mapping["nodes"])} nodes, '
-              f'{len(found.mapping["edges"])} streets, {len(found.mapping["places"])} places')
+        print(f'{options.out}: {len(found.mapping["nodes"])} nodes, {len(found.mapping["edges"])} '
+              f'lanes, {len(found.mapping["places"])} places')
     if options.picture or options.out and found.walls is not None:
         _draw(found, options.picture or f'{options.out}.png', _beside(options))
     return 0

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The command line of a site that changes while its fleet drives: `swarm site`."""
+"""`swarm site`: show or change the site of a running fleet."""
 
 from typing import Any
 
@@ -8,31 +8,34 @@ from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 
 _ACTS = {
-    'plan': 'say what a changed site file changes, whom that concerns, and draw it',
-    'apply': 'let the fleet go over to a changed site file while it drives',
-    'undo': 'let the fleet go back to the version before',
-    'show': 'print the site file that the fleet has',
-    'history': 'print which version is in force, what holds a change up, and former versions'}
+    'plan': 'preview a site change and the robots and orders that it affects',
+    'apply': 'switch the running fleet to a changed site file',
+    'undo': 'switch the fleet back to the previous site version',
+    'show': 'print the site file that the fleet uses',
+    'history': 'show the active site version, what delays a change, and earlier versions'}
 
 
 def add_site(verbs: Any) -> None:
     """Add `swarm site`."""
-    command = verbs.add_parser('site', help=help_of('site'), description='The site of a running '
-                               'fleet: what it is, and how it changes while robots drive.')
-    acts = command.add_subparsers(metavar='ACT', required=True)
+    command = verbs.add_parser('site', help=help_of('site'), description='Show the site of a '
+                               'running fleet, or change it while robots drive.')
+    acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     for name, text in _ACTS.items():
         act = acts.add_parser(name, help=text, description=f'{text[0].upper()}{text[1:]}.')
         add_common(act)
         if name in ('plan', 'apply'):
             act.add_argument('file', metavar='FILE', help='the changed site file')
         if name == 'plan':
-            act.add_argument('--picture', default='', metavar='PNG', help='draw what changes')
+            act.add_argument('--picture', default='', metavar='PNG', help='draw the changes to '
+                             'this image file')
         if name in ('apply', 'undo'):
-            act.add_argument('--note', default='', metavar='TEXT', help='why, for the history')
+            act.add_argument('--note', default='', metavar='TEXT', help='reason to record in the '
+                             'history (default: none)')
             act.add_argument('--no-wait', action='store_true',
-                             help='do not wait until all robots have gone over')
+                             help='do not wait until all robots have switched')
         if name == 'show':
-            act.add_argument('--out', default='', metavar='FILE', help='write it to a new file')
+            act.add_argument('--out', default='', metavar='FILE', help='write to a new file '
+                             '(default: standard output)')
         if name == 'history':
             add_json(act)
         act.set_defaults(verb=_VERBS[name])
@@ -45,7 +48,7 @@ def _plan(options: Any) -> int:
         if options.picture:
             from robot_swarm_orch.maps.picture import draw_changes
             draw_changes(changes, options.picture)
-            print(f'drawn in {options.picture}')
+            print(f'image written to {options.picture}')
     return on_fleet(lambda client, _: plan_site(client, options, draw), options)
 
 

@@ -27,14 +27,15 @@ def show_parts(client: FleetClient, options: Any) -> int:
     """Print all areas and aisles, and whether each is closed or paused."""
     site = site_of_fleet(client, options)
     if site is None:
-        raise ConfigError(f'the site file of {client.site_id} names its areas: give --site-file')
+        raise ConfigError(f'the areas of {client.site_id} are defined in its site file: pass '
+                          '--site-file')
     view = client.view(options.timeout)
     parts = parts_now(site, view)
     if options.json:
         print(json.dumps([asdict(part) for part in parts], indent=2))
         return 0
     wide = max((len(part.area) for part in parts), default=4)
-    print('\n'.join([f'{"area":{wide}}  places  now', *(
+    print('\n'.join([f'{"area":{wide}}  places  state', *(
         f'{part.area:{wide}}  {part.places:6}  '
         + (', '.join(['closed'] * part.is_closed + ['paused'] * part.is_paused) or 'open')
         for part in parts)]))

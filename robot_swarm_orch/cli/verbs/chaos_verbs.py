@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The ROS side of `--staging` of `swarm chaos`: harms a fleet that runs, and says what became of it.
+The ROS side of `swarm chaos --staging`: inject faults into a running fleet and report.
 
 It sends signals to coordinators of this machine, which it knows by what they tell on /diagnostics
 and by their command lines; so it can hit no other program.
@@ -32,14 +32,14 @@ def harm(client: FleetClient, options: Any) -> int:
     """Ask, carry a scenario out, and print what became of the fleet; 0 if it bore it."""
     watch = _Watch(client)
     if not client.wait(options.timeout, lambda: bool(watch.leader and watch.pids)):
-        raise NoAnswer(f'nobody leads site {client.site_id}, so there is nothing to harm. '
+        raise NoAnswer(f'site {client.site_id} has no leader, so no faults were injected. '
                        + client.what_to_check())
     client.wait(_HEAR_S)
     faults = staged_faults(options.scenario, sorted(watch.pids), options.seed)
     away = [name for name in sorted(watch.pids) if not watch.is_here(name)]
     if away:
-        raise ConfigError(f'{", ".join(away)} of site {client.site_id} run on other machines, or '
-                          'as another user: signals do not reach them. In a cluster apply '
+        raise ConfigError(f'cannot send signals to {", ".join(away)} of site {client.site_id}: '
+                          'they run on other machines or as another user. On Kubernetes, apply '
                           'deploy/kubernetes/chaos')
     fleet = Standing(client.site_id, client.node.context.get_domain_id(), len(watch.speeds),
                      sum(speed > 0.02 for speed in watch.speeds.values()), watch.leader)
@@ -122,7 +122,8 @@ def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
     """Harm the fleet once, wait until it is whole again, and return what was seen."""
     hit = victims(fault, watch.leader, sorted(watch.pids))
     if not all(map(watch.is_here, hit)):
-        raise SwarmError(f'{", ".join(hit)}: gone from this machine meanwhile, so the trial ends')
+        raise SwarmError(f'{", ".join(hit)}: no longer running on this machine, so the test was '
+                         'stopped')
     before, was_led_by, term = {name: watch.pids[name] for name in hit}, watch.leader, watch.term
     watch.stopped.clear()
     began_s = time.monotonic()
@@ -136,7 +137,7 @@ def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
                            lambda: watch.term > term):
                 led_s = time.monotonic() - began_s
             else:
-                broken.append('nobody led again')
+                broken.append('no new leader was elected')
         client.wait(began_s + fault.down_s - time.monotonic())
     finally:
         if fault.kind == FREEZE:
@@ -146,15 +147,15 @@ def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
     if fault.kind != FREEZE and not client.wait(_BACK_S, lambda: all(
             watch.pids[name] != pid for name, pid in before.items())):
         gone = [name for name, pid in before.items() if watch.pids[name] == pid]
-        broken.append(f'nobody started {", ".join(gone)} again within {_BACK_S:g} s')
+        broken.append(f'{", ".join(gone)} did not restart within {_BACK_S:g} s')
     if fault.kind != MAJORITY and watch.stopped:
-        broken.append(f'{len(watch.stopped)} robots stopped, since their lease ran out')
+        broken.append(f'{len(watch.stopped)} robots stopped because their lease expired')
     return _Told(fault.kind, hit, watch.leader, led_s, len(watch.stopped), broken)
 
 
 def _line(told: _Told) -> str:
     """Return what became of a fault, for people."""
     led = ('' if told.led_again_s is None
-           else f'; {told.leader} led after {told.led_again_s:.2f} s')
+           else f'; {told.leader} was leader after {told.led_again_s:.2f} s')
     bad = ''.join(f'\n  BROKEN: {text}' for text in told.broken)
-    return (f'{told.kind} {", ".join(told.hit)}{led}; {told.stopped} robots stopped for it{bad}')
+    return (f'{told.kind} {", ".join(told.hit)}{led}; {told.stopped} robots stopped{bad}')

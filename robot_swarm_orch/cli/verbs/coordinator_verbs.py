@@ -4,10 +4,11 @@
 
 import json
 from math import hypot
-from typing import Optional
+from typing import Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.group import (
     group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
@@ -52,7 +53,7 @@ def hear_group(client: FleetClient, timeout_s: float) -> dict:
     client.subscribe(topics.DIAGNOSTICS, on_health)
     if not client.wait(timeout_s, lambda: bool(words)):
         raise NoAnswer(
-            f'no coordinator of site {client.site_id} was heard within {timeout_s:g} s. '
+            f'no coordinator of site {client.site_id} responded within {timeout_s:g} s. '
             + client.what_to_check())
     client.wait(_EACH_S)  # those who do not belong to the group speak, too
     client.wait(_ALL_WORDS_S - _EACH_S, lambda: is_complete(words))
@@ -63,8 +64,8 @@ def hear_group(client: FleetClient, timeout_s: float) -> dict:
 def change_group(client: FleetClient, options) -> int:
     """Add, remove or hand the lead to a coordinator; 1 when it was refused."""
     if options.coordinator and not is_id(options.coordinator):
-        raise ConfigError(f'{options.coordinator!r} is no id of a coordinator: 1 to 64 of A-Z a-z '
-                          '0-9 _ . - are allowed')
+        raise ConfigError(f'{options.coordinator!r} is not a valid coordinator ID: use 1 to 64 '
+                          'characters from A-Z a-z 0-9 _ . -')
     return act(client, options, GroupAct(
         GroupVerb[options.act.upper()], options.coordinator or '', operator()))
 
@@ -72,34 +73,35 @@ def change_group(client: FleetClient, options) -> int:
 def enrol_robot(client: FleetClient, options) -> int:
     """Let a robot stand at a node; 1 when it was refused."""
     if not is_robot_id(options.robot):
-        raise ConfigError(f'{options.robot!r} is no robot id')
-    robot, node = options.robot, _node_of(client, options)
-    print(f'{robot} at node {node}: ', end='')
+        raise ConfigError(f'{options.robot!r} is not a valid robot ID')
+    site = site_of_fleet(client, options)
+    robot, node = options.robot, _node_of(client, options, site)
+    print(f'{robot} at {node_label(site, node)}: ', end='')
     status = act(client, options, Enrolment(robot, node, operator()))
     if status == 0:
-        print(f'From now on {robot} may drive: it sets out with the first order that it gets, or '
-              f'when you say `swarm resume --robot {robot}`. Until then it stands.')
+        print(f'{robot} may now drive. It stays stopped until it gets an order or you run `swarm '
+              f'resume --robot {robot}`.')
     return status
 
 
-def _node_of(client, options) -> int:
+def _node_of(client, options, site) -> int:
     """Return the number of the node that the options name; ConfigError for none."""
-    site = site_of_fleet(client, options)
     if options.node:
         node = node_called(options.node, site)
         if node is None and site is not None:
-            raise ConfigError(f'{options.node!r} is no place or node of {site.name}'
+            raise ConfigError(f'{options.node!r} is not a place or node of {site.name}'
                               + did_you_mean(options.node, [*site.places, *site.node_names]))
         if node is not None:
             return node
     if site is None:
-        raise ConfigError(f'--site-file of {client.site_id} is needed, or the number of the node')
+        raise ConfigError(f'the site of {client.site_id} is unknown here: pass --site-file or a '
+                          'node number')
     report = _report_of(client, options.robot, options.timeout)
     node = site.node_near(report.pose.x_m, report.pose.y_m)
     off_m = hypot(site.xy[node][0] - report.pose.x_m, site.xy[node][1] - report.pose.y_m)
     if off_m > _AT_NODE_M:
-        raise ConfigError(f'{options.robot} says that it stands {off_m:.2f} m from the nearest '
-                          f'node, {site.node_names[node]}: move it there, or name the node')
+        raise ConfigError(f'{options.robot} reports a position {off_m:.2f} m from the nearest '
+                          f'node, {site.node_names[node]}: move it there, or specify the node')
     return node
 
 
@@ -112,8 +114,8 @@ def site_of_fleet(client, options) -> Optional[Site]:
     """
     site_hash = client.view(options.timeout).site_hash
     if options.site_file and known_site(options.site_file).hash != site_hash:
-        raise ConfigError(f'{options.site_file} is not the site file on which the fleet '
-                          f'{client.site_id} drives')
+        raise ConfigError(f'{options.site_file} is not the site file that fleet {client.site_id} '
+                          'uses')
     return site_with(client, options.site_file, site_hash)
 
 
@@ -128,11 +130,24 @@ def node_called(word: str, site) -> Optional[int]:
     return int(word) if node is None and word.isascii() and word.isdigit() else node
 
 
+def node_numbers(nodes: Sequence[Union[int, str]], site: Optional[Site]) -> Tuple[int, ...]:
+    """Return nodes given by number or by name as numbers; ConfigError for an unknown name."""
+    def number(name: str) -> int:
+        if site is None:
+            raise ConfigError(f'{name!r} is not a node number: pass --site-file to use names')
+        node = site.node_named(name)
+        if node is None:
+            raise ConfigError(f'{name!r} is not a place or node of {site.name}'
+                              + did_you_mean(name, [*site.places, *site.node_names]))
+        return node
+    return tuple(node if isinstance(node, int) else number(node) for node in nodes)
+
+
 def _report_of(client, robot, timeout_s):
     """Return a robot's newest report; raises NoAnswer."""
     client.port.want_reports(True)
     if not client.wait(timeout_s, lambda: client.port.last_report(robot)[0] is not None):
-        raise NoAnswer(f'{robot} was not heard within {timeout_s:g} s: name the node')
+        raise NoAnswer(f'no report from {robot} within {timeout_s:g} s: specify the node')
     return client.port.last_report(robot)[0]
 
 
@@ -155,7 +170,7 @@ def answer_to(client, asked) -> int:
     except NoConsensus as error:
         done, reason = False, error.reason
     except NoAnswer as error:
-        raise NoAnswer(f'{error} It is not known whether this was done: look with `swarm '
-                       'coordinators`, then repeat it') from error
+        raise NoAnswer(f'{error} The outcome is unknown: check with `swarm coordinators` before '
+                       'you retry') from error
     print(words_of(reason) or 'done')
     return 0 if done else 1

@@ -24,8 +24,8 @@ def show_leader(client: FleetClient, options) -> int:
              'coordinators': list(view.coordinators), 'emergency_stop': view.emergency_stop,
              'alarm': view.alarm}
     _print(options, facts, [
-        f'{view.leader_id} leads in term {view.term}, commit index {view.commit_index}, of '
-        f'{", ".join(view.coordinators)}'
+        f'{view.leader_id} is the leader in term {view.term}, commit index {view.commit_index}; '
+        f'coordinators: {", ".join(view.coordinators)}'
         + ('; EMERGENCY STOP' if view.emergency_stop else '')
         + (f'; ALARM: {view.alarm}' if view.alarm else '')])
     return 0
@@ -36,7 +36,7 @@ def show_alarm(client: FleetClient, options) -> int:
     view = client.view(options.timeout)
     inside = view.in_escape_routes
     _print(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
-        'there is no alarm' if not view.alarm else f'ALARM: {view.alarm}' + (
+        'no alarm is active' if not view.alarm else f'ALARM: {view.alarm}' + (
             f'; still in escape routes: {", ".join(inside)}' if inside
             else '' if lacks_escape_routes(view.alarm) else '; escape routes are clear')])
     return 0
@@ -53,7 +53,7 @@ def show_robots(client: FleetClient, options) -> int:
              for robot in sorted(reports.keys() - set(view.robots))]
     if client.is_paused and not reports:
         _print(options, rows, [f'{row["robot"]:10}{row["mode"]}' for row in rows] + [
-            f'Robots send no reports now. {PAUSED}'])
+            f'Robots are not reporting. {PAUSED}'])
         return 0
     _print(options, rows, [
         f'{"robot":10}{"mode":12}{"x [m]":>8}{"y [m]":>8}{"m/s":>6}  {"battery":8}'
@@ -85,11 +85,13 @@ def _robot_line(row: dict) -> str:
     line = f'{row["robot"]:10}{row["mode"]:12}'
     if 'x_m' not in row:
         last = row.get('last_place')
-        return f'{line}  ' + (f'(not heard; last at {last["text"]})' if last else
-                              '(online for the leader, but no report arrived here: try --timeout)')
+        return f'{line}  ' + (f'(offline; last seen at {last["text"]})' if last else
+                              '(online at the leader, but no report received here: increase '
+                              '--timeout)')
     battery = '-' if row['battery'] is None else f'{100 * row["battery"]:.0f} %'
     if not row['enrolled']:
-        return f'{line}{row["x_m"]:8.2f}{row["y_m"]:8.2f}  not enrolled: enrol it where it stands'
+        return (f'{line}{row["x_m"]:8.2f}{row["y_m"]:8.2f}  not enrolled: run `swarm enrol '
+                f'{row["robot"]}`')
     return (line + f'{row["x_m"]:8.2f}{row["y_m"]:8.2f}{row["speed_mps"]:6.2f}  {battery:8}'
             f'{row["safety"].lower():12}{row["order"]}' + ''.join(f'  {e}' for e in row['errors']))
 

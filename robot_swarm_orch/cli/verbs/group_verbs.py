@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The ROS side of `swarm group`: how the orders of a group do."""
+"""The ROS side of `swarm group`: the progress of an order group."""
 
 import json
 from typing import Any, Dict
@@ -33,6 +33,6 @@ def show_group(client: FleetClient, options: Any) -> int:
 def sentence(group: str, counts: Dict[str, int]) -> str:
     """Return how the orders of a group do, as a line for people."""
     if not counts:
-        return f'no order of group {group} is known'
+        return f'no orders found in group {group}'
     told = ', '.join(f'{count} {state.replace("_", " ")}' for state, count in counts.items())
     return f'group {group}, {sum(counts.values())} orders: {told}'

@@ -57,8 +57,8 @@ def _check_heard(client, picture, options) -> None:
     """Raise NoAnswer unless something of the fleet was heard."""
     if not picture.is_heard:
         raise NoAnswer(
-            f'nothing of site {client.site_id} was heard within {options.timeout:g} s (`swarm '
-            'doctor` looks further). ' + client.what_to_check())
+            f'no message from site {client.site_id} within {options.timeout:g} s (run `swarm '
+            'doctor` for a diagnosis). ' + client.what_to_check())
 
 
 def _listen(lookout, for_s, at_least_s) -> None:

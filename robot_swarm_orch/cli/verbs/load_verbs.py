@@ -30,7 +30,7 @@ def show_load(client: FleetClient, options: Any) -> int:
         return _show_all(client, options)
     page = client.call(client.port.ask(LoadSearch(options.load)))
     if not page.loads:
-        print(f'swarm: no load {options.load!r} is known' + did_you_mean(options.load, page.near),
+        print(f'swarm: unknown load {options.load!r}' + did_you_mean(options.load, page.near),
               file=sys.stderr)
         return 1
     if options.out:
@@ -72,7 +72,7 @@ def _show_all(client: FleetClient, options: Any) -> int:
     elif options.json:
         print(json.dumps([*map(_row, loads)], indent=2))
     else:
-        print('\n'.join(table(loads, True) or ['no load is known']))
+        print('\n'.join(table(loads, True) or ['no loads found']))
     return 0
 
 
@@ -89,7 +89,7 @@ def _row(one: LoadPlace) -> Dict[str, Any]:
 def table(places: Sequence[LoadPlace], with_names: bool = False) -> List[str]:
     """Return where loads are or were as lines, under a head; [] for none."""
     rows: List[Tuple[str, ...]] = [
-        ('load', 'since', 'state', 'place', 'robot', 'order', 'said by')]
+        ('load', 'since', 'state', 'place', 'robot', 'order', 'reported by')]
     rows += [(one.load_id, _when(one.since_s), one.state.name.lower(), one.place, one.robot,
               one.order_id, one.who) for one in places]
     if not with_names:
@@ -116,13 +116,13 @@ def take_stock(client: FleetClient, options: Any, words: Sequence[SlotWord],
     try:
         answers = client.call(_say_all(client.port, words))
     except NoAnswer as error:
-        raise NoAnswer(f'{error} Some of the places may be done: give the same command again'
+        raise NoAnswer(f'{error} Some places may have been updated: run the same command again'
                        ) from error
-    names = [f'refused: row {row}, {word.place}' for row, word in zip(rows, words)] or [
+    names = [f'rejected: row {row}, {word.place}' for row, word in zip(rows, words)] or [
         word.place for word in words]
     missed = [f'{name}: {words_of(reason)}'
               for name, (done, reason) in zip(names, answers) if not done]
-    print('\n'.join([*missed, f'{len(words) - len(missed)} of {len(words)} places done']))
+    print('\n'.join([*missed, f'{len(words) - len(missed)} of {len(words)} places updated']))
     return 1 if missed else 0
 
 

@@ -20,6 +20,7 @@ import sys
 from rcl_interfaces.msg import Log
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
+from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.coordinator.event_log.notes import QUIET
 from robot_swarm_orch.coordinator.event_log.replay import first_entry, replay
 from robot_swarm_orch.coordinator.event_log.wording import event_at, events_of, line_of
@@ -35,9 +36,9 @@ import yaml
 
 LOG_TOPIC = topics.FLEET + 'log'
 LOG = topics.Topic('log', LOG_TOPIC, 'robot_swarm_orch/msg/LogLine', 'export', topics.Qos(
-    reliable=True, latched=False, depth=1000), 'Lines of the event log, in recordings alone.')
+    reliable=True, latched=False, depth=1000), 'Event log lines; only in recordings.')
 ROSOUT = topics.Topic('rosout', '/rosout', 'rcl_interfaces/msg/Log', 'all -> people', topics.Qos(
-    reliable=True, latched=True, depth=1000), "ROS's own place for log lines.")
+    reliable=True, latched=True, depth=1000), 'The standard ROS log topic.')
 _ENDLESS = {'sec': 9223372036, 'nsec': 854775807}  # as rmw writes a duration without an end
 _VIEW_PERIOD_NS = 1_000_000_000
 _BY_TRAFFIC = (events.AuthorityChanged, events.StateDigest)
@@ -49,18 +50,20 @@ _TROUBLE = (OrderState.FAILED, OrderState.IN_DOUBT)
 def export(chronicle: Chronicle, options) -> int:
     """Write the file that the options name, whole or not at all, and say what is in it."""
     if not is_robot_id(options.site):
-        raise ConfigError(f'--site {options.site!r} is no site id: letters, digits, underscores')
+        raise ConfigError(f'--site {options.site!r} is not a valid site ID: use letters, digits '
+                          'and underscores')
     first = options.first or first_entry(chronicle)
     last = options.last or chronicle.reach()[1]
     if first > last:
-        raise ConfigError(f'--from {first} lies behind --to {last}')
+        raise ConfigError(f'--from {first} is after --to {last}')
     target = Path(options.mcap)
     if target.exists():
-        raise ConfigError(f'{target} exists: nothing is written over')
+        raise ConfigError(f'{target} already exists and will not be overwritten')
     aside = target.with_name(f'{target.name}.{os.getpid()}.tmp')
     try:
         with open(aside, 'xb') as file:
-            recording = Recording(file, options.site, _ros_offset_ms(chronicle, first, last))
+            recording = Recording(file, options.site, _ros_offset_ms(chronicle, first, last),
+                                  logged_site(chronicle))
             replay(chronicle, first, last, recording.entry)
             recording.finish()
         os.replace(aside, target)
@@ -80,7 +83,7 @@ def _ros_offset_ms(chronicle, first, last) -> int:
 class Recording:
     """An MCAP file to which a replay is written; `entry` is the replay's watcher."""
 
-    def __init__(self, file, site_id: str, offset_ms: int = 0):
+    def __init__(self, file, site_id: str, offset_ms: int = 0, site=None):
         """
         Begin the file; ConfigError if the library is missing.
 
@@ -89,7 +92,7 @@ class Recording:
         try:
             from mcap.writer import Writer
         except ImportError as error:
-            raise ConfigError(f'{error}: {pip_install("mcap")}, in the Python {sys.executable}'
+            raise ConfigError(f'{error}: {pip_install("mcap")}, using {sys.executable}'
                               ) from error
         self._writer = Writer(file)
         self._writer.start(profile='ros2', library='robot_swarm_orch')
@@ -98,6 +101,7 @@ class Recording:
         self._owned = {}  # robot number -> nodes told last
         self._time_ns, self._offset_ns = 0, 1_000_000 * offset_ms
         self._view_ns = None
+        self._site = site
 
     def entry(self, kept, batch, effects, state) -> None:
         """Write what an entry brought about."""
@@ -162,7 +166,7 @@ class Recording:
                    if change.position == position] if effects else []
         line = replace(
             line_of(kept.entry, kept.ros_time_ms, position, event_at(known, position), refused,
-                    changes), time_s=1e-9 * self._time_ns)
+                    changes, site=self._site), time_s=1e-9 * self._time_ns)
         self._write(LOG, self._wire.write_log_line(line))
         grave = refused or line.kind == 'RobotLost' or any(
             change.state in _TROUBLE for change in changes)
@@ -259,5 +263,5 @@ def _file_of(name):
         path = Path(prefix) / 'share' / f'{name}.msg'
         if path.is_file():
             return path
-    raise ConfigError(f'share/{name}.msg is in no folder of AMENT_PREFIX_PATH: source the setup '
-                      'file of ROS and of this package, or use ./swarm')
+    raise ConfigError(f'share/{name}.msg was not found in AMENT_PREFIX_PATH: source the setup '
+                      'files of ROS and of this package, or use ./swarm')

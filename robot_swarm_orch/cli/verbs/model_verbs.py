@@ -72,7 +72,7 @@ class _Listener:
             self.wait(_HEARING_S)
         else:
             raise NoAnswer(
-                'no robot is heard that takes models: they need `camera`, `camera_signers` and '
+                'found no robot that accepts models: robots need `camera`, `camera_signers` and '
                 f'`data_dir`. {self._client.what_to_check()}')
 
 
@@ -86,7 +86,7 @@ def status(client: FleetClient, options: Any) -> int:
                           'plan': known and json.loads(to_text(known.plan)),
                           'said': dict(known.said) if known else {}}, indent=2))
         return 0
-    print('no model was rolled out yet' if known is None else in_words(known))
+    print('no model has been rolled out yet' if known is None else in_words(known))
     for robot, does in sorted(heard.does.items()):
         print(f'{robot:12}{does}')
     return 0
@@ -124,7 +124,7 @@ def _model(path: str, place: str) -> Model:
     except (OSError, ValueError) as error:
         raise ConfigError(f'cannot read {path} and {place}: {error}') from error
     if there != content:
-        raise ConfigError(f'{place} is another file than {path}')
+        raise ConfigError(f'{place} differs from {path}')
     check_whole(content, path)
     return Model(Path(path).stem[:60], sha256(content).hexdigest(), len(content), place)
 
@@ -133,8 +133,8 @@ def _first(robots: Iterable[str], named: List[str], share: float) -> List[str]:
     """Return who tries a model first."""
     strange = sorted(set(named) - set(robots))
     if strange:
-        raise ConfigError(f'{", ".join(strange)}: not among the robots that take models, '
-                          f'{", ".join(sorted(robots))}')
+        raise ConfigError(f'{", ".join(strange)}: not among the robots that accept models '
+                          f'({", ".join(sorted(robots))})')
     return named or sorted(robots)[:ceil(share * len(set(robots)))]
 
 
@@ -150,10 +150,10 @@ def _say(options: Any, heard: _Listener, plan: Plan) -> int:
         waits -= _AGAIN_S
     deaf = [robot for robot in sorted(heard.does) if heard.plans.get(robot, 0) < plan.number]
     if len(deaf) == len(heard.does):
-        raise NoAnswer('no robot took the plan. Is the public key of '
-                       f'{options.key} in their file `camera_signers`?')
-    print(in_words(Rollout(plan)) + (f'; not heard yet by {", ".join(deaf)}, whom the others '
-                                     'will tell' if deaf else ''))
+        raise NoAnswer(f'no robot accepted the rollout. Is the public key of {options.key} in '
+                       'their `camera_signers` file?')
+    print(in_words(Rollout(plan)) + (f'; not yet received by {", ".join(deaf)}; the other robots '
+                                     'will forward it' if deaf else ''))
     return 0
 
 

@@ -64,9 +64,9 @@ def follow_order(client: FleetClient, options) -> int:
     if not options.no_follow:
         if not client.wait_while_led(lambda: heard.last.state in ENDED):
             raise NoAnswer(
-                f'nobody leads site {client.site_id} any more. {order.order_id} was '
-                f'{heard.last.state.name.lower()} last, and goes on when the coordinators are '
-                f'back: ask then with `swarm why {order.order_id}`')
+                f'site {client.site_id} has lost its leader. {order.order_id} was last '
+                f'{heard.last.state.name.lower()} and continues when the coordinators are back: '
+                f'check it then with `swarm why {order.order_id}`')
         return 0 if heard.last.state == OrderState.DONE else 1
     return 1 if heard.last.state == OrderState.REFUSED else 0
 
@@ -79,9 +79,9 @@ def place_orders(client: FleetClient, options, orders: Sequence[Order]
     try:
         told = client.run(client.port.submit_all(made))
     except NoConsensus as error:
-        raise NoAnswer(f'nobody answered for {options.timeout:g} s, and some of the orders may be '
-                       'placed. Give the same command again when a leader is there: nothing is '
-                       f'placed twice. {client.what_to_check()}') from error
+        raise NoAnswer(f'no response for {options.timeout:g} s; some orders may have been '
+                       'submitted. Run the same command again when there is a leader: it creates '
+                       f'no duplicates. {client.what_to_check()}') from error
     return [(status, status.state != OrderState.REFUSED and status.trace_id == order.trace_id)
             for order, status in zip(made, told)]
 
@@ -98,9 +98,9 @@ def _order_of(options, now_ns: int) -> Order:
     """Return the order that the options describe; raises ConfigError."""
     order_id = options.id or f'{getpass.getuser()}-{uuid.uuid4().hex[:12]}'
     if not is_id(order_id):
-        raise ConfigError(f'--id {order_id!r} must be 1 to 64 of A-Z a-z 0-9 _ . -')
+        raise ConfigError(f'--id {order_id!r} must be 1 to 64 characters from A-Z a-z 0-9 _ . -')
     if not 0 <= options.priority <= 255:
-        raise ConfigError(f'--priority {options.priority} must lie in 0 to 255')
+        raise ConfigError(f'--priority {options.priority} must be between 0 and 255')
     deadline_s = 1e-9 * now_ns + options.deadline if options.deadline else 0.0
     return Order(order_id, uuid.uuid4().hex, _kind_of(options), options.pick or '', options.drop,
                  options.load, options.priority, deadline_s, tuple(options.alternate),
@@ -120,12 +120,12 @@ def _kind_of(options) -> OrderKind:
         (OrderKind.CHARGE, options.charge), (OrderKind.PARK, options.park),
         (OrderKind.ACT, options.act)) if given]
     if len(chosen) > 1:
-        raise ConfigError('give one of --pick, --inspect, --charge, --park and --act')
+        raise ConfigError('give only one of --pick, --inspect, --charge, --park and --act')
     kind = chosen[0] if chosen else OrderKind.GO
     if kind not in (OrderKind.INSPECT, OrderKind.CHARGE) and not options.drop:
-        raise ConfigError('DROP is missing: the place where the load, or the robot, is to go')
+        raise ConfigError('DROP is missing: give the destination of the load or the robot')
     if options.robot and not is_robot_id(options.robot):
-        raise ConfigError(f'--robot {options.robot!r} is no robot id')
+        raise ConfigError(f'--robot {options.robot!r} is not a valid robot ID')
     return kind
 
 
@@ -138,8 +138,8 @@ def show_orders(client: FleetClient, options) -> int:
     found, now_s = orders(client, options, states), client.fleet_time_s()
     if options.out:
         write_orders(client, options.out, found)
-        print(f'{options.out}: {len(found)} orders' + ', the first by id: --limit takes more' * (
-            len(found) == options.limit))
+        print(f'{options.out}: {len(found)} orders'
+              + ', the first by ID: raise --limit for more' * (len(found) == options.limit))
         return 0
     rows = [_row(status, now_s) for status in found]
     if options.fields:
@@ -148,9 +148,9 @@ def show_orders(client: FleetClient, options) -> int:
     if options.json:
         print(json.dumps({**counts, 'orders': rows}, indent=2))
     else:
-        words = {**counts, 'under way': counts['open']}
+        words = {**counts, 'in progress': counts['open']}
         print('\n'.join([', '.join(f'{words[name]} {name}' for name in (
-            'waiting', 'under way', 'done')),
+            'waiting', 'in progress', 'done')),
                          *(_columns(rows) if options.fields else table(found, now_s))]))
     return 0
 
@@ -161,8 +161,8 @@ def _chosen(rows, text) -> list:
     known = _row(OrderStatus('', '', 0, 0, OrderState.UNKNOWN), 0.0)
     for name in names:
         if name not in known:
-            raise ConfigError(f'--fields: orders have no {name!r}'
-                              + (did_you_mean(name, known) or f'; known are {", ".join(known)}'))
+            raise ConfigError(f'--fields: unknown field {name!r}'
+                              + (did_you_mean(name, known) or f'; choose from {", ".join(known)}'))
     return [{name: row[name] for name in names} for row in rows]
 
 
@@ -182,8 +182,8 @@ def states_of(words, everything: bool) -> tuple:
     known = {state.name.lower(): state for state in OrderState}
     for word in words:
         if word.lower() not in known:
-            raise ConfigError(f'--state {word!r} is no state of an order'
-                              + (did_you_mean(word.lower(), known) or ': known are '
+            raise ConfigError(f'--state {word!r} is not an order state'
+                              + (did_you_mean(word.lower(), known) or ': choose from '
                                  + ', '.join(known)))
     return tuple(known[word.lower()] for word in words) or (() if everything else OPEN)
 

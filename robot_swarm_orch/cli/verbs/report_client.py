@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The sums of a running fleet, as whoever leads keeps them."""
+"""The ROS side of `swarm report`: read hourly totals from the leader."""
 
 from typing import Sequence
 

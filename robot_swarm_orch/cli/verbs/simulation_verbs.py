@@ -28,7 +28,7 @@ def control_simulation(client: FleetClient, options: Any) -> int:
         if command == Command.STEP:
             _finish_step(client, before.limit_s + options.value, options.timeout)
         if command == Command.RESET and not options.json:
-            print('reset: robots, coordinators and orders start again')
+            print('reset: robots, coordinators and orders restart')
     _print(client.clock.simulation or before, 1e-9 * client.now_ns(), options.json)
     return 0
 
@@ -43,8 +43,8 @@ def _finish_step(client: FleetClient, until_s: float, timeout_s: float) -> None:
         if client.wait(timeout_s, is_over):
             return
         if client.clock.simulation is None or client.clock.now_s() <= began_s:
-            raise NoAnswer(f'the step made no progress for {timeout_s:g} s. Does the simulator '
-                           'run?')
+            raise NoAnswer(f'the step made no progress for {timeout_s:g} s. Is the simulator '
+                           'running?')
 
 
 def _print(state: ClockState, time_s: float, as_json: bool) -> None:

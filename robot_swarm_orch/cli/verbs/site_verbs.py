@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The ROS side of `swarm site`: what the fleet's site is, and how it changes."""
+"""The ROS side of `swarm site`: show, preview, apply and undo site changes."""
 
 from datetime import datetime
 import json
@@ -33,7 +33,7 @@ def _changes(word: SiteWord, path: str) -> Changes:
     try:
         return changes_between(word.now, next_drawing(word.now, packed(_file_text(path))))
     except SiteError as error:
-        raise ConfigError(f'the site file {path}: {error}') from error
+        raise ConfigError(f'site file {path}: {error}') from error
 
 
 def plan_site(client: FleetClient, options: Any, draw: Callable[[Changes], None]) -> int:
@@ -45,13 +45,13 @@ def plan_site(client: FleetClient, options: Any, draw: Callable[[Changes], None]
     draw(changes)
     robots = _robots_on(client, changes, options.timeout)
     if robots:
-        print(f'robots that have to leave first, which they do by themselves: {", ".join(robots)}')
+        print(f'robots that must leave first (they do so automatically): {", ".join(robots)}')
     named = orders_naming(client, changes.places)
     if named:
-        print('orders that have to end first, or be cancelled: ' + ', '.join(named))
+        print('orders that must end or be canceled first: ' + ', '.join(named))
     if lines:
-        print(f'`swarm site apply {options.file}` lets the fleet go over to version '
-              f'{word.number + 1} while it drives')
+        print(f'`swarm site apply {options.file}` switches the running fleet to version '
+              f'{word.number + 1}')
     return 0
 
 
@@ -73,8 +73,8 @@ def undo_site(client: FleetClient, options: Any) -> int:
     """Let the fleet go back to the version before."""
     word = SiteEar(client).hear(options.timeout)
     if word.before is None:
-        raise ConfigError(f'the site of {client.site_id} has never changed while its fleet drove')
-    options.note = options.note or f'as before version {word.number}'
+        raise ConfigError(f'nothing to undo: the site of {client.site_id} has no previous version')
+    options.note = options.note or f'undo of version {word.number}'
     return _go_over(client, options, word, unpacked(word.before.text))
 
 
@@ -86,7 +86,7 @@ def _go_over(client: FleetClient, options: Any, word: SiteWord, text: str) -> in
     while True:
         told = ear.hear(_GONE_S)
         if told.number > word.number:
-            print(f'version {told.number} is in force')
+            print(f'version {told.number} is active')
             return 0
         now = '; '.join(told.in_the_way[:_SHOWN_AT_MOST])
         if now and now != said:
@@ -102,7 +102,7 @@ def show_site(client: FleetClient, options: Any) -> int:
         return 0
     path = Path(options.out)
     if path.exists():
-        raise ConfigError(f'{path} is there already: name a new file')
+        raise ConfigError(f'{path} already exists: choose a new file')
     path.write_text(text, encoding='utf-8')
     print(f'written to {path}')
     return 0
@@ -118,10 +118,10 @@ def show_history(client: FleetClient, options: Any) -> int:
                 dict(zip(('version', 'time_s', 'operator', 'note'), line))
                 for line in told.history]}, indent=2, ensure_ascii=False))
         return 0
-    print(f'version {told.number} is in force')
+    print(f'version {told.number} is active')
     if told.is_changing:
-        print(f'the fleet goes over to version {told.number + 1}: '
-              + ('; '.join(told.in_the_way) or 'it is about to be open'))
+        print(f'the fleet is switching to version {told.number + 1}: '
+              + ('; '.join(told.in_the_way) or 'almost done'))
     for number, time_s, who, note in reversed(told.history):
         when = datetime.fromtimestamp(time_s).astimezone().strftime('%Y-%m-%d %H:%M')
         print(f'{number:4}  {when}  {who}  {note}'.rstrip())

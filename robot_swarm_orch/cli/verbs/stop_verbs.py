@@ -53,7 +53,7 @@ def send_stop(client: FleetClient, options: Namespace) -> int:
     names = list(dict.fromkeys((*options.robot, *options.robots)))
     # Callers of release 0.1 pass options without `only` and `list`.
     if getattr(options, 'only', ()) and not options.release:
-        raise ConfigError('--only chooses the stops that --release ends: add --release')
+        raise ConfigError('--only selects the stops to release: add --release')
     if getattr(options, 'list', False):
         return _list(client, options, names)
     act = EmergencyStop(source=operator(), seq=client.machine_ns(), active=not options.release,
@@ -69,7 +69,7 @@ def _stop(client: FleetClient, options: Namespace, act: EmergencyStop, names: Li
         client.wait(ROUND_S)
         names = _corrected(names, reporting.robots)
         if not any(map(is_robot_id, names)):
-            raise ConfigError(f'--robot {names[0]!r} is no robot id')
+            raise ConfigError(f'--robot {names[0]!r} is not a valid robot ID')
     end_s = client.clock.timeout_s() + options.timeout
     confirmed: Confirmed = {}
     while not (confirmed and all(confirmed.values())):
@@ -90,7 +90,7 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
     port = client.port
     for name in names:
         if not is_robot_id(name):
-            raise ConfigError(f'--robot {name!r} is no robot id')
+            raise ConfigError(f'--robot {name!r} is not a valid robot ID')
     held = _current(client, options, names)
     if client.is_paused:
         print(f'nothing was released, because robots cannot list their stops now. {PAUSED}')
@@ -106,13 +106,13 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
     else:
         status = _print_result(client, names, confirmed, 'released')
         if not (status or held):
-            print('no robot had listed a stop')
+            print('no robot reported a stop')
     latest = {str(one): one for one in remaining}
     for text, one in zip(summary(remaining), latest.values()):
-        print(f'still in force: {text}; to end it: swarm estop --release'
+        print(f'still in force: {text}; to release it: swarm estop --release'
               + ''.join(f' {robot}' for robot in one.robots if not one.stop.is_fleet))
     if not names and any(one.ends for one in acts.values()) and port.view() is None:
-        print('no coordinator leads: if the robots stay stopped once one does, release again')
+        print('no leader: if the robots stay stopped after one is elected, release again')
     return status or int(any(one.stop_id in (release.ends or ()) and one.is_of(name)
                              for one in remaining for name, release in acts.items()))
 
@@ -140,11 +140,11 @@ def _chosen(held: List[HeldStop], only: Sequence[str], names: List[str]) -> List
         if one.stop_id in only and one.stop_id not in known:
             raise ConfigError(
                 f'--only {one.stop_id} is a {one}, so nothing was released: ' + (
-                    'name no robot' if one.stop.is_fleet else f'add {one.robots[0]}'))
+                    'leave out the robot IDs' if one.stop.is_fleet else f'add {one.robots[0]}'))
     for name in only:
         if name not in known:
             raise ConfigError(
-                f'--only {name}: that is no stop of {", ".join(names) or "all robots"} now, so '
+                f'--only {name}: not a current stop of {", ".join(names) or "all robots"}, so '
                 'nothing was released. `swarm estop --list` shows the stops and their robots')
     return [known[name] for name in only] or held
 
@@ -152,7 +152,7 @@ def _chosen(held: List[HeldStop], only: Sequence[str], names: List[str]) -> List
 def _list(client: FleetClient, options: Namespace, names: List[str]) -> int:
     held = affecting(_current(client, options, names), names or [''])
     if not held and client.port.view() is None and not client.run(client.port.reports()):
-        raise NoAnswer(f'no robot or leader of site {client.site_id} was heard, so its stops are '
+        raise NoAnswer(f'no robot or leader of site {client.site_id} responded, so its stops are '
                        f'unknown. {client.what_to_check()}')
     if client.is_paused:
         print(f'swarm: the stops of single robots may be missing. {PAUSED}', file=sys.stderr)
@@ -188,7 +188,7 @@ def _corrected(names: List[str], heard: Set[str]) -> List[str]:
     for name in names:
         robot = '' if name in heard else meant(name, heard)
         if robot:
-            print(f'{name!r} is not heard, so {robot} is stopped', flush=True)
+            print(f'no robot {name!r} is reporting, so {robot} is stopped instead', flush=True)
         robots.append(robot or name)
     return list(dict.fromkeys(robots))
 
@@ -199,7 +199,7 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
             client.radio.listeners(name) for name in names or ['']):
         topic = (topics.ROBOT_STOP.of_a_robot.name(robot=names[0]) if names
                  else topics.EMERGENCY_STOP.name(site=client.site_id))
-        raise NoAnswer(f'nobody listens on {topic} {on_domain(client.node)}: nothing was stopped '
+        raise NoAnswer(f'no subscriber on {topic} {on_domain(client.node)}: nothing was stopped '
                        'or released')
     refusing = sorted(robot for robot, does in confirmed.items() if does is False)
     silent = sorted(robot for robot, does in confirmed.items() if does is None)
@@ -213,9 +213,9 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
           f'{sum(map(bool, confirmed.values()))} of {len(confirmed)} robots confirm'
           + ('' if is_complete else f' that they are {done}')
           + (f', but not {_listed(refusing)}' if refusing else '')
-          + (f'; {_listed(silent)} {"is" if len(silent) == 1 else "are"} not heard'
+          + (f'; no response from {_listed(silent)}'
              if silent else '')
-          + ('' if is_counted else '; no coordinator answers, so there may be more robots'))
+          + ('' if is_counted else '; no coordinator responded, so there may be more robots'))
     if not any(confirmed.values()) and (problem := key_problem(client)):
         print(problem)
     return int(not is_complete)

@@ -34,7 +34,7 @@ def read_ways(words, site, one_way=False):
         if not known and word.replace('-', '').isdecimal():
             known = both  # the leader says so, whether the site is known here or not
         if not known:
-            raise ConfigError(f'no street of {site.name} leads along {word}')
+            raise ConfigError(f'{site.name} has no lane {word}')
         edges |= known
     return tuple(sorted(nodes)), tuple(sorted(edges))
 
@@ -46,6 +46,7 @@ def _ends(word, site):
         if None not in ends:
             return ends
     if site is None:
-        raise ConfigError(f'{word!r} is no number of a node or street: give --site-file for names')
-    raise ConfigError(f'{word!r} is no place, node or street of {site.name}'
+        raise ConfigError(f'{word!r} is not a node number or a lane of two numbers: pass '
+                          '--site-file to use names')
+    raise ConfigError(f'{word!r} is not a place, node or lane of {site.name}'
                       + did_you_mean(word, [*site.places, *site.node_names]))
