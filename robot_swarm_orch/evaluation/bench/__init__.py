@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-How fast consensus is, beside an etcd measured in the same way; free zones; routes; traffic.
+Benchmarks of driving and of services, with their reports and pass criteria.
 
 Reading order: `subjects.py` (what is measured, and what the benchmark asks of it),
 `services/consensus.py` (the order of the measurements), `services/etcd.py` (the other group; ours

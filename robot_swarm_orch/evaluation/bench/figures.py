@@ -19,7 +19,7 @@ _STEPS_S = (0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0,
 def quantile(values: Sequence[float], fraction: float) -> float:
     """Return the smallest value that a `fraction` of all values do not exceed (nearest rank)."""
     if not values:
-        raise ConfigError('nothing was measured: there is no quantile of no values')
+        raise ConfigError('nothing was measured: a quantile needs at least one value')
     ordered = sorted(values)
     return ordered[max(1, ceil(fraction * len(ordered) - 1e-9)) - 1]
 
@@ -72,17 +72,17 @@ def compare(ours: dict, theirs: dict) -> dict:
               'writes_per_s': ours['writes_per_s'] / theirs['writes_per_s']}
     broken = []
     if result['commit']['p50'] > COMMIT_RATIO_MAX:
-        broken.append(f'commit p50 is {result["commit"]["p50"]:.2f} times that of etcd, '
-                      f'allowed are {COMMIT_RATIO_MAX:g}')
+        broken.append(f'commit p50 is {result["commit"]["p50"]:.2f} times that of etcd, limit '
+                      f'{COMMIT_RATIO_MAX:g}')
     if 'failover_s' in ours:
         result['failover'] = ratios(ours['failover_s'], theirs['failover_s'])
         result['lead_change'] = ratios(ours['lead_change_s'], theirs['lead_change_s'])
         if result['failover']['p50'] > FAILOVER_RATIO_MAX:
             broken.append(f'failover p50 is {result["failover"]["p50"]:.2f} times that of etcd, '
-                          f'allowed is {FAILOVER_RATIO_MAX:g}')
+                          f'limit {FAILOVER_RATIO_MAX:g}')
         if result['failover']['max'] > WORST_RATIO_MAX:
-            broken.append(f'the longest failover is {result["failover"]["max"]:.2f} times '
-                          f'that of etcd, allowed are {WORST_RATIO_MAX:g}')
+            broken.append(f'the longest failover is {result["failover"]["max"]:.2f} times that of '
+                          f'etcd, limit {WORST_RATIO_MAX:g}')
     return {**result, 'broken': broken}
 
 

@@ -27,7 +27,8 @@ class Slowed:
     def __init__(self, pids: Sequence[int], cores: float):
         """pids: each leads a process group. cores: what each of them gets, above 0."""
         if not cores > 0.0:
-            raise ConfigError(f'a process cannot run on {cores:g} cores: more than 0')
+            raise ConfigError(f'a process cannot run on {cores:g} cores: the share must be above '
+                              '0')
         spawn = multiprocessing.get_context('spawn')
         self._pipe, theirs = spawn.Pipe()
         self._process = spawn.Process(target=_ration, args=(theirs, tuple(pids), cores),

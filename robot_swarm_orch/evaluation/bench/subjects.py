@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What the benchmark asks of a group of three, whichever it is; and what it notes."""
+"""The interface of a three-node cluster under the consensus benchmark, and its samples."""
 
 from dataclasses import dataclass
 from typing import Protocol

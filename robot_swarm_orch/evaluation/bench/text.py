@@ -23,9 +23,9 @@ def report_lines(report: dict) -> List[str]:
     """Return the report (see `consensus_bench.py`) as lines, the verdict last."""
     groups, compared = report['groups'], report.get('compared', {})
     lines = [*report['setting'], '']
-    lines += _table('commit: one write after another', 'commit_s', groups,
+    lines += _table('commit latency of sequential writes', 'commit_s', groups,
                     compared.get('commit'))
-    lines += [f'writes a second, {report["at_once"]} under way', *(
+    lines += [f'writes per second, {report["at_once"]} concurrent', *(
         f'  {name:8}{group["writes_per_s"]:10.0f}' for name, group in groups.items())]
     if compared:
         lines.append(f'  {"ratio":8}{compared["writes_per_s"]:10.2f}')
@@ -33,12 +33,12 @@ def report_lines(report: dict) -> List[str]:
     if all('failover_s' in group for group in groups.values()):
         lines += _table('failover: SIGKILL of the leader to the first acknowledged write',
                         'failover_s', groups, compared.get('failover'))
-        lines += _table('failover: SIGKILL of the leader to the word that another one leads',
+        lines += _table('failover: SIGKILL of the leader to the announcement of a new one',
                         'lead_change_s', groups, compared.get('lead_change'))
         lines += histogram({name: [trial[0] for trial in group['trials_s']]
                             for name, group in groups.items()})
     for name, ratio in report.get('signing', {}).items():
-        lines.append(f'signed words over unsigned ones, {name}: ' + ', '.join(
+        lines.append(f'with message authentication over without, {name}: ' + ', '.join(
             f'{quantile} {value:.2f}' for quantile, value in ratio.items()))
     return lines + _verdict(report)
 
@@ -76,4 +76,4 @@ def _verdict(report: dict) -> List[str]:
     if 'compared' not in report:
         return [report['alone']]
     broken = report['compared']['broken']
-    return ['bounds: kept'] if not broken else ['bounds: BROKEN', *(f'  {one}' for one in broken)]
+    return ['limits: met'] if not broken else ['limits: BROKEN', *(f'  {one}' for one in broken)]

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-`swarm demo` and `swarm chaos`: a whole fleet in real time on one machine, judged from outside.
+`swarm demo` and `swarm chaos`: run a whole fleet on one machine and check it from outside.
 
 Reading order: `options` (what was asked), `timeline` (when what happens), `chaos` (scenarios, as
 schedules), `orders` (the client), `faults` (how the fleet is harmed; `namespaces` and `operator`

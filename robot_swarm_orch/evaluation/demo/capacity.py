@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How many robots of a demo a machine moves in time, from what one of them costs it."""
+"""Estimate how many demo robots a machine can run in real time from their CPU cost."""
 
 import os
 from statistics import median

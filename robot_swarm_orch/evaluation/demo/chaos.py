@@ -49,8 +49,8 @@ def scenario_faults(name: str, duration_s: float, coordinators: Tuple[str, ...],
     """
     scenario = SCENARIOS[name]
     faults = scenario.plan(duration_s, coordinators, Random(f'chaos/{name}/{seed}'))
-    check(bool(faults), f'--duration {duration_s:g} has no room for the scenario {name}: its own '
-          f'duration is {scenario.duration_s:g} s')
+    check(bool(faults), f'--duration {duration_s:g} is too short for scenario {name}, which takes '
+          f'{scenario.duration_s:g} s')
     return ','.join(map(str, faults))
 
 
@@ -134,21 +134,21 @@ def _drawn(kinds, duration_s, coordinators, rng) -> Faults:
 
 SCENARIOS: Dict[str, Scenario] = {
     'frozen-leader': Scenario(
-        'the leader is stopped for 10 s with SIGSTOP, then goes on', 40.0, _frozen_leader),
+        'freeze the leader for 10 s with SIGSTOP, then resume it', 40.0, _frozen_leader),
     'majority-loss': Scenario(
-        'the leader and as many others as a majority takes are killed', 40.0, _majority_loss),
+        'kill a majority of the coordinators, including the leader', 40.0, _majority_loss),
     'rolling': Scenario(
-        'all coordinators are restarted, one after another', 40.0, _rolling),
+        'restart all coordinators, one after another', 40.0, _rolling),
     'replace': Scenario(
-        'the leader dies for good and another takes its place; later one loses its disk', 45.0,
+        "kill and replace the leader; later wipe a coordinator's disk", 45.0,
         _replace),
     'partition': Scenario(
-        'the leader is cut off: from all, from its followers, one way, the other way', 75.0,
+        'isolate the leader: fully, from its followers, and in each direction', 75.0,
         _partition),
     'delayed': Scenario(
-        'leases, authorities, commands and consensus arrive 0.5 to 60 s late', 80.0, _delayed),
+        'deliver leases, grants, commands and Raft messages 0.5 to 60 s late', 80.0, _delayed),
     'random': Scenario(
-        "faults of all these kinds but the partition's, drawn from the seed", 120.0, _random),
+        'random faults of all these kinds except partitions', 120.0, _random),
     'storm': Scenario(
-        'faults of all these kinds, cut links too, drawn from the seed', 180.0, _storm),
+        'random faults of all these kinds, including partitions', 180.0, _storm),
 }

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a run leaves to be judged. Times are the steady clock [s], one for the whole machine."""
+"""The data recorded during a demo run. Times are on the machine's steady clock [s]."""
 
 from collections import Counter
 from dataclasses import dataclass, field

@@ -117,7 +117,7 @@ def _judge_majority(figures, record, evidence, truth, site) -> None:
     if rest_s is None:
         moving = sorted(truth.moving_at(until_s))
         figures.failures.append(
-            f'{len(moving)} robots still moved {until_s - record.begun_s:.1f} s after '
+            f'{len(moving)} robots were still moving {until_s - record.begun_s:.1f} s after '
             f'{record.fault}: {_named(moving)}')
     else:
         figures.figures['safe_stop_s'] = _rounded(rest_s - record.begun_s)
@@ -156,8 +156,7 @@ def _judge_return(figures, record, evidence, truth, site) -> None:
     if not record.led:
         return
     if record.stepped_down_s is None:
-        figures.failures.append(f'{record.victims[0]} did not say that it leads no more after '
-                                f'{record.fault}')
+        figures.failures.append(f'{record.victims[0]} did not step down after {record.fault}')
     else:
         figures.figures['stepped_down_s'] = _rounded(record.stepped_down_s - record.ended_s)
 
@@ -167,8 +166,8 @@ def _judge_restart(figures, record, evidence, truth, site) -> None:
     if record.exit_status is not None:
         figures.figures['exit_status'] = record.exit_status
         if record.exit_status:
-            figures.failures.append(f'{record.victims[0]} ended with status {record.exit_status} '
-                                    f'when asked to end ({record.fault})')
+            figures.failures.append(f'{record.victims[0]} exited with status {record.exit_status} '
+                                    f'when asked to stop ({record.fault})')
     name = record.successor or record.victims[0]
     if record.caught_up_s is None:
         figures.failures.append(f'{name} never caught up to entry {record.behind} '
@@ -180,7 +179,8 @@ def _judge_restart(figures, record, evidence, truth, site) -> None:
 def _judge_succession(figures, record, evidence, truth, site) -> None:
     """Demand that the group took the new coordinator in and let the dead one go."""
     if record.group_changed_s is None:
-        figures.failures.append(f'the group was not changed before the end ({record.fault})')
+        figures.failures.append('the cluster membership was not changed before the end '
+                                f'({record.fault})')
     else:
         figures.figures['group_changed_s'] = _rounded(record.group_changed_s - record.ended_s)
 
@@ -194,7 +194,8 @@ def _judge_words(figures, record, evidence, truth, site) -> None:
     figures.figures['words_said_late'] = dict(said.sent)
     figures.figures['late_by_s'] = [_rounded(value) for value in said.late_s]
     if refused is None:
-        figures.failures.append(f'the run ended before all words of {record.fault} were answered')
+        figures.failures.append(f'the run ended before all messages of {record.fault} were '
+                                'answered')
         return
     hosts = sum(name.startswith('edge') for name in evidence.observation.metrics)
     counted = {
@@ -209,8 +210,8 @@ def _judge_words(figures, record, evidence, truth, site) -> None:
     for kind, count in counted.items():
         if count < REFUSED_LEAST * expected.get(kind, 0):
             figures.failures.append(
-                f'of {expected[kind]} late words of kind {kind} only {count} were refused after '
-                f'{record.fault}')
+                f'only {count} of {expected[kind]} late messages of kind {kind} were rejected '
+                f'after {record.fault}')
     figures.failures += said.carried_out
 
 
@@ -218,14 +219,15 @@ def _judge_stale_term(figures, record, evidence, truth, site) -> None:
     """Demand that words of a deposed leader were refused for their term."""
     if record.led and record.said is not None and record.refused is not None and (
             not figures.figures['refused_for_their_term']):
-        figures.failures.append(f'no robot refused a word for its term after {record.fault}')
+        figures.failures.append('no robot rejected a message for its stale term after '
+                                f'{record.fault}')
 
 
 def _new_lease(figures, record: FaultRecord, evidence: Evidence):
     """Return (term, when) of the first new leadership; nobody leading is a failure."""
     term, lease_s = evidence.observation.new_lease_after(record.begun_s)
     if lease_s is None:
-        figures.failures.append(f'nobody led after {record.fault}')
+        figures.failures.append(f'no leader after {record.fault}')
     else:
         figures.figures['next_leader'] = ', '.join(
             sorted(evidence.observation.leaders.leaders.get(term, ()))) or None

@@ -109,7 +109,7 @@ class Injector:
         evidence = self._evidence
         t = now_s - evidence.start_s if evidence.start_s else -1.0
         left_s = evidence.timeline.duration_s - t
-        self._tell(f'somebody ended {", ".join(struck)}')
+        self._tell(f'{", ".join(struck)} killed from outside the demo')
         if t < 0.0 or left_s <= 0.0:
             self._supervisor.start(*struck)
             return
@@ -152,7 +152,7 @@ class Injector:
         kind = self._wished[0]
         fault = Fault(kind, round(now_s - self._evidence.start_s, 1), KINDS[kind].down_s)
         if kind not in self.possible(now_s):
-            self._tell(f'there is no time left for the fault {self._wished.pop(0)}')
+            self._tell(f'not enough time left for fault {self._wished.pop(0)}')
         elif not self._must_wait(fault):
             self._wished.pop(0)
             self._begin(fault, now_s, by_hand=True)
@@ -191,7 +191,7 @@ class Injector:
     def _kill(self, record) -> float:
         killed_s = self._supervisor.kill(*record.victims)
         self._gone(record)
-        self._tell(f'SIGKILL to {", ".join(record.victims)} ({record.fault.kind})')
+        self._tell(f'fault {record.fault.kind}: SIGKILL to {", ".join(record.victims)}')
         return killed_s
 
     def _gone(self, record) -> None:
@@ -233,7 +233,7 @@ class Injector:
         """Let an operator go on, and note when the group is changed."""
         done = operator.turn()
         if done:
-            self._tell(f'an operator did `{done}`')
+            self._tell(f'ran `{done}`')
         if operator.is_done and record.group_changed_s is None:
             record.group_changed_s = now_s
         if operator.failure and operator.failure not in self._evidence.trouble:
@@ -267,7 +267,7 @@ class Injector:
         for name in record.victims:
             spec = self._coordinators[name.removeprefix('coordinator_')]
             shutil.rmtree(Path(spec.parameters['data_dir']))
-            self._tell(f'the disk of {name} is gone')
+            self._tell(f'wiped the disk of {name}')
         return killed_s
 
     def _freeze(self, record) -> float:
@@ -298,16 +298,16 @@ class Injector:
             record.refused_before = self._refusals()
             record.said = self._words().say_again(held)
             first_s, last_s = record.said.late_s
-            self._tell(f'{len(held)} words arrive {first_s:.1f} to {last_s:.1f} s late')
+            self._tell(f'{len(held)} messages arrive {first_s:.1f} to {last_s:.1f} s late')
 
     def _cut(self, record) -> None:
         kind, names = record.fault.kind, record.victims
         self._network.cut(kind, names[0].removeprefix('coordinator_'))
-        self._tell(f'{names[0]} is {kind if kind in (MUTE, DEAF) else kind + " off"}')
+        self._tell(f'network fault {kind} on {names[0]}')
 
     def _heal(self, record, now_s) -> float:
         self._network.heal(record.victims[0].removeprefix('coordinator_'))
-        self._tell(f'the links of {record.victims[0]} are whole again')
+        self._tell(f'restored the network links of {record.victims[0]}')
         return now_s
 
     # -- afterwards -----------------------------------------------------------------------------

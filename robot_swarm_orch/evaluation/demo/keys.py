@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Keys for a fleet on this machine that signs its words."""
+"""Generate message authentication keys for a fleet on this machine."""
 
 from dataclasses import replace
 import os

@@ -40,17 +40,17 @@ def run_demo(options: DemoOptions, make_client: Callable, network=None) -> int:
         with reserved_domain(options.domain):
             demo = Demo(options, make_client, network=network)
             if options.gateway_port:
-                print(f'{url(options.gateway_port)}  the fleet in your browser, until this ends',
+                print(f'{url(options.gateway_port)}  web UI, available while the demo runs',
                       flush=True)
             print(f'{options.robots} robots on {demo.site.name} for {options.duration_s:g} s, ROS '
                   f'domain {options.domain}; logs in {demo.folder / "run" / "logs"}', flush=True)
             if options.robots_measured:
-                print(f'{options.robots} are what this machine moves in time; --robots N takes '
-                      'another number', flush=True)
+                print(f'this machine can run {options.robots} robots in real time; use --robots N '
+                      'for another number', flush=True)
             try:
                 evidence = demo.run()
             except Stopped:
-                print('stopped; every process has ended', flush=True)
+                print('stopped; all processes have exited', flush=True)
                 return STOPPED
         return judge(demo, evidence)
 
@@ -61,7 +61,7 @@ def judge(demo: Demo, evidence: Evidence) -> int:
     load_history(demo.data_dir, evidence, demo.run_number)
     ghost, options = None, demo.options
     if evidence.timeline.steady and not evidence.trouble:
-        print('computing the ghost bound', flush=True)
+        print('computing the congestion-free upper bound on throughput', flush=True)
         ghost = orders_per_hour_ghost(
             demo.site, options.robots, options.seed, world=_world(options),
             backlog=options.backlog, trip_m=options.trip_m)
@@ -86,7 +86,8 @@ def load_truth(path: Path, evidence: Evidence) -> Truth:
         evidence.trouble.append(f'no ground truth: {error}')
         return Truth()
     if not truth.ended:
-        evidence.trouble.append('the ground truth is cut short: the simulation did not end well')
+        evidence.trouble.append('the ground truth is incomplete: the simulation did not exit '
+                                'cleanly')
     return truth
 
 
@@ -95,7 +96,7 @@ def load_history(data_dir: Path, evidence: Evidence, run: int = 0) -> None:
     try:
         evidence.history = read_history(data_dir, run)
     except SwarmError as error:
-        evidence.trouble.append(f'no history of orders: {error}')
+        evidence.trouble.append(f'no order history: {error}')
 
 
 def write_report(report: dict, evidence: Evidence, truth: Truth, demo: Demo) -> None:
@@ -109,22 +110,22 @@ def write_report(report: dict, evidence: Evidence, truth: Truth, demo: Demo) -> 
     try:
         written += draw(evidence, truth, demo.site, folder)
     except ImportError as error:
-        print(f'no drawings: {error}', file=sys.stderr)
+        print(f'no plots: {error}', file=sys.stderr)
     print('written: ' + ', '.join(written), flush=True)
 
 
 def reserved_domain(domain: int):
     """Keep a second demo off the same ROS domain: their fleets would hear each other."""
     return _reserved(Path(tempfile.gettempdir()) / f'robot_swarm_orch-domain-{domain}.lock',
-                     f'another demo runs on ROS domain {domain}: stop it, or choose another with '
-                     '--domain')
+                     f'another demo is running on ROS domain {domain}: stop it, or choose another '
+                     'with --domain')
 
 
 def reserved_folder(folder: Path):
     """Keep a second demo out of the same folder: it would delete what the first one writes."""
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        return _reserved(folder / '.lock', f'another demo writes into {folder}: stop it, or '
+        return _reserved(folder / '.lock', f'another demo is writing to {folder}: stop it, or '
                          'choose another folder with --out')
     except OSError as error:
         raise ConfigError(f'--out {folder} cannot be written: {error.strerror}') from error

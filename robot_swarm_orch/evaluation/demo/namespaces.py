@@ -49,7 +49,7 @@ def why_not() -> str:
          f'type veth peer name swarm-b && ip link set swarm-a master {BRIDGE}'],
         capture_output=True, text=True, check=False)
     words = ' '.join((tried.stderr or tried.stdout).split())
-    return '' if tried.returncode == 0 else words or f'unshare ended with {tried.returncode}'
+    return '' if tried.returncode == 0 else words or f'unshare exited with {tried.returncode}'
 
 
 def enter(arguments: List[str]) -> None:
@@ -76,7 +76,7 @@ class Network:
     def __init__(self, coordinators: Tuple[str, ...]):
         """Build it around this process, which has to be in a namespace of its own."""
         if os.environ.get(_ENTERED) != str(os.getpid()):
-            raise InvariantError("the network would be built among the machine's own interfaces")
+            raise InvariantError('cannot build the test network outside its own network namespace')
         self._coordinators = coordinators
         self._address: Dict[str, str] = {}
         self._holders: Dict[str, subprocess.Popen] = {}

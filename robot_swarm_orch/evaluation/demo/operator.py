@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A person at another terminal: runs `swarm` commands one after another, while the fleet lives."""
+"""A scripted operator that runs `swarm` commands in sequence against the running fleet."""
 
 import subprocess
 import sys
@@ -43,7 +43,7 @@ class Operator:
             self._tries = 0
             return f'swarm {" ".join(self._commands.pop(0))}'
         if self._tries >= _TRIES:
-            self.failure = (f'`swarm {" ".join(words)}` ended with {status}: '
+            self.failure = (f'`swarm {" ".join(words)}` exited with {status}: '
                             f'{" ".join(text.split())}')
         return None
 

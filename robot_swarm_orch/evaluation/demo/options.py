@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What was asked of a demo."""
+"""The options of a demo run."""
 
 from dataclasses import dataclass
 

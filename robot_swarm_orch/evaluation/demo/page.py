@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The fleet in a browser: the page that a demo's gateway serves, on this machine alone."""
+"""The port and URL of the demo's web UI, which is served on loopback only."""
 
 import socket
 import subprocess
@@ -33,7 +33,7 @@ def free_port(first: int) -> int:
                 return tried.getsockname()[1]
             except OSError:
                 continue
-    raise ConfigError('no port of this machine is free: run the demo with --no-gateway')
+    raise ConfigError('no free port on this machine: run the demo with --no-gateway')
 
 
 def has_display(environment: Mapping[str, str]) -> bool:

@@ -95,6 +95,6 @@ def _map(figure, evidence: Evidence, truth: Truth, site) -> None:
     axes.set_aspect('equal')
     axes.set_xlabel('x [m]')
     axes.set_ylabel('y [m]')
-    axes.set_title(f'where {evidence.options.robots} robots drove in '
+    axes.set_title(f'paths of {evidence.options.robots} robots over '
                    f'{evidence.end_s - evidence.start_s:.0f} s', color=INK, fontsize=11)
     axes.spines[['top', 'right']].set_visible(False)

@@ -61,12 +61,13 @@ class Progress:
         if seen.lease_s is not None and now_s - seen.lease_s > 1.0:
             leader = f'no leader for {now_s - seen.lease_s:.0f} s'
         if not evidence.start_s:
-            return (f'{real_s - self._begun_s:6.1f} s  robots join, '
-                    f'{robots - len(seen.missing())} of {robots}, {leader}')
+            return (f'{real_s - self._begun_s:6.1f} s  starting: {robots - len(seen.missing())} '
+                    f'of {robots} robots ready, {leader}')
         worst, late = seen.worst('decision_s'), seen.late_ticks()
         speed = '' if simulation is None else (
             'PAUSED  ' if simulation.paused else f'{simulation.real_time_factor:.2f}x  ')
-        return (f'{now_s - evidence.start_s:6.1f}/{evidence.timeline.duration_s:.0f} s  {speed}'
-                f'done {len(evidence.desk.done_s)}  moving {seen.moving()}/{robots}  {leader}  '
-                + (f'worst decision {1000 * worst:.1f} ms' if worst else 'no decision yet')
+        return (f'{now_s - evidence.start_s:6.1f}/{evidence.timeline.duration_s:.0f} s  '
+                f'{speed}orders done {len(evidence.desk.done_s)}  moving {seen.moving()}/{robots} '
+                f' {leader}  '
+                + (f'slowest decision {1000 * worst:.1f} ms' if worst else 'no decision yet')
                 + (f'  late ticks {100 * late:.1f} %' if late is not None else ''))

@@ -9,6 +9,7 @@ nothing measured, is None (null in JSON) and judged by nobody; it is never made 
 
 from typing import Dict, List, Optional, Tuple
 
+from robot_swarm_orch.domain.node_names import with_node_names
 from robot_swarm_orch.evaluation.demo.capacity import robots_in_time
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
 from robot_swarm_orch.evaluation.demo.fault_judges import fault_figures, FaultFigures, worst
@@ -50,7 +51,7 @@ def build_report(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[floa
         'simulation_time': options.simulation_time,
         'duration_s': round(evidence.end_s - evidence.start_s, 3),
         'faults': [str(fault) for fault in evidence.timeline.faults],
-        **_invariants(evidence, truth),
+        **_invariants(evidence, truth, site),
         **_orders(evidence, truth, ghost_per_hour),
         **_failover(evidence, faults),
         'fault_figures': [fault.as_dict() for fault in faults],
@@ -98,7 +99,7 @@ def _robots_in_time(evidence: Evidence, is_late: bool) -> Optional[int]:
     return min(found, max(1, 3 * robots // 4)) if is_late else found
 
 
-def _invariants(evidence: Evidence, truth: Truth) -> dict:
+def _invariants(evidence: Evidence, truth: Truth, site) -> dict:
     """Return what must be zero, or one leader a term."""
     observation = evidence.observation
     return {
@@ -107,7 +108,7 @@ def _invariants(evidence: Evidence, truth: Truth) -> dict:
         'robots_outside_their_nodes': len(observation.inside.violations),
         'leaders_per_term_max': observation.leaders.most_in_a_term,
         'violations': [*(f'{t:.2f} s: {one} and {two} overlap' for t, one, two in truth.overlaps),
-                       *observation.holds.violations,
+                       *(with_node_names(site, text) for text in observation.holds.violations),
                        *observation.inside.violations,
                        *observation.leaders.violations][:VIOLATIONS_TOLD],
         'reports_heard': observation.reports_heard,
@@ -272,7 +273,7 @@ def failures(report: dict, faults: List[FaultFigures], evidence: Evidence) -> Li
               for name, word, bound, broken in _bounds(report) if broken]
     if evidence.observation.robots and evidence.options.robots_per_process == 1:
         found += robot_process_failures(report['processes'])
-    found += [f'{name} had to be killed: it did not end when asked' for name in evidence.forced]
+    found += [f'{name} had to be killed: it did not exit when asked' for name in evidence.forced]
     if evidence.segments_left:
         found.append(f'{len(evidence.segments_left)} shared-memory segments were left behind, '
                      f'such as {evidence.segments_left[0]}')
@@ -321,10 +322,10 @@ def robot_process_failures(processes: List[dict]) -> List[str]:
         if not process['name'].startswith('edge'):
             continue
         if process['peak_memory_bytes'] > ROBOT_MEMORY_BOUND:
-            found.append(f'{process["name"]} took {process["peak_memory_bytes"] / 2**20:.0f} MiB, '
+            found.append(f'{process["name"]} used {process["peak_memory_bytes"] / 2**20:.0f} MiB, '
                          f'must be at most {ROBOT_MEMORY_BOUND / 2**20:.0f}')
         if process['cpu_share'] > ROBOT_CPU_BOUND:
-            found.append(f'{process["name"]} took {process["cpu_share"]:.2f} of a core, must be '
+            found.append(f'{process["name"]} used {process["cpu_share"]:.2f} of a core, must be '
                          f'at most {ROBOT_CPU_BOUND}')
     return found
 

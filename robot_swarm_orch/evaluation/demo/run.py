@@ -74,7 +74,7 @@ class Demo:
     def __init__(self, options: DemoOptions, make_client: Callable, out=None, network=None):
         """Check the options and write the parameter files; start nothing yet."""
         check(not options.viewers or bool(options.gateway_port),
-              '--viewers look at the page, so leave --no-gateway out')
+              '--viewers needs the web UI: leave out --no-gateway')
         self.options = options
         self.folder = Path(options.out)
         site_file = options.site_file or default_site_file()
@@ -120,8 +120,8 @@ class Demo:
         config = CoordinatorConfig(node_id='c1', voters=coordinators)
         self.evidence = Evidence(options, timeline(options.duration_s, options.faults),
                                  observation, desk, safe_stop_bound_s(RobotConfig(), config))
-        check(not (options.signed and self.evidence.timeline.repeats_words), 'with --signed no '
-              'recorded word is heard again, so leave faults out that say some')
+        check(not (options.signed and self.evidence.timeline.repeats_words), '--signed rejects '
+              'replayed messages: leave out faults that replay them')
         self._progress = Progress(self._out, self.evidence, self._now_s)
         self._injector = Injector(self._supervisor, self._specs, self.evidence,
                                   self._progress.tell, lambda: self._client.late_words,
@@ -204,7 +204,7 @@ class Demo:
 
     def _start_again(self) -> None:
         """Forget the run before a reset, and undo the fault that was under way."""
-        self._progress.tell('the simulation was reset: the demo starts again')
+        self._progress.tell('the simulation was reset: the demo restarts')
         self.run_number, supervisor = self._clock.run, self._supervisor
         self._injector.leave()
         self._client.close()
@@ -267,7 +267,7 @@ class Demo:
         except ProcessDied as error:
             if error.name != GATEWAY:
                 raise
-            self._progress.tell(f'the fleet goes on without its page: {error}')
+            self._progress.tell(f'the fleet continues without the web UI: {error}')
         if self._opens_browser and GATEWAY in self.evidence.observation.metrics:
             self._opens_browser = False
             open_browser(url(self.options.gateway_port))
@@ -306,12 +306,12 @@ class Demo:
         """Say why the fleet is not ready."""
         observation = self.evidence.observation
         missing = observation.missing()
-        words = [] if observation.leader else ['no coordinator leads']
-        words += [f'{name} has not joined its group' for name in self._not_joined()]
+        words = [] if observation.leader else ['no leader']
+        words += [f'{name} has not joined the cluster' for name in self._not_joined()]
         if missing:
             silent = sum(robot not in observation.reports for robot in missing)
-            words.append(f'{len(missing)} of {self.options.robots} robots are not under way '
-                         f'({silent} unheard of; the first: {missing[0]})')
+            words.append(f'{len(missing)} of {self.options.robots} robots are not ready ({silent} '
+                         f'never reported; the first is {missing[0]})')
         return (f'not ready after {self._start_timeout_s():g} s: {"; ".join(words)}. The '
                 f'logs are in {self._work / "logs"}')
 
@@ -336,7 +336,7 @@ class Demo:
                         evidence.steady_metrics[name] = evidence.observation.all_metrics()
         if steady:
             evidence.steady_metrics.setdefault('end', evidence.observation.all_metrics())
-        evidence.trouble += [f'there was no time for the fault {fault}'
+        evidence.trouble += [f'not enough time for fault {fault}'
                              for fault in self._injector.not_begun()]
 
     def _invite(self, now_s: float) -> None:
@@ -345,12 +345,12 @@ class Demo:
             self.evidence.before_viewers = self.evidence.observation.all_metrics()
             self.evidence.viewers_s = now_s
             self._viewers = Viewers(root(self.options.gateway_port), self.options.viewers)
-            self._progress.tell(f'{self.options.viewers} viewers look at the page')
+            self._progress.tell(f'{self.options.viewers} viewers connected to the web UI')
 
     def _audit(self) -> None:
         """Let the leader count and then name every order that has not ended."""
         evidence, desk = self.evidence, self.evidence.desk
-        self._progress.tell('asking for the orders that are still open')
+        self._progress.tell('checking the orders that are still open')
         closed_s = self._now_s()
         while self._turn() < closed_s + SETTLE_S:
             self._injector.turn(self._now_s())

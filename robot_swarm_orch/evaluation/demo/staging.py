@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What `--staging` of `swarm chaos` does to a fleet that runs, and what it asks a person first.
+The faults and confirmation prompts of `swarm chaos --staging`.
 
 The schedules are those of the scenarios, as far as signals to coordinators go: a fleet that is not
 ours has no disk to empty and no words to forge. Who is killed is started again by whoever started
@@ -29,8 +29,8 @@ class Standing(NamedTuple):
 
 def staged_faults(name: str, coordinators: Sequence[str], seed: int) -> Tuple[Fault, ...]:
     """Return the faults of a scenario for a running fleet, in turn; raises ConfigError."""
-    check(name in STAGED, f'the scenario {name} needs a fleet of its own: on a running one there '
-          f'are {", ".join(STAGED)}')
+    check(name in STAGED, f'scenario {name} needs its own fleet: on a running fleet, use one of '
+          f'{", ".join(STAGED)}')
     written = scenario_faults(name, SCENARIOS[name].duration_s, tuple(coordinators), seed)
     once: Dict[Tuple[str, str], Fault] = {}
     for fault in map(parse_fault, written.split(',')):
@@ -52,14 +52,14 @@ def is_agreed(fleet: Standing, faults: Sequence[Fault], ask: Callable[[str], str
     coming = ', then '.join(
         f'freeze {fault.target or "the leader"} for {fault.down_s:g} s' if fault.kind == FREEZE
         else f'kill {fault.target or "the leader"}'
-        + (' and as many others as a majority takes' if fault.kind == MAJORITY else '')
+        + (' and enough others to make a majority' if fault.kind == MAJORITY else '')
         for fault in faults)
     said = ask(
         f'Site {fleet.site_id} on ROS domain {fleet.domain}: {fleet.robots} robots, '
-        f'{fleet.moving} of them moving; {fleet.leader} leads.\nThis will {coming}. Robots may '
-        'stop wherever they are, and go on by themselves.\n1. Is this fleet for trials alone, and '
-        'does everybody near it know? Then type the id of its site: ')
+        f'{fleet.moving} of them moving; the leader is {fleet.leader}.\nThis will {coming}. '
+        'Robots may stop anywhere and restart automatically.\n1. Is this a test fleet, and has '
+        'everyone near it been warned? If so, type its site ID: ')
     if said.strip() != fleet.site_id:
         return False
-    return ask('2. Does somebody start a coordinator again that was killed (systemd, ros2 launch, '
+    return ask('2. Are killed coordinators restarted automatically (systemd, ros2 launch, '
                'Kubernetes)? Type yes to begin: ').strip().lower() == 'yes'

@@ -4,6 +4,7 @@
 
 from typing import List, Optional
 
+from robot_swarm_orch.evaluation.demo.descriptions import DESCRIPTIONS
 from robot_swarm_orch.evaluation.demo.report import OF_CAMERAS, OF_SIMULATION_TIME, TIMINGS
 
 _MIB = 1024 * 1024
@@ -47,7 +48,9 @@ def report_text(report: dict) -> str:
 
 def _table(title: str, values: dict, names) -> List[str]:
     """Return a titled block of figures; what was not measured says so."""
-    return [title] + [f'  {name:34}{_shown(values.get(name))}' for name in names] + ['']
+    return [title] + [
+        f'  {name:34}{_shown(values.get(name)):12}  {DESCRIPTIONS.get(name, "")}'.rstrip()
+        for name in names] + ['']
 
 
 def _fault_lines(faults: List[dict]) -> List[str]:
@@ -57,7 +60,7 @@ def _fault_lines(faults: List[dict]) -> List[str]:
         lines.append(f'  {fault["fault"]:34}' + ', '.join(fault['victims']))
         lines += [f'    {name:32}{_shown(value)}' for name, value in fault.items()
                   if name not in ('fault', 'victims')]
-    return ['each fault', *lines, ''] if lines else []
+    return ['results per fault', *lines, ''] if lines else []
 
 
 def _shown(value) -> str:
@@ -72,7 +75,7 @@ def _shown(value) -> str:
 
 def _timings(report: dict) -> List[str]:
     """Return the distributions in milliseconds."""
-    lines = [f'  {"[ms]":34}{"p50":>9}{"p99":>9}{"max":>9}{"count":>10}']
+    lines = [f'  {"timings [ms]":34}{"p50":>9}{"p99":>9}{"max":>9}{"count":>10}']
     for name in TIMINGS:
         summary = report[name]
         if not summary['count'] and name in OF_CAMERAS + OF_SIMULATION_TIME:
@@ -111,33 +114,33 @@ def _processes(processes: List[dict]) -> List[str]:
         f'  {process["name"]:34}{process["cpu_share"]:6.3f} core'
         f'{process["peak_memory_bytes"] / _MIB:8.0f} MiB'
         + (f'  started {process["starts"]} times' if process['starts'] > 1 else '')
-        for process in shown), f'  {"all":34}{total:6.3f} core', '']
+        for process in shown), f'  {"total":34}{total:6.3f} core', '']
 
 
 def _stolen(report: dict) -> str:
     """Return a hint for those whose machine is a virtual one on a busy host."""
     share = report.get('stolen_ratio') or 0.0
-    return (f'; the host of this virtual machine took {100.0 * share:.1f} % of its cores'
+    return (f'; the host of this virtual machine took {100.0 * share:.1f} % of its CPU time'
             if share >= STOLEN_RATIO_TOLD else '')
 
 
 def _verdict(report: dict) -> List[str]:
     """Return the last lines: passed, or what broke."""
-    lines = ['PASSED: no invariant and no bound broke']
+    lines = ['PASSED: all invariants and limits held']
     if report['too_slow']:
         fitting = report['robots_in_time']
-        lines = [f'TOO SLOW: nothing unsafe happened, but this machine computes too late for '
+        lines = ['TOO SLOW: nothing unsafe happened, but this machine is too slow for '
                  f'{report["robots"]} robots{_stolen(report)}',
                  *(f'  {failure}' for failure in report['failures'])]
         if fitting is not None:
-            lines.append(f'It moves about {fitting} in time (--robots {fitting}), more when other '
-                         'programs have ended. Without --real-time it runs any number, '
-                         'more slowly.')
+            lines.append(f'It can run about {fitting} robots in real time (--robots {fitting}), '
+                         'or more if you close other programs. Without --real-time it can run any '
+                         'number, more slowly.')
     elif not report['passed']:
         lines = ['FAILED:', *(f'  {failure}' for failure in report['failures'])]
         if any('tick_overrun_ratio' in failure for failure in report['failures']):
-            lines.append('  (late ticks: the cores were full; end other programs, or run fewer '
+            lines.append('  (late ticks: the CPU was saturated; close other programs or run fewer '
                          f'robots{_stolen(report)})')
     if not report['orders_done']:
-        lines.append('No order was done: the first one takes half a minute.')
+        lines.append('No order was completed: the first one takes about half a minute.')
     return lines

@@ -37,27 +37,27 @@ class Kind:
 
 
 KINDS: Dict[str, Kind] = {
-    LEADER: Kind('SIGKILL to the coordinator that leads, started again', 'Kill the leader', 10.0),
-    MAJORITY: Kind('SIGKILL to the leader and as many others as a majority takes',
+    LEADER: Kind('SIGKILL to the leader, which is then restarted', 'Kill the leader', 10.0),
+    MAJORITY: Kind('SIGKILL to a majority of the coordinators, including the leader',
                    'Kill a majority', 8.0),
-    EDGE: Kind('SIGKILL to the first process of robots', 'Kill robots', 4.0),
-    FREEZE: Kind('SIGSTOP, then SIGCONT; then its last words are said again',
+    EDGE: Kind('SIGKILL to the first robot process', 'Kill robots', 4.0),
+    FREEZE: Kind('SIGSTOP, then SIGCONT; its last messages are then replayed',
                  'Freeze the leader', 10.0, True),
-    FREEZE_EDGE: Kind('SIGSTOP, then SIGCONT, to the first process of robots',
+    FREEZE_EDGE: Kind('SIGSTOP, then SIGCONT, to the first robot process',
                       'Freeze robots', 6.0),
-    RESTART: Kind('SIGTERM, and started again once it has ended', 'Restart the leader', 2.0,
+    RESTART: Kind('SIGTERM, then a restart once it has exited', 'Restart the leader', 2.0,
                   True),
-    WIPE: Kind('SIGKILL, its disk emptied, and started again under its id',
+    WIPE: Kind('SIGKILL, then a restart with an empty disk and the same ID',
                'Wipe the leader', 4.0, True),
-    REPLACE: Kind('SIGKILL for good; another id is added, the dead one is removed',
+    REPLACE: Kind('SIGKILL without restart; a new coordinator is added and the old one removed',
                   'Replace the leader', 4.0, True),
-    LATE: Kind("the coordinators' last words are said again, so much later",
-               'Repeat old words', 5.0),
-    CUT: Kind('cut off from everybody', "Cut the leader's network", 8.0, True),
-    SPLIT: Kind('cut off from the other coordinators, not from the robots',
+    LATE: Kind("the coordinators' last messages are replayed after a delay",
+               'Replay old messages', 5.0),
+    CUT: Kind('disconnected from all other processes', "Cut the leader's network", 8.0, True),
+    SPLIT: Kind('disconnected from the other coordinators, but not from the robots',
                 'Cut the leader from the others', 8.0, True),
-    MUTE: Kind('nobody hears it, it hears all', 'Mute the leader', 8.0, True),
-    DEAF: Kind('it hears nobody, all hear it', 'Deafen the leader', 8.0, True),
+    MUTE: Kind('its outgoing messages are dropped', 'Mute the leader', 8.0, True),
+    DEAF: Kind('its incoming messages are dropped', 'Deafen the leader', 8.0, True),
 }
 NETWORK_KINDS = frozenset((CUT, SPLIT, MUTE, DEAF))
 STEADY_LEAST_S = 180.0  # shorter steady states give no throughput figure
@@ -135,9 +135,9 @@ def timeline(duration_s: float, faults: str = 'default') -> Timeline:
     previous_s = 0.0
     for fault in chosen:
         check(fault.at_s >= previous_s or fault.kind == LATE,
-              f'fault {fault} begins before the one ahead of it is over, at {previous_s:g} s')
+              f'fault {fault} begins before the previous one ends, at {previous_s:g} s')
         check(fault.until_s < duration_s,
-              f'fault {fault} is not over before the demo ends, at {duration_s:g} s')
+              f'fault {fault} does not end before the demo does, at {duration_s:g} s')
         if fault.kind != LATE:
             previous_s = fault.until_s
     return Timeline(duration_s, min(WARM_UP_S, 0.2 * duration_s), chosen)
@@ -160,8 +160,8 @@ def parse_fault(text: str) -> Fault:
     match = _FAULT.fullmatch(text.strip())
     if not match or match['kind'] not in KINDS:
         raise ConfigError(
-            f'--faults: {text.strip()!r} is not KIND[:COORDINATOR]@SECONDS[+SECONDS] with a kind '
-            f'of {", ".join(KINDS)}, as in leader@370,majority@430+8,restart:c2@500')
+            f'--faults: {text.strip()!r} is not KIND[:COORDINATOR]@SECONDS[+SECONDS] with KIND '
+            f'one of {", ".join(KINDS)}, as in leader@370,majority@430+8,restart:c2@500')
     kind = KINDS[match['kind']]
     check(kind.targeted or not match['target'],
           f'--faults: {match["kind"]} takes no coordinator: write {match["kind"]}@{match["at"]}')

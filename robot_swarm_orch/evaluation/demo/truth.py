@@ -110,8 +110,8 @@ class Truth:
         for order, place in asked.items():
             picks, places = self.picks[order], self.dropped_at.get(order, [])
             if picks != 1 or places != [place]:
-                found[order] = (f'{picks} picks, dropped at {", ".join(places) or "no place"}, '
-                                f'not once at {place}')
+                found[order] = (f'{picks} picks, dropped at {", ".join(places) or "no place"}; '
+                                f'expected one drop at {place}')
         return found
 
     def moving_counts(self, step_s: float = 1.0) -> List[Tuple[float, int]]:

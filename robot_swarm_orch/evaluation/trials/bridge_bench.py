@@ -46,8 +46,8 @@ def run_bench(options: BridgeOptions, out: str, as_json: bool = False) -> int:
     """Measure, write report.json into `out`, print it; 0 if the bounds held, else 1."""
     kind = BROKERS[options.broker]
     if not kind.program:
-        raise BenchFailed(f'there is no server for {options.broker} on this machine: apt install '
-                          'nats-server mosquitto rabbitmq-server')
+        raise BenchFailed(f'no {options.broker} server is installed: apt install nats-server '
+                          'mosquitto rabbitmq-server')
     folder, site = Path(out).resolve(), load_site(default_site_file())
     shutil.rmtree(folder / 'broker', ignore_errors=True)
     shutil.rmtree(folder / 'places', ignore_errors=True)
@@ -84,21 +84,21 @@ class _Trial:
         self._loop = asyncio.new_event_loop()
         Thread(target=self._loop.run_forever, daemon=True).start()
         self._when_up(broker.prepare)
-        self._until(lambda: (places / 'bench.json').exists(), 'the bridge did not begin')
+        self._until(lambda: (places / 'bench.json').exists(), 'the bridge did not start')
 
     def figures(self) -> Dict[str, object]:
         """Return what came of it."""
         options = self._options
         try:
             commits = self._commits()
-            _tell('commits are timed')
+            _tell('commit timing is done')
             customers = Customers(self._rig.ports[0], self._rig.token('bench'), self._orders())
             reader = asyncio.run_coroutine_threadsafe(self._read(), self._loop)
             handing_in = asyncio.run_coroutine_threadsafe(
                 customers.run(options.orders), self._loop)
             kills = self._kill_in_turns(customers)
             handing_in.result(_START_S + options.orders)
-            _tell('all orders are handed in')
+            _tell('all orders submitted')
             self._hear_out(customers)
             reader.cancel()
             return bridge_report(judge(customers.told, self._broker.heard), kills,
@@ -161,14 +161,14 @@ class _Trial:
             self._until(lambda: len(customers.told) >= due, f'{due} orders were not answered')
             sides[side]()
             kills[side] += 1
-            _tell(f'{due} orders, {len(self._broker.heard)} events heard: killed the {side}')
+            _tell(f'{due} orders, {len(self._broker.heard)} events received: killed the {side}')
         return kills
 
     def _kill_bridge(self) -> None:
         self._restart(_BRIDGE)
 
     def _kill_leader(self) -> None:
-        self._until(lambda: self._client.leader, 'nobody led')
+        self._until(lambda: self._client.leader, 'no leader')
         self._restart(f'coordinator_{self._client.leader}')
 
     def _restart(self, name: str) -> None:

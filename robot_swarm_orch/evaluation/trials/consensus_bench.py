@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-`swarm bench consensus`: three coordinators and, where it is installed, three etcds in turns.
+`swarm bench consensus`: measure three coordinators and, if installed, a three-node etcd.
 
 Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
 """
@@ -71,7 +71,7 @@ def build_report(samples: Dict[str, Samples], timers: Timers, options: BenchOpti
 
 def setting(timers: Timers, robots: int) -> List[str]:
     """Return under which circumstances was measured."""
-    fleet = f', {robots} simulated robots running beside both' if robots else ''
+    fleet = f', {robots} simulated robots running alongside both' if robots else ''
     shortest, longest = 1000 * timers.election_s, 2000 * timers.election_s
     return [
         f'{os.cpu_count()} cores, Linux {platform.release()}, Python '

@@ -41,7 +41,7 @@ def run_kill_bench(options: KillBenchOptions, out: str, as_json: bool = False) -
         try:
             audience.wait_until_open(_OPEN_S)
             audience.forget()
-            print('all listen', file=sys.stderr, flush=True)
+            print('all clients connected', file=sys.stderr, flush=True)
             figures = _measure(rig, audience, site, options)
         finally:
             audience.end()

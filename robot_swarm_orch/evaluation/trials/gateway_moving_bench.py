@@ -75,7 +75,7 @@ class Fleet:
         observation = self.observation
         self.watch(_START_S, lambda: observation.leader and not observation.missing())
         if observation.missing():
-            raise BenchFailed(f'{len(observation.missing())} robots were not under way within '
+            raise BenchFailed(f'{len(observation.missing())} robots were not ready within '
                               f'{_START_S:g} s')
 
     def span(self, for_s: float) -> Span:
@@ -118,7 +118,7 @@ def _measure(fleet, stream, options) -> dict:
     fleet.watch(options.warm_s)
     count = max(1, round(options.work_per_s * options.duration_s))
     calm, _ = _load_beside(fleet, work(stream, prefix, count), count / options.duration_s)
-    print('the calm span is over', file=sys.stderr, flush=True)
+    print('the baseline measurement is done', file=sys.stderr, flush=True)
     audience = Audience(HOST, fleet.rig.ports[0], fleet.rig.listeners(
         options.websockets, options.server_sent))
     try:

@@ -122,11 +122,11 @@ class LoadProcess:
 
     def _receive(self, for_s):
         if not self._pipe.poll(for_s):
-            raise BenchFailed('the process that hands orders in does not answer')
+            raise BenchFailed('the load generator process does not respond')
         try:
             return self._pipe.recv()
         except EOFError as error:
-            raise BenchFailed('the process that hands orders in has ended') from error
+            raise BenchFailed('the load generator process has exited') from error
 
 
 def _load(pipe, port, token, bodies, options):

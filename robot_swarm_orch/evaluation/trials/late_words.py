@@ -151,6 +151,7 @@ class LateWords:
         if outcome == Outcome.REJECTED:
             said.answers[f'REJECTED, {msg.reason}'] += 1
         elif msg.seq > known:
-            said.carried_out.append(f'{msg.robot_id} accepted command {msg.seq} when it came late')
+            said.carried_out.append(f'{msg.robot_id} accepted command {msg.seq} although it '
+                                    'arrived late')
         elif msg.seq < known:
             said.answers[f'{outcome.name} already'] += 1

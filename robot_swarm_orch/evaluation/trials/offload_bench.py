@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-`swarm bench offload`: a robot asks a perception node, which dies, comes back, lags and lies.
+`swarm bench offload`: offloaded inference with a failing, slow or faulty perception node.
 
 Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
 """
@@ -33,7 +33,7 @@ def run_bench(span_s: float, out: str, ray: str = '', workers: int = 1,
                      ray=ray, ray_cpu_workers=workers)
     try:
         if not rig.start(_START_S):
-            raise BenchFailed(f'no question was answered within {_START_S:g} s')
+            raise BenchFailed(f'no offload request was answered within {_START_S:g} s')
         figures = {name: _span(rig, change, span_s) for name, change in _spans(rig)}
     finally:
         rig.close()
@@ -61,7 +61,7 @@ def _span(rig: OffloadRig, change: Callable[[], Any], span_s: float) -> Dict[str
         rig.answers = 'none'
         rig.supervisor.start(PERCEPTION)
         if not rig.go_on(_START_S, lambda: rig.figure('offload_open') == 0):
-            raise BenchFailed(f'the robot asked nobody again within {_START_S:g} s')
+            raise BenchFailed(f'the robot did not resume offloading within {_START_S:g} s')
     rig.go_on(_TOLD_S)
     before = rig.told[EDGE]
     change()
@@ -81,11 +81,11 @@ def _quantile(metrics: Metrics, name: str, share: float) -> float:
 
 def _broken(figures: Figures) -> List[str]:
     """Return which bounds broke."""
-    broken = [f'{name}: one of a hundred {what} took {1e3 * span[key]:.1f} ms or more'
+    broken = [f'{name}: p99 of {what} is {1e3 * span[key]:.1f} ms'
               for what, key, most_s in (('ticks', 'tick_p99_s', TICK_S_MAX),
                                         ('answers', 'answer_p99_s', TRIP_S_MAX))
               for name, span in figures.items() if span[key] > most_s]
-    return broken + [f'{name}: the robot went by an answer that does not count'
+    return broken + [f'{name}: the robot acted on an invalid response'
                      for name, span in figures.items() if span['lanes blocked']]
 
 

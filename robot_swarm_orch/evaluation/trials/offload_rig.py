@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A robot's edge node and a perception node on real DDS, with a camera that never lets it be sure.
+An edge node and a perception node on real DDS, with every camera image offloaded.
 
 The rig plays the camera. In place of the perception node it may answer itself, late or with
 nonsense. All that it says means that a person stands right before the robot: if the robot went by

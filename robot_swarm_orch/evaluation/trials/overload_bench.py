@@ -108,8 +108,8 @@ class Bench(DemoClient):
         """Wait until all robots are under way; raises BenchFailed."""
         watch = self.watch
         if not self.go_on(_START_S, lambda: watch.leader and not watch.missing()):
-            raise BenchFailed(f'{len(watch.missing())} robots were not under way within '
-                              f'{_START_S:g} s')
+            raise BenchFailed(f'{len(watch.missing())} robots were not ready within {_START_S:g} '
+                              's')
 
     def span(self, flood_per_s: float = 0.0) -> Span:
         """Measure a span, and at its end how soon an emergency stop is obeyed."""
@@ -209,8 +209,8 @@ def _measure(bench, options):
         with bench.slowed(cores):
             spans['slowed'].append(bench.span(options.flood_per_s))
         bench.go_on(_UNDER_WAY_S)
-        _tell(f'round {number} of {options.rounds} is over: the leader took '
-              f'{calm.leader_cores:.2f} cores, then got {cores:.2f}')
+        _tell(f'round {number} of {options.rounds} done: the leader used {calm.leader_cores:.2f} '
+              f'cores, then was limited to {cores:.2f}')
     return spans
 
 

@@ -99,10 +99,10 @@ def run_bench(frames: int = 500, rate: float = 50.0, model_file: str = '',
         options = settings_in(params_file, DetectorOptions)
         model_file = model_file or settings_in(params_file, EdgeParams).camera_model
     model = load_model(model_file, options)
-    print(f'model {model.name}, {frames} images a row, '
-          + (f'{rate:g} a second' if rate else 'at full speed') + '; times in ms')
-    print(f'{"image":22} {"session.run p50":>16} {"p99":>8} {"the rest p50":>14} '
-          f'{"all of it p50":>14} {"p99":>8} {"max":>8}')
+    print(f'model {model.name}, {frames} images per row, '
+          + (f'{rate:g} per second' if rate else 'at full speed') + '; times in ms')
+    print(f'{"image":22} {"session.run p50":>16} {"p99":>8} {"overhead p50":>14} '
+          f'{"total p50":>14} {"p99":>8} {"max":>8}')
     for encoding, rows, columns in CASES:
         whole, inference, beside = measure(model, encoding, rows, columns, frames, rate)
         rest_p50, whole_p99 = beside.quantile(0.5), whole.quantile(0.99)
@@ -111,18 +111,22 @@ def run_bench(frames: int = 500, rate: float = 50.0, model_file: str = '',
               f'{1e3 * inference.quantile(0.99):8.3f} {1e3 * rest_p50:14.3f} '
               f'{1e3 * whole.quantile(0.5):14.3f} {1e3 * whole_p99:8.3f} '
               f'{1e3 * whole.largest:8.3f}')
-    print(f'bounds: {1e3 * _BOUND_BESIDE_S:g} ms median beyond session.run, '
-          f'{1e3 * _BOUND_WHOLE_S:g} ms p99 for all of it: ' + ('kept' if good else 'BROKEN'))
+    print(f'limits: {1e3 * _BOUND_BESIDE_S:g} ms median overhead, {1e3 * _BOUND_WHOLE_S:g} ms p99 '
+          'in total: ' + ('met' if good else 'BROKEN'))
     return 0 if good else 1
 
 
 def main() -> int:
     """Run the benchmark from the command line."""
-    parse = argparse.ArgumentParser(description='Time from an image message to the verdict.')
-    parse.add_argument('--frames', type=int, default=500, help='images a case (%(default)s)')
-    parse.add_argument('--rate', type=float, default=50.0, help='images a second, 0: full speed')
-    parse.add_argument('--model', default='', help="ONNX file (default: this package's)")
-    parse.add_argument('--params-file', default='', help='parameters of a robot')
+    parse = argparse.ArgumentParser(description='Measure the latency from an image message to the '
+                                    'lane check result.')
+    parse.add_argument('--frames', type=int, default=500, help='number of images per case '
+                       '(default: %(default)s)')
+    parse.add_argument('--rate', type=float, default=50.0, help='images per second; 0 is full '
+                       'speed (default: %(default)g)')
+    parse.add_argument('--model', default='', help='ONNX model file (default: the bundled model)')
+    parse.add_argument('--params-file', default='', help='robot parameters that describe the '
+                       'model (default: the built-in values)')
     chosen = parse.parse_args()
     try:
         return run_bench(max(1, chosen.frames), max(0.0, chosen.rate), chosen.model,

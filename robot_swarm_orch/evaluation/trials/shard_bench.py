@@ -86,7 +86,7 @@ def _measure(options, quiet, busy) -> Dict[str, dict]:
             found[kind]['busy_per_s'].append(
                 (accepted.value - before) / (time.monotonic() - began_s))
             if not flooder.is_alive():
-                raise BenchFailed('the process that floods the other shard has ended')
+                raise BenchFailed('the process that floods the other shard has exited')
             print(f'window {number + 1} of {2 * options.windows}, {kind}', file=sys.stderr,
                   flush=True)
     finally:
@@ -146,12 +146,12 @@ def _report(options, found) -> dict:
 def _lines(report) -> List[str]:
     """Return the report for people."""
     lines = [f'commits of the quiet shard, {report["rate_per_s"]:g} orders/s [ms]:',
-             f'  {"its neighbour":20}{"p50":>8}{"p99":>8}{"max":>8}{"count":>8}'
-             f'{"neighbour, orders/s":>22}']
+             f'  {"other shard":20}{"p50":>8}{"p99":>8}{"max":>8}{"count":>8}'
+             f'{"other shard, orders/s":>22}']
     for kind in ('calm', 'flooded'):
         figures = report[kind]['commit_s']
         lines.append(f'  {kind:20}' + ''.join(f'{1000 * figures[name]:8.2f}' for name in (
             'p50', 'p99', 'max')) + f'{figures["count"]:8}{report[kind]["busy_per_s"]:22.1f}')
     return [*lines, f'flooded over calm: p50 {report["ratio"]["p50"]:.2f}, p99 '
             f'{report["ratio"]["p99"]:.2f} (at most {report["bound"]:g}): '
-            + ('kept' if report['kept'] else 'NOT KEPT')]
+            + ('met' if report['kept'] else 'BROKEN')]

@@ -125,7 +125,7 @@ class SwarmGroup:
         """Wait until one leads and all processes say that they have committed entry `index`."""
         self._await(lambda: self._client.leader and all(
             self._client.commits.get(self._pid(node), -1) >= index for node in ids),
-            _START_S, 'the coordinators were not in step')
+            _START_S, 'the coordinators were not in sync')
 
     def _await(self, holds, for_s, otherwise):
         """Hear the group until something holds; raises BenchFailed."""

@@ -100,7 +100,7 @@ def run_bench(options: VdaOptions, out: str, as_json: bool = False) -> int:
 def _measure(bench: VdaBench, options: VdaOptions) -> dict:
     """Return the figures of a span in which all vehicles are under way."""
     if not bench.go_on(_START_S, lambda: bool(bench.watch.leader) and not bench.watch.missing()):
-        raise BenchFailed(f'{len(bench.watch.missing())} vehicles were not under way within '
+        raise BenchFailed(f'{len(bench.watch.missing())} vehicles were not ready within '
                           f'{_START_S:g} s')
     bench.go_on(_WARM_S)
     before, done = bench.told, len(bench.desk.done_s)

@@ -83,10 +83,10 @@ def broken_bounds(sizes, burst) -> List[str]:
     for size, (_, _, bound, way) in zip(sizes, SIZES):
         p99_s = size['strategies'][way]['time_s']['p99']
         if p99_s > bound:
-            broken.append(f"p99 of {size['robots']} robots and {size['orders']} orders is "
-                          f'{1000.0 * p99_s:.1f} ms, allowed are {1000.0 * bound:g} ms')
+            broken.append(f'p99 of {size["robots"]} robots and {size["orders"]} orders is '
+                          f'{1000.0 * p99_s:.1f} ms, limit {1000.0 * bound:g} ms')
     if burst is not None and burst['refused']:
-        broken.append(f"{burst['refused']} orders of the burst were refused")
+        broken.append(f'{burst["refused"]} orders of the burst were rejected')
     return broken
 
 
@@ -230,9 +230,9 @@ def measure_burst(options: AllocationBenchOptions) -> dict:
 
 def report_lines(report: dict) -> List[str]:
     """Return the report as people read it."""
-    lines = [f"{report['setting']['runs']} decisions of each size, seed "
-             f"{report['setting']['seed']}; processor time of one core, "
-             f"{'with' if report['setting']['compiled'] else 'without'} Numba"]
+    lines = [f'{report["setting"]["runs"]} decisions of each size, seed '
+             f'{report["setting"]["seed"]}; CPU time on one core, '
+             f'{"with" if report["setting"]["compiled"] else "without"} Numba']
     for size in report['sizes']:
         lines += ['', f"{size['robots']} robots, {size['orders']} orders in {size['lanes']} lanes",
                   f'  {"":28}{"p50 [ms]":>10}{"p99":>10}{"max":>10}{"gap [s/robot]":>16}'
@@ -245,12 +245,12 @@ def report_lines(report: dict) -> List[str]:
     burst = report['burst']
     if burst is not None:
         spread = burst['per_robot']
-        lines += ['', f"{burst['orders']} orders at once to {burst['robots']} idle robots, "
-                  f"{burst['seconds']:g} s of virtual time: {burst['accepted']} accepted, "
-                  f"{burst['refused']} refused, {burst['assigned']} given out; orders a robot "
-                  f"min {spread['min']}, median {spread['median']}, max {spread['max']}"]
+        lines += ['', f'{burst["orders"]} orders at once to {burst["robots"]} idle robots, '
+                  f'{burst["seconds"]:g} s of virtual time: {burst["accepted"]} accepted, '
+                  f'{burst["refused"]} rejected, {burst["assigned"]} assigned; orders per robot '
+                  f'min {spread["min"]}, median {spread["median"]}, max {spread["max"]}']
         if burst['each_robot_busy_s'] is not None:
             lines.append(f"all accepted after {burst['all_accepted_s']:.2f} s; every robot had "
                          f"one after {burst['each_robot_busy_s']:.2f} s")
     return lines + ['', *(f'BROKEN: {text}' for text in report['broken'])] + (
-        [] if report['broken'] else ['all bounds held'])
+        [] if report['broken'] else ['all limits met'])

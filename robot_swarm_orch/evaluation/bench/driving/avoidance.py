@@ -107,14 +107,14 @@ def broken_bounds(report: dict) -> List[str]:
     """Return in words which bounds a report breaks."""
     broken = []
     if report['contacts']:
-        broken.append(f'{report["contacts"]} contacts, none is allowed')
+        broken.append(f'{report["contacts"]} contacts, must be 0')
     share = 1.0 if report['loss'] == 0.0 else ARRIVED_SHARE_MIN
     if report['arrived'] < share * report['wanted'] - 1e-9:
         broken.append(f'{report["arrived"]} of {report["wanted"]} arrived within {UNTIL_S:g} s, '
-                      f'required are {100.0 * share:g} %')
+                      f'must be {100.0 * share:g} %')
     slow_s = report['decision_s']['p999']
     if slow_s > DECISION_S_MAX:
-        broken.append(f'p99.9 of a decision is {1000.0 * slow_s:.2f} ms, allowed is '
+        broken.append(f'p99.9 of a decision is {1000.0 * slow_s:.2f} ms, limit '
                       f'{1000.0 * DECISION_S_MAX:g} ms')
     return broken
 
@@ -251,8 +251,8 @@ def report_lines(report: dict) -> List[str]:
         report['setting'],
         f'{report["scene"]}, loss {100.0 * report["loss"]:g} %, mean delay '
         f'{1000.0 * report["delay_s"]:g} ms, seed {report["seed"]}: {report["virtual_s"]:.1f} s '
-        f'of virtual time in {report["wall_s"]:.1f} s; {words["lost"]} of {words["sent"]} words '
-        'lost', '',
+        f'of virtual time in {report["wall_s"]:.1f} s; {words["lost"]} of {words["sent"]} '
+        'messages lost', '',
         f'  {"":26}{"swarm":>10}' + _cell(report, lambda peer: 'pyrvo ' + peer['version'])]
     peer = report.get('peer')
     for name, of in (
@@ -260,28 +260,28 @@ def report_lines(report: dict) -> List[str]:
             ('arrived', lambda r: f'{r["arrived"]}/{report["wanted"]}'),
             ('median arrival [s]', lambda r: _seconds(r['arrive_s'], 'p50')),
             ('last arrival [s]', lambda r: _seconds(r['arrive_s'], 'last')),
-            ('least gap [m]', lambda r: f'{r["least_gap_m"]:.3f}')):
+            ('minimum gap [m]', lambda r: f'{r["least_gap_m"]:.3f}')):
         lines.append(f'  {name:26}{of(report):>10}' + _cell(report, of))
     own = report['scene_decision_s']['p50']
-    lines.append(f'  {"a robot and tick, p50 [us]":26}{1e6 * own:10.1f}' + _cell(
+    lines.append(f'  {"per robot tick, p50 [us]":26}{1e6 * own:10.1f}' + _cell(
         report, lambda peer: f'{1e6 * peer["robot_step_s"]["p50"]:.1f}'))
     if peer:
-        lines.append(f'  ratio of the last: {peer["decision_ratio"]:.0f}')
-        lines.append('  pyrvo: perfect data, no kinematics; swarm: what was heard, '
+        lines.append(f'  ratio of these times: {peer["decision_ratio"]:.0f}')
+        lines.append('  pyrvo: perfect data, no kinematics; swarm: received messages, '
                      'differential drive')
-    lines += ['', f'decision with {_NEIGHBOURS} neighbours, all of whose words came in [ms]',
+    lines += ['', f'decision with new messages from all {_NEIGHBOURS} neighbors [ms]',
               f'  {"":16}' + ''.join(f'{name:>8}' for name, _ in _QUANTILES) + f'{"count":>8}']
     for title, figures in (('alone on core', report['decision_s']),
                            ('all', report['decision_all_s']),
-                           ('processor time', report['decision_cpu_s']),
-                           ('least of each', report['decision_least_s']),
+                           ('CPU time', report['decision_cpu_s']),
+                           ('best of repeats', report['decision_least_s']),
                            ('control: a sum', report['control_s'])):
         lines.append(f'  {title:16}' + ''.join(
             f'{1000.0 * figures[name]:8.3f}' for name, _ in _QUANTILES) + f'{figures["count"]:8}')
     lines.append('')
     broken = report['broken']
-    return lines + (['bounds: BROKEN', *(f'  {one}' for one in broken)] if broken
-                    else ['bounds: kept'])
+    return lines + (['limits: BROKEN', *(f'  {one}' for one in broken)] if broken
+                    else ['limits: met'])
 
 
 def _cell(report, of):

@@ -100,7 +100,7 @@ def run_bench(options: ContactsOptions, say=print) -> int:
     if options.ledger:
         _say_ledger(options.ledger, read_ledger(options.ledger), say)
     say(f'{perf_counter() - started:.0f} s on {options.workers} processes: '
-        + (f'{len(bad)} seeds FAILED' if bad else 'all clean'))
+        + (f'{len(bad)} seeds FAILED' if bad else 'all passed'))
     return 1 if bad else 0
 
 

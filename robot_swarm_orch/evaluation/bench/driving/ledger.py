@@ -55,15 +55,15 @@ def read_ledger(path) -> List[Entry]:
     except FileNotFoundError:
         return []
     except (OSError, UnicodeDecodeError) as error:
-        raise ConfigError(f'{path}: this ledger cannot be read: {error}') from error
+        raise ConfigError(f'{path}: cannot read the ledger: {error}') from error
     for number, line in enumerate(lines, 1):
         try:
             entry = _entry(json.loads(line))
         except (ValueError, KeyError, TypeError) as error:
             raise ConfigError(
-                f'{path}:{number}: this is no line of a ledger of swarm bench contacts '
-                f'({type(error).__name__}: {error}). A killed run may leave half a line at the '
-                'end: delete it; for anything else name another file') from error
+                f'{path}:{number}: not a ledger line of swarm bench contacts '
+                f'({type(error).__name__}: {error}). If a killed run left a partial last line, '
+                'delete it; otherwise use another file') from error
         other = kept.get(entry.key)
         if other is None or other.robot_seconds < entry.robot_seconds:
             kept[entry.key] = entry
@@ -96,7 +96,7 @@ def next_seed(entries, commit: str, of_map: str, robots: int) -> int:
 def ledger_lines(path, entries) -> List[str]:
     """Return what a ledger holds as people read it: by commit, then in all."""
     if not entries:
-        return [f'{path}: nothing in this ledger yet']
+        return [f'{path}: the ledger is empty']
     commits = list(Counter(entry.commit for entry in entries))
     lines = [f'{path}:', f'  {"commit":24}{"seeds":>8}{"robot-seconds":>16}'
              f'{"by a Raft group":>17}{"km":>9}{"contacts":>10}{"violations":>12}']

@@ -82,7 +82,7 @@ def build_report(options: RouteBenchOptions) -> dict:
     start_up_s = perf_counter() - began
     if options.robots > site.real_count // 2:
         raise ConfigError(f'{options.map} has {site.real_count} nodes, too few for '
-                          f'{options.robots} robots: at most half as many')
+                          f'{options.robots} robots: it needs at least two per robot')
     stream = OrderStream(planner, options)
     stream.run(options.orders)
     peers = peer_times(planner, stream.asked[:_PEER_SAMPLES])
@@ -106,7 +106,7 @@ def build_report(options: RouteBenchOptions) -> dict:
 def broken_bounds(nodes: int, groups: dict) -> List[str]:
     """Return which bounds broke, in words; maps larger than all that are asked for have none."""
     most_s = next((bound for count, bound in ROUTE_S_MAX if nodes <= count), None)
-    return [f'p99 of a route ({name}) is {1000.0 * figures["wall_s"]["p99"]:.2f} ms, allowed are '
+    return [f'p99 of a route ({name}) is {1000.0 * figures["wall_s"]["p99"]:.2f} ms, limit '
             f'{1000.0 * most_s:g} ms' for name, figures in groups.items()
             if most_s is not None and name in _ROUTES and figures['wall_s']['p99'] > most_s]
 
@@ -116,8 +116,8 @@ def mapping_of(options: RouteBenchOptions) -> dict:
     sizes = re.fullmatch(r'(\d+)x(\d+)', options.map)
     if sizes is None:
         if not options.racks:
-            raise ConfigError(f'--no-racks is of no use with {options.map}: only with a grid '
-                              'that is made, such as --map 500x140')
+            raise ConfigError(f'--no-racks does not apply to {options.map}: it needs a generated '
+                              'grid, such as --map 500x140')
         return map_mapping(options.map)
     columns, rows = map(int, sizes.groups())
     if not 4 <= columns * rows <= 250_000:
@@ -262,20 +262,20 @@ def report_lines(report: dict) -> List[str]:
     lines = [
         f'{setting["map"]}: {setting["nodes"]} nodes, {setting["robots"]} robots, seed '
         f'{setting["seed"]}, {searched}; routes of {report["mean_route_nodes"]:.0f} nodes on '
-        f'average, {report["unreached"]} without a way',
-        f'planner built in {report["start_up_s"]:.2f} s; '
-        f'{report["rss_bytes"] / 2 ** 20:.0f} MiB in all', '',
+        f'average, {report["unreached"]} unreachable',
+        f'planner built in {report["start_up_s"]:.2f} s; {report["rss_bytes"] / 2 ** 20:.0f} MiB '
+        'in total', '',
         f'  {"[ms]":22}' + ''.join(f'{name:>9}' for name, _ in _QUANTILES) + f'{"count":>9}']
     for group, figures in report['groups'].items():
         lines += [_row(f'{group}, wall', figures['wall_s']),
-                  _row(f'{group}, processor', figures['processor_s'])]
+                  _row(f'{group}, CPU', figures['processor_s'])]
     for name, figures in report['peers'].items():
         lines.append(_row(name, figures))
     lines += [f'  ratio to {name}, p50 of new: {ratio:.2f}'
               for name, ratio in report['ratios'].items()]
     broken = report['broken']
-    return lines + (['bounds: BROKEN', *(f'  {one}' for one in broken)] if broken
-                    else ['bounds: kept'])
+    return lines + (['limits: BROKEN', *(f'  {one}' for one in broken)] if broken
+                    else ['limits: met'])
 
 
 def _row(title, figures):

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What it costs a fleet at work that its site changes, beside a fleet that began with the new site.
+Measure the cost of a site change, compared with a fleet that started on the new site.
 
 Both drive in virtual time, each in a process of its own, and get the same orders, between places
 that both sites have. One begins with the old site; then a place is added, an aisle goes, a street
@@ -53,11 +53,10 @@ def lines_of(figures: Figures) -> List[str]:
     changed, peer = figures['changed'], figures['began_with_it']
     return [
         *changed['edits'],
-        f'in force after {changed["took_s"]:.1f} s; of the robots, '
-        f'{changed["moving_before"]:.0%} drove in the minute before, '
-        f'{changed["moving_meanwhile"]:.0%} until then',
-        f'orders an hour from then on: {changed["orders_per_hour"]:.0f}; of a fleet that began '
-        f'with the new site: {peer["orders_per_hour"]:.0f}; ratio {figures["ratio"]:.3f}',
+        f'active after {changed["took_s"]:.1f} s; robots moving: {changed["moving_before"]:.0%} '
+        f'in the minute before, {changed["moving_meanwhile"]:.0%} during the change',
+        f'orders per hour afterward: {changed["orders_per_hour"]:.0f}; for a fleet that started '
+        f'on the new site: {peer["orders_per_hour"]:.0f}; ratio {figures["ratio"]:.3f}',
         *(f'VIOLATION: {line}' for row in (changed, peer) for line in row['violations'])]
 
 

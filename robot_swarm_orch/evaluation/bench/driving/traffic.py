@@ -153,14 +153,14 @@ def scenario_file(options) -> str:
 def _scenario_nodes(site, options):
     """Return (start, goal) nodes of a scenario, each start once."""
     if format_of(options.map) != MOVINGAI:
-        raise ConfigError(f'--scen is of no use with {options.map}: only with a MovingAI .map')
+        raise ConfigError(f'--scen does not apply to {options.map}: it needs a MovingAI .map')
     number = {name: node for node, name in enumerate(site.node_names)}
     nodes = {}
     for pair in read_scenario(scenario_file(options), read_map(options.map).size):
         cells = [f'n{column}_{row}' for column, row in pair]
         unknown = [cell for cell in cells if cell not in number]
         if unknown:
-            raise SiteError(f'{options.scenario} names {unknown[0]}, which is no free cell of '
+            raise SiteError(f'{options.scenario} names {unknown[0]}, which is not a free cell of '
                             f'{options.map}')
         nodes.setdefault(number[cells[0]], number[cells[1]])
     return list(nodes.items())
@@ -195,8 +195,8 @@ def _run(options, site, robot, starts, errands, say, tracks) -> dict:
         if tracks is not None:
             tracks.add(cluster)
         if say is not None and round(cluster.now_s) % 60 == 0:
-            say(f'{cluster.now_s:6.0f} s: {len(errands.reached)} goals reached, longest rest '
-                f'{longest_s:.0f} s, {perf_counter() - started:.0f} s of this machine')
+            say(f'{cluster.now_s:6.0f} s: {len(errands.reached)} goals reached, longest wait '
+                f'{longest_s:.0f} s, {perf_counter() - started:.0f} s wall time')
     violations = cluster.judges.violations()
     return {
         'setting': {'map': options.map, 'scenario': options.scenario, 'nodes': site.real_count,

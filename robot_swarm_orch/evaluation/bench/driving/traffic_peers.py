@@ -41,7 +41,7 @@ def check_peer(options) -> None:
         return
     map_mapping(options.map)  # so that a map that cannot be read is what is named
     if format_of(options.map) != MOVINGAI:
-        raise ConfigError(f'--peer is of no use with {options.map}: PIBT moves on the cells of a '
+        raise ConfigError(f'--peer does not apply to {options.map}: PIBT needs the cells of a '
                           'MovingAI .map')
     _ask(options.peer, '-c', 'import pypibt', patience_s=60.0)
 
@@ -56,7 +56,7 @@ def compare(report: dict, options) -> dict:
              'decision_in_tables': report['decision_s']['p50'] / tables['dijkstra_s']['p50']}
     if not options.peer:
         return {**peers, 'not_compared': [
-            f'PIBT: name a Python that has pypibt by --peer PYTHON ({HOW})']}
+            f'PIBT: pass a Python that has pypibt with --peer PYTHON ({HOW})']}
     step_s = step_virtual_s(site, robot_for(site))
     errands, alone = grid_errands(hops, starts, goals(), int(options.duration_s / step_s))
     answer = json.loads(_ask(

@@ -64,7 +64,7 @@ def read_reports(folder) -> List[dict]:
                 Path(one['setting']['map'])
             reports.append(report)
         except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
-            raise ConfigError(f'{path}: this is no report of `swarm bench traffic --map MAP` '
+            raise ConfigError(f'{path}: not a report of `swarm bench traffic --map MAP` '
                               f'({type(error).__name__}: {error}); move it elsewhere') from error
     return reports
 
@@ -102,15 +102,15 @@ def draw_throughput(reports, path) -> None:
         for robots, ones in by_robots.items():
             ghosts.setdefault(robots, []).extend(ones)
     _points(upper, dict(sorted(ghosts.items())), lambda one: one['ghost_goals_per_hour'], _INK,
-            'alone on the map (ghosts)', '--')
+            'congestion-free upper bound', '--')
     asked = {robots: [one for one in ones if 'pypibt' in one.get('peers', ())]
              for robots, ones in sorted(ghosts.items())}
     asked = {robots: ones for robots, ones in asked.items() if ones}
     for axes, name in ((upper, 'goals_per_hour'), (lower, 'alone_ratio')):
         _points(axes, asked, lambda one, name=name: one['peers']['pypibt'][name], '#7a7f85',
                 'PIBT (pypibt), without turns and ramps', ':')
-    upper.set_ylabel('goals an hour')
-    lower.set_ylabel('ratio to alone on the map')
+    upper.set_ylabel('goals per hour')
+    lower.set_ylabel('ratio to the upper bound')
     lower.set_ylim(0.0, 1.05)
     upper.set_ylim(bottom=0.0)
     lower.set_xlabel('robots')
@@ -161,8 +161,8 @@ def draw_space_time(report: dict, tracks, site, path) -> None:
     axes.set_title(f'{setting["robots"]} robots, loss {100 * setting["loss"]:g} %, delay '
                    f'{1000 * setting["delay_s"]:g} ms: the busiest aisle, {across} = '
                    f'{aisle.across_m:.1f} m', color=_INK, fontsize=11, loc='left')
-    axes.legend(handles=[Line2D([], [], color=_MOVES, label='drives'),
-                         Line2D([], [], color=_WAITS, label='stands on its way')],
+    axes.legend(handles=[Line2D([], [], color=_MOVES, label='driving'),
+                         Line2D([], [], color=_WAITS, label='waiting en route')],
                 loc='lower right', bbox_to_anchor=(1.0, 1.0), ncols=2, frameon=False, fontsize=9)
     axes.spines[['top', 'right']].set_visible(False)
     figure.savefig(path)

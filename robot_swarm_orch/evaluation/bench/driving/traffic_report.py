@@ -16,11 +16,11 @@ _SUMMED = ('contacts', 'robots_stuck', 'robot_seconds', 'wall_s')
 _WORST = ('longest_wait_s',)
 _OF_EACH = ('setting', 'violations', 'broken')
 _ROWS = (
-    ('goals an hour', 'goals_per_hour', '.0f'),
-    ('alone on the map', 'ghost_goals_per_hour', '.0f'),
+    ('goals per hour', 'goals_per_hour', '.0f'),
+    ('without congestion', 'ghost_goals_per_hour', '.0f'),
     ('ratio', 'ghost_ratio', '.3f'),
     ('contacts', 'contacts', 'd'),
-    ('longest rest [s]', 'longest_wait_s', '.1f'),
+    ('longest wait [s]', 'longest_wait_s', '.1f'),
     ('stuck robots', 'robots_stuck', 'd'),
     ('safe stops / robot h', 'safe_stops_per_robot_hour', '.2f'),
     ('cores for traffic', 'leader_traffic_share', '.4f'))
@@ -33,15 +33,15 @@ def broken_bounds(figures: dict) -> List[str]:
         broken.append(f'{len(figures["violations"])} violations, the first: '
                       f'{figures["violations"][0]}')
     if figures['robots_stuck']:
-        broken.append(f'{figures["robots_stuck"]} robots stood on their way for more than '
+        broken.append(f'{figures["robots_stuck"]} robots waited en route for more than '
                       f'{WAIT_S_MAX:g} s')
     least = next((bound for most, bound in GHOST_RATIOS_MIN if robots <= most), 0.0)
     if figures['ghost_ratio'] < least:
-        broken.append(f'ghost ratio {figures["ghost_ratio"]:.3f} is less than {least:g}')
+        broken.append('ghost_ratio (throughput over the congestion-free upper bound) '
+                      f'{figures["ghost_ratio"]:.3f} is less than {least:g}')
     stops, share = figures['safe_stops_per_robot_hour'], figures['leader_traffic_share']
     if stops > NUISANCE_STOPS_MAX:
-        broken.append(f'{stops:.1f} safe stops an hour and robot, more than '
-                      f'{NUISANCE_STOPS_MAX:g}')
+        broken.append(f'{stops:.1f} safe stops per robot-hour, more than {NUISANCE_STOPS_MAX:g}')
     if share > LEADER_SHARE_MAX and robots <= 100:
         broken.append(f'traffic takes {share:.3f} of a core, more than {LEADER_SHARE_MAX:g}')
     return broken
@@ -84,14 +84,14 @@ def report_lines(report: dict) -> List[str]:
     lines = [f'{setting["map"]}: {setting["nodes"]} nodes, {setting["robots"]} robots, loss '
              f'{setting["loss"]:g}, delay {setting["delay_s"]:g} s, {name}']
     if seeds:
-        lines.append(f'  {"":21}{"in all":>10}' + ''.join(
+        lines.append(f'  {"":21}{"overall":>10}' + ''.join(
             f'{"seed " + str(one["setting"]["seed"]):>10}' for one in seeds))
     lines += [f'  {title:21}' + ''.join(f'{one[key]:10{form}}' for one in (report, *seeds))
               for title, key, form in _ROWS]
     lines.append(f'  {report["robot_seconds"]:.0f} robot-seconds in {report["wall_s"]:.0f} s')
     if 'peers' in report:
         lines += peer_lines(report)
-    return lines + ([f'BROKEN: {text}' for text in report['broken']] or ['all bounds held'])
+    return lines + ([f'BROKEN: {text}' for text in report['broken']] or ['all limits met'])
 
 
 def peer_lines(report: dict) -> List[str]:
@@ -103,8 +103,8 @@ def peer_lines(report: dict) -> List[str]:
     breadth_ms, shortest_ms, decision_ms = (1e3 * times['p50'] for times in (
         tables['breadth_first_s'], tables['dijkstra_s'], report['decision_s']))
     lines.append(
-        f'a traffic decision: {decision_ms:.2f} ms of processor time (p50), '
-        f'{peers["decision_in_tables"]:.1f} times one search of this map by Dijkstra of SciPy '
+        f'a traffic decision: {decision_ms:.2f} ms of CPU time (p50), '
+        f'{peers["decision_in_tables"]:.1f} times one Dijkstra search of this map with SciPy '
         f'{tables["version"]} ({shortest_ms:.2f} ms; breadth first {breadth_ms:.2f} ms)')
     return lines + [f'not compared: {text}' for text in peers['not_compared']]
 
@@ -113,16 +113,16 @@ def _pibt_lines(report, pibt):
     """Return the table beside PIBT."""
     decision = report['decision_s']
     lines = [
-        f'beside pypibt {pibt["version"]}: it knows all, its robots move one node in each step of '
-        f'{pibt["step_virtual_s"]:.2f} s (full speed) without turns or ramps',
+        f'compared with pypibt {pibt["version"]}: it has perfect data, and its robots move one '
+        f'node per step of {pibt["step_virtual_s"]:.2f} s (full speed) without turns or ramps',
         f'  {"":30}{"swarm":>10}{"pypibt":>10}']
     for title, ours, theirs, form in (
-            ('goals a robot and step', pibt['swarm_goals_per_robot_step'],
+            ('goals per robot and step', pibt['swarm_goals_per_robot_step'],
              pibt['goals_per_robot_step'], '.4f'),
-            ('goals an hour', report['goals_per_hour'], pibt['goals_per_hour'], '.0f'),
-            ('alone on the map, an hour', report['ghost_goals_per_hour'],
+            ('goals per hour', report['goals_per_hour'], pibt['goals_per_hour'], '.0f'),
+            ('without congestion, per hour', report['ghost_goals_per_hour'],
              pibt['alone_goals_per_hour'], '.0f'),
-            ('ratio to alone', report['ghost_ratio'], pibt['alone_ratio'], '.3f'),
+            ('ratio to without congestion', report['ghost_ratio'], pibt['alone_ratio'], '.3f'),
             ('decision or step, p50 [ms]', 1e3 * decision['p50'], 1e3 * pibt['decision_s']['p50'],
              '.2f'),
             ('decision or step, p99 [ms]', 1e3 * decision['p99'], 1e3 * pibt['decision_s']['p99'],
@@ -130,8 +130,8 @@ def _pibt_lines(report, pibt):
             ('cores for deciding', report['leader_traffic_share'], pibt['core_share'], '.4f')):
         lines.append(f'  {title:30}{ours:10{form}}{theirs:10{form}}')
     lines.append(
-        f'  a decision is {pibt["decision_ratio"]:.2f} of a step of pypibt (p50), whose tables of '
-        f'distances come on top ({1e3 * pibt["table_s"]["p50"]:.1f} ms each, p50)')
+        f'  a decision takes {pibt["decision_ratio"]:.2f} of a pypibt step (p50), not counting '
+        f'its distance tables ({1e3 * pibt["table_s"]["p50"]:.1f} ms each, p50)')
     if pibt['conflicts']:
         lines.append(f'  pypibt broke its own rules {pibt["conflicts"]} times')
     return lines

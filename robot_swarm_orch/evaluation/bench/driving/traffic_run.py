@@ -47,7 +47,7 @@ def build_report(options: TrafficBenchOptions, say=None):
         first_tracks = first_tracks or tracks
         if say is not None:
             say(f'seed {job.seed}: ratio {report["ghost_ratio"]:.3f}, {report["contacts"]} '
-                f'contacts, {report["wall_s"]:.0f} s of this machine')
+                f'contacts, {report["wall_s"]:.0f} s wall time')
     # Peers are timed when no other process of this bench runs.
     return over_seeds([_beside_peers(report, job, say)
                        for job, report in zip(jobs, reports)]), first_tracks
@@ -63,7 +63,7 @@ def jobs_of(options: TrafficBenchOptions) -> List[TrafficBenchOptions]:
 def _beside_peers(report, options, say):
     """Return a report with what peers do, its verdict still the last entry."""
     if say is not None and options.peer:
-        say(f'seed {options.seed}: PIBT drives the same goals')
+        say(f'seed {options.seed}: running PIBT on the same goals')
     report = {**report, 'peers': compare(report, options)}
     report['broken'] = report.pop('broken')
     return report

@@ -68,8 +68,8 @@ class Audience:
         end_s, standing, refusals = time.monotonic() + for_s, 0, {}
         while standing < self._count:
             if time.monotonic() > end_s:
-                raise BenchFailed(f'{standing} of {self._count} streams stood after {for_s:g} s; '
-                                  f'attempts that failed: {refusals}')
+                raise BenchFailed(f'{standing} of {self._count} streams were connected after '
+                                  f'{for_s:g} s; failed attempts: {refusals}')
             time.sleep(0.1)
             standing, refusals = self._ask(('standing',))
 
@@ -96,7 +96,7 @@ class Audience:
     def _ask(self, question):
         self._pipe.send(question)
         if not self._pipe.poll(_ANSWER_S):
-            raise BenchFailed("the process of the streams' clients does not answer")
+            raise BenchFailed('the stream client process does not respond')
         return self._pipe.recv()
 
 

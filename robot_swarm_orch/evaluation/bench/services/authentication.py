@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What it costs a fleet to sign its words: processor time of a seal, and of all seals of a second.
+Measure the CPU cost of message authentication, per message and for a whole fleet.
 
 Real keys, words as long as real ones, no network. The rates are those of a simulated fleet with
 three coordinators, where robots share processes: each process checks a word once.
@@ -96,10 +96,10 @@ def run_bench(robots: int, rounds: int, as_json: bool = False) -> int:
     if as_json:
         print(json.dumps({'robots': robots, 'cores': cores, 'words': rows}, indent=2))
     else:
-        print(f'{"word":22}{"seal, bytes":>12}{"seal, us":>10}{"open, us":>10}{"a second":>10}'
-              f'{"cores":>8}')
+        print(f'{"message":22}{"added bytes":>12}{"sign, us":>10}{"check, us":>10}'
+              f'{"per s":>10}{"cores":>8}')
         for row in rows:
             print(f'{row["word"]:22}{row["bytes"]:>12}{row["seal_us"]:>10.1f}'
                   f'{row["open_us"]:>10.1f}{row["per_s"]:>10.0f}{row["cores"]:>8.4f}')
-        print(f'{robots} robots: {cores:.3f} core in all (bound {BOUND_CORES})')
+        print(f'{robots} robots: {cores:.3f} cores in total (limit {BOUND_CORES})')
     return int(cores > BOUND_CORES)

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Judges what a message broker was told of orders while all sides were killed.
+Check the order events that a message broker received while processes were killed.
 
 An order here is accepted and then cancelled, which are two events. The truth is what the clients
 were answered: every order that they were told of must be told by the broker, in that order, and
@@ -115,16 +115,16 @@ def bridge_report(judged: Dict[str, object], kills: Dict[str, int], repeated: in
                   commits: Dict[str, List[float]]) -> Dict[str, object]:
     """Return the figures; commits: times [s] with the bridge at rest, and at work."""
     broken = [f'{judged[name]} events {words}' for name, words in (
-        ('lost', 'were lost'), ('twice', 'came twice, with ids of their own'),
-        ('out_of_turn', 'came out of their turn')) if judged[name]]
+        ('lost', 'were lost'), ('twice', 'were duplicated under different IDs'),
+        ('out_of_turn', 'arrived out of order')) if judged[name]]
     times = {name: summary(some) for name, some in commits.items() if some}
     figures: Dict[str, object] = {**judged, 'kills': kills, 'repeated_by_clients': repeated}
     if len(times) == 2:
         ratio = times['at_work']['p99'] / times['at_rest']['p99']
         figures.update(commit_s=times, p99_ratio=round(ratio, 3))
         if ratio > P99_RATIO_MAX:
-            broken.append(f'commit p99 beside the bridge is {ratio:.3f} times that without, '
-                          f'allowed are {P99_RATIO_MAX:g}')
+            broken.append(f'commit p99 with the bridge is {ratio:.3f} times that without, limit '
+                          f'{P99_RATIO_MAX:g}')
     return {**figures, 'broken': broken}
 
 

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Real message brokers of this machine, to be killed, and somebody who gets what they store.
+Local message brokers that a benchmark can kill, with a consumer for each.
 
 Each holds what is sent to it as a careful user has it hold it: NATS in a stream, RabbitMQ in a
 durable queue. An MQTT broker holds nothing for those who are away, so a listener stays there.
@@ -98,7 +98,7 @@ class Broker:
             return
         told = json.loads(body)
         if told['type'] != kind:
-            raise ValueError(f'{kind} is told as {told["type"]}')
+            raise ValueError(f'event {kind} arrived with type {told["type"]}')
         if kind == 'robots':
             self.robots += 1
             return

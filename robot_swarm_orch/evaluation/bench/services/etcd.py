@@ -64,7 +64,7 @@ class Line:
         """Read what has come; return (status, answer) once it is whole. Raises OSError."""
         data = self._socket.recv(65536)
         if not data:
-            raise ConnectionResetError(f'the member on port {self.port} hung up')
+            raise ConnectionResetError(f'the member on port {self.port} closed the connection')
         self._data += data
         head, parted, body = self._data.partition(b'\r\n\r\n')
         if not parted:
@@ -72,7 +72,7 @@ class Line:
         length = next((int(line[15:]) for line in head.lower().split(b'\r\n')
                        if line.startswith(b'content-length:')), None)
         if length is None:
-            raise ConnectionError(f'an answer without a length: {head[:200]!r}')
+            raise ConnectionError(f'response without a content length: {head[:200]!r}')
         if len(body) < length:
             return None
         self._data = body[length:]
@@ -99,7 +99,7 @@ class EtcdGroup:
     def __init__(self, executable: str, folder: Path, timers: Timers):
         """Start nothing yet; raises ConfigError for timers that etcd would refuse."""
         check(timers.election_s >= 5 * timers.heartbeat_s,
-              f'etcd wants an election timeout of at least five heartbeats, not '
+              'etcd needs an election timeout of at least five heartbeats, not '
               f'{timers.election_s:g} s at {timers.heartbeat_s:g} s')
         self._executable, self._folder, self._timers = executable, Path(folder), timers
         self._supervisor = None
@@ -168,7 +168,7 @@ class EtcdGroup:
                         if answer['header']['member_id'] == self._leader_id)
                     return
             time.sleep(_LOOK_S)
-        raise BenchFailed(f'etcd was not in step within {PATIENCE_S:g} s; its logs are in '
+        raise BenchFailed(f'etcd was not in sync within {PATIENCE_S:g} s; its logs are in '
                           f'{self._folder / "logs"}')
 
     # -- the client -----------------------------------------------------------------------------
@@ -178,7 +178,7 @@ class EtcdGroup:
         line = self._line(self._ports[self._leader])
         status, answer = line.call(PUT, self._put())
         if status != 200:
-            raise BenchFailed(f'etcd refused a write: {answer}')
+            raise BenchFailed(f'etcd rejected a write: {answer}')
         self._lines[line.port].append(line)
 
     def write_many(self, count: int, at_once: int) -> None:
@@ -197,7 +197,7 @@ class EtcdGroup:
                     if answer is None:
                         continue
                     if answer[0] != 200:
-                        raise BenchFailed(f'etcd refused a write: {answer[1]}')
+                        raise BenchFailed(f'etcd rejected a write: {answer[1]}')
                     done += 1
                     if begun < count:
                         key.data.send(PUT, self._put())

@@ -147,9 +147,9 @@ def report_lines(figures: Dict[str, object]) -> List[str]:
         return '-' if value is None else f'{1000 * value:.1f} ms'
     lines = [f'{figures["accepted"]} of {figures["asked"]} orders accepted in '
              f'{figures["wall_s"]} s: {figures["accepted_per_s"]} orders/s',
-             f'from due to answered: p50 {ms("p50_s")}, p90 {ms("p90_s")}, p99 {ms("p99_s")}, max '
-             f'{ms("max_s")}', f'answers: {figures["statuses"]}']
+             f'latency: p50 {ms("p50_s")}, p90 {ms("p90_s")}, p99 {ms("p99_s")}, max '
+             f'{ms("max_s")}', f'responses: {figures["statuses"]}']
     lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
     if 'letters' in figures:
-        lines.append(f'webhooks: {figures["letters"]} events taken')
+        lines.append(f'webhooks: {figures["letters"]} events delivered')
     return lines + [f'BROKEN: {text}' for text in figures['broken']]

@@ -51,9 +51,8 @@ def refuse_if_late(who: str, late_s: Sequence[float]) -> float:
     p99_s = quantile(late_s, 0.99)
     if p99_s > LATE_MAX_S:
         raise BenchFailed(
-            f'{who} was itself late by {1000 * p99_s:.0f} ms (p99, {1000 * LATE_MAX_S:g} ms '
-            'allowed), so that nothing can be said of the gateway: measure on a machine that is '
-            'less busy, or with less load')
+            f'{who} itself ran {1000 * p99_s:.0f} ms late (p99, limit {1000 * LATE_MAX_S:g} ms), '
+            'so the measurement is invalid: use a less busy machine or a lower load')
     return p99_s
 
 
@@ -78,8 +77,8 @@ def times_back(audience: AudienceReport, killed_s: Sequence[float]) -> List[List
 def kill_report(load: Load, audience: AudienceReport, killed_s: Sequence[float],
                 options: KillBenchOptions) -> Dict[str, object]:
     """Return the figures as JSON can carry them; raises BenchFailed when the load was late."""
-    late = {'orders': refuse_if_late('the load of orders', load.late_s),
-            'streams': refuse_if_late("the streams' clients", audience.late_s)}
+    late = {'orders': refuse_if_late('the load generator', load.late_s),
+            'streams': refuse_if_late('the stream client process', audience.late_s)}
     commits = by_window(load, killed_s)
     for name, times in commits.items():
         if not times:
@@ -106,26 +105,26 @@ def _broken(figures, options) -> List[str]:
     broken = []
     for number, (count, times) in enumerate(zip(figures['came_back'], figures['back_s']), 1):
         if count < options.sockets:
-            broken.append(f'kill {number}: {count} of {options.sockets} clients came back')
+            broken.append(f'kill {number}: {count} of {options.sockets} clients reconnected')
         if times and times['max'] > options.back_max_s:
-            broken.append(f'kill {number}: the last client was back after {times["max"]:.1f} s, '
-                          f'allowed are {options.back_max_s:g} s')
+            broken.append(f'kill {number}: the last client reconnected after {times["max"]:.1f} '
+                          f's, limit {options.back_max_s:g} s')
     before_s = figures['commit_s']['before']['p99']
     for name in WINDOWS[1:]:
         ratio = figures['commit_s'][name]['p99'] / before_s
         if ratio > options.ratio_max:
-            broken.append(f'commit p99 {name} a kill is {ratio:.1f} times that before, allowed '
-                          f'are {options.ratio_max:g}')
+            broken.append(f'commit p99 {name} a kill is {ratio:.1f} times that before, limit '
+                          f'{options.ratio_max:g}')
     if figures['accepted'] < figures['asked']:
         broken.append(f'{figures["asked"] - figures["accepted"]} of {figures["asked"]} orders '
                       'were not accepted')
     if figures['left_out_silently']:
-        broken.append(f'{figures["left_out_silently"]} events were left out and nobody was told')
+        broken.append(f'{figures["left_out_silently"]} events were dropped without a gap notice')
     if figures['gaps_told'] < sum(figures['came_back']):
-        broken.append(f'{figures["gaps_told"]} gaps were told to clients that came back '
-                      f'{sum(figures["came_back"])} times')
+        broken.append(f'{figures["gaps_told"]} gap notices for {sum(figures["came_back"])} '
+                      'reconnections')
     if figures['behind_in_the_end'] > BEHIND_MAX:
-        broken.append(f'a client is {figures["behind_in_the_end"]} events behind in the end')
+        broken.append(f'a client is {figures["behind_in_the_end"]} events behind at the end')
     return broken
 
 
@@ -137,10 +136,10 @@ def kill_lines(figures: Dict[str, object]) -> List[str]:
         lines.append(f'commits {name} a kill: p50 {1000 * times["p50"]:.1f} ms, p99 '
                      f'{1000 * times["p99"]:.1f} ms, max {1000 * times["max"]:.1f} ms')
     for number, (count, times) in enumerate(zip(figures['came_back'], figures['back_s']), 1):
-        lines.append(f'kill {number}: {count} clients heard events again' + (
+        lines.append(f'kill {number}: {count} clients received events again' + (
             f', half of them after {times["p50"]:.1f} s, the last after {times["max"]:.1f} s'
             if times else ''))
-    lines.append(f'{figures["gaps_told"]} gaps told, {figures["left_out_silently"]} events left '
-                 f'out silently; attempts that failed: {figures["attempts_failed"]}')
+    lines.append(f'{figures["gaps_told"]} gap notices, {figures["left_out_silently"]} events '
+                 f'dropped silently; failed attempts: {figures["attempts_failed"]}')
     lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
     return lines + [f'BROKEN: {text}' for text in figures['broken']]

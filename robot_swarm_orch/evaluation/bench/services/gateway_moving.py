@@ -57,7 +57,7 @@ class Span:
     def late_ratio(self) -> float:
         """Return which part of the ticks came late; raises BenchFailed if there were none."""
         if self.ticks <= 0:
-            raise BenchFailed('the robots told no ticks: their diagnostics were not heard')
+            raise BenchFailed('the robots reported no ticks: their diagnostics were not received')
         return self.late_ticks / self.ticks
 
 
@@ -96,8 +96,8 @@ def moving_report(load: Load, audience: AudienceReport, stamps: Dict, spans: Dic
 
     stamps: (order id, log index) -> when the leader told it [s], of all events of the span.
     """
-    late = {'orders': refuse_if_late('the load of orders', load.late_s),
-            'streams': refuse_if_late("the streams' clients", audience.late_s)}
+    late = {'orders': refuse_if_late('the load generator', load.late_s),
+            'streams': refuse_if_late('the stream client process', audience.late_s)}
     clients = []
     for number, told in enumerate(audience.clients):
         clients.append({
@@ -119,18 +119,19 @@ def _broken(figures, options) -> List[str]:
     for number, client in enumerate(figures['clients'], 1):
         who = f'client {number} ({client["kind"]})'
         if client['events_per_s'] < options.events_per_s_min:
-            broken.append(f'{who} heard {client["events_per_s"]} events/s, not '
+            broken.append(f'{who} received {client["events_per_s"]} events/s, not '
                           f'{options.events_per_s_min:g}')
         if client['missed'] or client['gaps'] or client['left_out_silently']:
-            broken.append(f'{who} missed {client["missed"]} events, {client["gaps"]} gaps told, '
-                          f'{client["left_out_silently"]} not')
+            broken.append(f'{who} missed {client["missed"]} events: {client["gaps"]} gap notices, '
+                          f'{client["left_out_silently"]} dropped silently')
         if client['lag_s'] and client['lag_s']['p99'] > options.lag_p99_s_max:
             broken.append(f'{who}: p99 from commit to client is {client["lag_s"]["p99"]:.3f} s, '
                           f'above {options.lag_p99_s_max:g} s')
     calm, told = (figures['spans'][name] for name in ('calm', 'told'))
     more = told['late_ticks_ratio'] - calm['late_ticks_ratio']
     if more > options.late_ticks_more_max:
-        broken.append(f"{100 * more:.2f} % more of the robots' ticks came late than without")
+        broken.append(f"{100 * more:.2f} % more of the robots' ticks were late than without the "
+                      'streams')
     if told['moving_ratio'] < options.moving_min:
         broken.append(f'{100 * told["moving_ratio"]:.0f} % of the robots moved, not '
                       f'{100 * options.moving_min:g} %')
@@ -149,8 +150,8 @@ def moving_lines(figures: Dict[str, object]) -> List[str]:
                          if lag else ''))
     for name, span in figures['spans'].items():
         lines.append(f'{name}: {100 * span["late_ticks_ratio"]:.3f} % of {span["ticks"]} ticks '
-                     f'came late, {100 * span["moving_ratio"]:.0f} % of {figures["robots"]} '
+                     f'were late, {100 * span["moving_ratio"]:.0f} % of {figures["robots"]} '
                      'robots moved')
-    lines.append(f'answers: {figures["statuses"]}')
+    lines.append(f'responses: {figures["statuses"]}')
     lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
     return lines + [f'BROKEN: {text}' for text in figures['broken']]

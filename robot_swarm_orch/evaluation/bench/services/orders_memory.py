@@ -191,9 +191,9 @@ def _resident_mib():
 def lines_of(report) -> list:
     """Return the figures as lines."""
     lines = [f'{report["orders"]} orders, {report["robots"]} robots, {report["entries"]} entries, '
-             f'at most {report["remembered"]} remembered (and those of a minute): '
+             f'at most {report["remembered"]} IDs retained (plus one minute of orders): '
              f'{report["seconds"]:.0f} s, of which {report["writing_s"]:.0f} s writing the event '
-             'log', f'{"orders":>10}{"remembered":>12}{"memory MiB":>12}{"snapshot MiB":>14}'
+             'log', f'{"orders":>10}{"retained":>12}{"memory MiB":>12}{"snapshot MiB":>14}'
              f'{"pause ms":>10}{"restored in s":>15}{"event log MiB":>15}']
     for row in report['rows']:
         lines.append(

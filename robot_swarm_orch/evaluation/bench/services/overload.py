@@ -58,7 +58,7 @@ def overload_report(spans: Dict[str, List[Span]], options: OverloadOptions) -> D
     figures = {kind: _figures(some, options) for kind, some in spans.items()}
     calm, slowed = figures['calm'], figures['slowed']
     if not calm['reports_per_robot_s'] or not calm['driven_mps']:
-        raise BenchFailed('no robot drove or reported in the calm spans: nothing to compare with')
+        raise BenchFailed('no robot drove or reported in the calm rounds, so there is no baseline')
     ratios = {name: round(slowed[name] / calm[name], 3)
               for name in ('reports_per_robot_s', 'driven_mps')}
     return {'robots': options.robots, 'rounds': options.rounds, 'span_s': options.span_s,
@@ -97,19 +97,18 @@ def _broken(calm, slowed, ratios, options) -> List[str]:
     """Return what was not kept."""
     broken = []
     if ratios['reports_per_robot_s'] > options.repeated_max:
-        broken.append(f"the leader heard {ratios['reports_per_robot_s']:.2f} of the reports of "
-                      f'calm spans, not {options.repeated_max:g} or less: telemetry was not '
-                      'thinned')
+        broken.append(f'the leader received {ratios["reports_per_robot_s"]:.2f} of the reports of '
+                      f'calm rounds, limit {options.repeated_max:g}: telemetry was not throttled')
     if ratios['driven_mps'] < options.driven_min:
-        broken.append(f"robots drove {ratios['driven_mps']:.2f} of the way of calm spans, not "
-                      f'{options.driven_min:g}')
+        broken.append(f'robots drove {ratios["driven_mps"]:.2f} of the distance of calm rounds, '
+                      f'must be at least {options.driven_min:g}')
     more_s = slowed['stop_last_s'] - calm['stop_last_s']
     if more_s > options.stopped_more_s_max:
         broken.append(f'the last robot obeyed an emergency stop {more_s:.3f} s later than in calm '
-                      f'spans, allowed are {options.stopped_more_s_max:g} s')
+                      f'rounds, limit {options.stopped_more_s_max:g} s')
     if slowed['lease_stops'] > options.lease_stops_max * options.robots * options.rounds:
-        broken.append(f"robots stopped {slowed['lease_stops']} times because their lease ran out, "
-                      f"{calm['lease_stops']} times in calm spans")
+        broken.append(f'robots stopped {slowed["lease_stops"]} times because their lease expired, '
+                      f'{calm["lease_stops"]} times in calm rounds')
     return broken
 
 
@@ -119,17 +118,17 @@ def overload_lines(figures: Dict[str, object]) -> List[str]:
              f'{figures["span_s"]:g} s each; medians']
     for kind, span in figures['spans'].items():
         lines += [
-            f'{kind}: the leader took {span["leader_cores"]:.3f} cores, refused '
-            f'{span["orders_refused_per_s"]:g} orders/s, asked for repetitions every '
-            f'{span["report_period_asked_s"]:g} s (0: as ever)',
-            f'  telemetry: {span["reports_per_robot_s"]:.2f} reports/s of each robot; '
-            f'{span["between_robots_per_s"]:g} words/s reached robots',
+            f'{kind}: the leader used {span["leader_cores"]:.3f} cores, rejected '
+            f'{span["orders_refused_per_s"]:g} orders/s, requested a report period of '
+            f'{span["report_period_asked_s"]:g} s (0: the normal one)',
+            f'  telemetry: {span["reports_per_robot_s"]:.2f} reports/s per robot; '
+            f'{span["between_robots_per_s"]:g} messages/s reached robots',
             f'  motion: {span["driven_mps"]:.3f} m/s on average, {span["lease_stops"]} stops for '
             f'lack of a lease, {span["changes_of_leader"]} changes of leader',
             f'  safety: decision p99 {1000 * span["decision_p99_s"]:.2f} ms, '
             f'{100 * span["late_ticks_ratio"]:.2f} % late ticks, emergency stop obeyed after '
             f'{span["stop_p50_s"]:.3f} s (median robot), {span["stop_last_s"]:.3f} s (last)']
     ratios = figures['slowed_over_calm']
-    lines.append(f'slowed over calm: reports {ratios["reports_per_robot_s"]:.3f}, metres driven '
+    lines.append(f'slowed over calm: reports {ratios["reports_per_robot_s"]:.3f}, distance driven '
                  f'{ratios["driven_mps"]:.3f}')
     return lines + [f'BROKEN: {text}' for text in figures['broken']]

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A recorded fleet behind a real gateway, for whoever looks at pages and streams.
+A recorded fleet behind a real gateway, for measuring and testing the web UI and streams.
 
 A minute of a fleet in virtual time is recorded once: what robots report and what the leader tells.
 `RecordedRadio` says it again and again, for more robots than were recorded several times over, so

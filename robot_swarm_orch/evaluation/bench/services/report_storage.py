@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What a year of reports costs: the room that its sums take, and how long a report of it takes.
+Measure the disk space and query time for a year of report data.
 
     swarm bench orders --days 365
 
@@ -142,9 +142,9 @@ def _resident_mib() -> float:
 
 def lines_of(report: dict) -> List[str]:
     """Return the figures as lines."""
-    return [f'{report["orders"]} orders; to fold one takes {report["fold_us"]:.0f} us; the store '
-            f'has {report["store_mib"]:.0f} MiB',
-            f'memory: {report["fold_mib"]:.1f} MiB for folding, {report["memory_mib"]:.1f} more '
-            'for reports',
-            *(f'a report of it all by {name}: {seconds:.2f} s'
+    return [f'{report["orders"]} orders; aggregating one takes {report["fold_us"]:.0f} us; the '
+            f'store uses {report["store_mib"]:.0f} MiB',
+            f'memory: {report["fold_mib"]:.1f} MiB for aggregation, {report["memory_mib"]:.1f} '
+            'more for reports',
+            *(f'full report by {name}: {seconds:.2f} s'
               for name, seconds in report['report_s'].items())]

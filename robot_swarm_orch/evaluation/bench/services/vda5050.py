@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Judges what the process takes that drives robots by VDA 5050, and how soon it tells them."""
+"""Check the CPU use and update latency of the process that drives VDA 5050 vehicles."""
 
 from dataclasses import dataclass
 from typing import Dict, List
@@ -27,14 +27,14 @@ def vda_report(metrics: Metrics, done: int, held_twice: int,
     late_s = updates.quantile(0.99)
     broken = []
     if cores > options.cores_max:
-        broken.append(f'the process took {cores:.2f} cores, allowed are {options.cores_max:g}')
+        broken.append(f'the process used {cores:.2f} cores, limit {options.cores_max:g}')
     if late_s is None:
         broken.append('no vehicle got an order')
     elif late_s > options.update_s_max:
-        broken.append(f'one of a hundred order updates left {late_s:.3f} s after the grant or '
-                      f'later, allowed are {options.update_s_max:g} s')
+        broken.append(f'p99 from grant to order update is {late_s:.3f} s, limit '
+                      f'{options.update_s_max:g} s')
     if held_twice:
-        broken.append(f'{held_twice} nodes were held twice')
+        broken.append(f'{held_twice} nodes were reserved twice')
     span_s, ticks = counters.get('wall_s', 0.0), metrics.histogram('decision_s').count
     return {'vehicles': options.vehicles, 'span_s': round(span_s, 1), 'cores': round(cores, 3),
             # Fewer than five of each vehicle say that the machine was too busy to measure on.

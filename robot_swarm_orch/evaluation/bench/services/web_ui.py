@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What the desk costs its viewers and its gateway, seen with a headless Chromium.
+Measure the cost of the web UI for browsers and the gateway, with headless Chromium.
 
 The page shows a recorded fleet (`recorded_fleet.py`), so all of it is measured but the robots.
 `take_pictures` shows it to people instead.
@@ -53,9 +53,11 @@ class Browser:
         try:
             from playwright.sync_api import sync_playwright
         except ImportError as error:
-            raise ConfigError('this needs Playwright: .ci/browser installs it') from error
+            raise ConfigError('this benchmark needs Playwright: install it with '
+                              '.ci/browser') from error
         if not program:
-            raise ConfigError('this needs Chromium: apt install chromium, or name it in CHROMIUM')
+            raise ConfigError('this benchmark needs Chromium: apt install chromium, or set '
+                              'CHROMIUM to its path')
         self._playwright = sync_playwright().start()
         self._browser = self._playwright.chromium.launch(executable_path=program)
         return self
@@ -183,7 +185,7 @@ def _is_least(name: str) -> bool:
 
 def lines_of(figures: Dict[str, float]) -> List[str]:
     """Return figures as the rows of a table in Markdown."""
-    return ['| What | Measured | Bound |', '|---|---|---|', *(
+    return ['| Metric | Measured | Limit |', '|---|---|---|', *(
         f'| {name} | {figures[name]:.3g} {unit} | {"at least" if _is_least(name) else "at most"} '
         f'{bound:g} {unit} |'.replace('  |', ' |') for name, (unit, bound) in BOUNDS.items())]
 
@@ -216,6 +218,6 @@ _CHOOSE = """(() => {
   desk.chooseByName(waiting.sort((one, two) => aside(one) - aside(two))[0].name);
 })()"""
 # Whether its card says whom it waits for, and that it still does.
-_SAYS_WHY = """() => /stands: waiting.* held by/.test(
+_SAYS_WHY = """() => /waiting.* to clear/.test(
   document.querySelector('#card .why')?.textContent)
   && [...document.querySelectorAll('#card dd')].some((told) => told.textContent === '0.0 m/s')"""

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Receivers of webhooks that take every event, in a process of their own on this machine."""
+"""Webhook receivers that accept every event, in a separate process on this machine."""
 
 import base64
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
