@@ -72,8 +72,7 @@ class Context:
                 raise OtherSite(
                     f'the log of cluster {self.config.cluster_id} was created for roadmap '
                     f'{laid}, but site {given.name} has roadmap {given.hash}: start with the old '
-                    'site '
-                    'file, then `swarm site apply FILE` with the new one', laid)
+                    'site file, then `swarm site apply FILE` with the new one', laid)
             if self.site is given:
                 return False
             self._use(self._worked_out(given))

@@ -70,9 +70,8 @@ class FirePanels:
             if panel in alarms.standing:
                 continue
             if says == ALARM:
-                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} reports an '
-                                                  'alarm',
-                                                  raised_s=ros_s))
+                decided.append(events.AlarmRaised(
+                    panel, f'the fire panel {panel} reports an alarm', raised_s=ros_s))
             elif (counts and panel not in alarms.excused
                   and self._silent_s(now_s, panel) > SILENT_S):
                 decided.append(events.AlarmRaised(panel, f'the fire panel {panel} is offline',

@@ -235,8 +235,7 @@ class ReportBook:
         ago_s = now_s - self._of(number).any_s
         if ago_s < self.quiet_s:
             return (f'{name} may have reported as recently as {ago_s:.1f} s ago: switch it off '
-                    'and try '
-                    f'again {self.quiet_s:.1f} s after its last report')
+                    f'and try again {self.quiet_s:.1f} s after its last report')
         return ''
 
     def silence(self, now_s):

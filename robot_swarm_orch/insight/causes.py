@@ -120,8 +120,8 @@ def _at_work(picture: Picture, report: Report) -> Cause:
         if not is_stopped(report):
             goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its route'
             return alarm_of(picture, robot, f'is driving to its refuge, {goal}')
-        return alarm_of(picture, robot, 'is stopped at '
-                        f'{place_of(picture, report) or "its position"}')
+        return alarm_of(picture, robot,
+                        f'is stopped at {place_of(picture, report) or "its position"}')
     if 'no_way' in report.errors:
         blocked = () if picture.view is None else picture.view.blocked
         part = closed_part(picture, report.goal)

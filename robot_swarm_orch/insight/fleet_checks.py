@@ -84,8 +84,8 @@ def _quorum(picture: Picture) -> List[Finding]:
         spare = left - (len(picture.voters) // 2 + 1)
         return [Finding(Level.WARN, f'of {len(picture.voters)} coordinators {listed(missing)} '
                         f'{"is" if len(missing) == 1 else "are"} offline; the fleet keeps '
-                        f'running and tolerates the loss of {max(0, spare)} more', 'start '
-                        f'{listed(missing)}')]
+                        f'running and tolerates the loss of {max(0, spare)} more',
+                        f'start {listed(missing)}')]
     return []
 
 

@@ -29,8 +29,7 @@ def domain(facts: Facts) -> List[Finding]:
             f'choose a domain of 0 to {DOMAIN_MAX} on all machines (ROS_DOMAIN_ID)'))
     if env.get('ROS_AUTOMATIC_DISCOVERY_RANGE', '').upper() == 'OFF':
         found.append(Finding(Level.ERROR, 'ROS_AUTOMATIC_DISCOVERY_RANGE is OFF: discovery is '
-                             'disabled',
-                             'unset it, or set it to SUBNET'))
+                             'disabled', 'unset it, or set it to SUBNET'))
     if env.get('ROS_LOCALHOST_ONLY') == '1':
         found.append(Finding(
             Level.WARN, 'ROS_LOCALHOST_ONLY is set: robots on other machines are not discovered',
@@ -138,6 +137,5 @@ def crashes(facts: Facts) -> List[Finding]:
         found.append(Finding(
             Level.WARN, f'{node} crashed at {newest.time}{more}: '
             f'{newest.what}', f'send {newest.path} with a bug report and a description of what '
-            'happened, then '
-            'delete it'))
+            'happened, then delete it'))
     return found

@@ -81,8 +81,7 @@ def _stale_odom(picture: Picture, report: Report) -> Cause:
     detail = detail_of(picture, report)
     if detail.startswith('frozen'):
         return Cause('odom_frozen', report.robot, 'is stopped: its odometry is frozen, or its '
-                     'base '
-                     f'does not respond{for_how_long(picture, report)}', '',
+                     f'base does not respond{for_how_long(picture, report)}', '',
                      'check that the base is on and its stop button is released, then restart '
                      'its driver; the robot retries automatically')
     if detail.startswith(_REJECTED):
@@ -115,8 +114,8 @@ def _stale_camera(picture: Picture, report: Report) -> Cause:
     detail = detail_of(picture, report)
     if detail.startswith('frozen'):
         return Cause('camera_frozen', report.robot, 'is stopped: its camera is frozen, '
-                     f'repeating the same image{for_how_long(picture, report)}', '', 'restart '
-                     'the camera driver')
+                     f'repeating the same image{for_how_long(picture, report)}', '',
+                     'restart the camera driver')
     return Cause('stale_camera', report.robot,
                  f'is stopped: no fresh camera image{for_how_long(picture, report)}', '',
                  'check its camera and the topic `camera/image_raw`')

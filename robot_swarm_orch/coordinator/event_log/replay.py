@@ -34,8 +34,7 @@ def replay(chronicle: Chronicle, first: int, last: int,
     oldest, newest = chronicle.reach()
     if not newest or not 0 <= last <= newest:
         raise ConfigError(f'{chronicle.path}: entry {last} is not stored; the log has entries '
-                          f'{oldest} to '
-                          f'{newest}')
+                          f'{oldest} to {newest}')
     # The state after `last` may be a snapshot itself; what is watched begins before `first`.
     snapshot = chronicle.snapshot_before(last if watch is None else min(first - 1, last))
     state = FleetState.restore(snapshot.data) if snapshot else FleetState()

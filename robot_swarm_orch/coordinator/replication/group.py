@@ -137,7 +137,8 @@ class GroupActs:
             request_id, to, term = self._transfer
             if leads and raft.term == term:
                 if not raft.is_handing_over:
-                    answers.append((request_id, False, f'{to or "nobody"} did not take over in '
+                    answers.append((request_id, False, f'{to or "the other voters"} did not take '
+                                    'over in '
                                     f'time; {raft.config.node_id} remains the leader'))
             elif raft.leader_id is not None:
                 answers.append((request_id, to in ('', raft.leader_id),

@@ -28,8 +28,8 @@ from robot_swarm_orch.util.codec import unpack
 _TERMS = 1 << 20
 _COMMANDS = 1 << 20
 _INCARNATIONS = 1 << 16
-WHY_FAILED = ('the fleet was restored from an older backup: submit the order again with a new '
-              'id, unless it was completed after the backup')
+WHY_FAILED = ('the fleet was restored from an older backup: hand it in again under a new id, if '
+              'it was not done since')
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,7 @@ from robot_swarm_orch.domain.operator_commands import Unloading
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
 
-WHY = 'it carries a load of no order'
+WHY = 'it carries a load without an order'
 
 
 def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site: Site) -> str:
