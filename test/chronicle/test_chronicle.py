@@ -64,8 +64,8 @@ def test_lines_tell_events_in_words_and_name_who_acted(fold):
     assert told['Enrolled'].text == 'r1 is enrolled at node 1'
     assert told['Enrolled'].who == 'ann' and told['Enrolled'].robot == 'r1'
     assert told['OrderPlaced'].text == 'order o1 is accepted: GO d'
-    assert told['TaskAssigned'].text == 'order o1 goes to r0 (nearest); order o1 ASSIGNED'
-    assert told['CommandAcked'].text == 'r0 answers FAILED; order o1 ACCEPTED'
+    assert told['TaskAssigned'].text == 'order o1 is assigned to r0 (nearest); order o1 ASSIGNED'
+    assert told['CommandAcked'].text == 'r0 reports FAILED; order o1 ACCEPTED'
     assert told['CommandAcked'].order_id == 'o1'
     assert json.loads(told['CommandAcked'].json)['orders'][0]['state'] == 'ACCEPTED'
     assert 'AuthorityChanged' not in told
@@ -75,30 +75,30 @@ def test_every_event_that_people_read_has_a_sentence_of_its_own():
     kinds = {kind for kind in vars(ev).values() if isinstance(kind, type)
              and kind.__module__ == ev.__name__ and kind is not ev.Batch}
     silent = {ev.AuthorityChanged, ev.StateDigest}
-    assert kinds - silent == set(wording._WORDS)
+    assert kinds - silent == {*wording._WORDS, *wording._ABOUT_NODES}
 
 
 @pytest.mark.parametrize('event, text', [
     (ev.OrderAmended('o1', 200, 0.0), 'order o1 is amended: priority 200, no deadline'),
     (ev.SlotSet('s1', True, 'p7'), 's1 holds a load p7'),
     (ev.PauseSet(area='dock'), 'area dock is paused'), (ev.PauseSet(), 'the fleet is paused'),
-    (ev.PauseSet('r1', is_paused=False), 'r1 goes on'),
+    (ev.PauseSet('r1', is_paused=False), 'r1 is resumed'),
     (ev.AlarmRaised('ann', 'hall B', 'smoke', 'ann'),
      'ALARM: hall B (smoke), raised by ann: robots go to refuges'),
-    (ev.AlarmEnded('a drill'), 'the alarm is over (a drill): work goes on'),
+    (ev.AlarmEnded('a drill'), 'the alarm has ended (a drill): work resumes'),
     (ev.DeadlinesMissed(('o1', 'o2')), 'deadline missed: orders o1, o2'),
     (ev.Noted('release of r1', 'refused: role too low', 'kim'),
-     'tried: release of r1; refused: role too low')])
+     'attempted: release of r1; refused: role too low')])
 def test_acts_of_people_are_told_in_words(event, text):
-    assert wording._sentence(event, '', ()) == text
+    assert wording._sentence(event, '', (), None) == text
 
 
 def test_an_event_without_effect_says_why(fold):
     fold.begin().apply(ev.TaskAssigned('nobody', 'r0'))
     fold.write()
     line = fold.chronicle.lines(1)[0][0]
-    assert line.text.endswith('without effect, the order does not wait')
-    assert json.loads(line.json)['why_not'] == 'the order does not wait'
+    assert line.text.endswith('no effect, the order is not waiting')
+    assert json.loads(line.json)['why_not'] == 'the order is not waiting'
 
 
 def test_a_term_that_begins_is_a_line(fold):
@@ -225,7 +225,7 @@ def test_a_snapshot_from_another_replica_leaves_a_gap_that_is_told(fold, tmp_pat
     assert (gap.kind, gap.index) == ('Gap', 2) and 'entries 2 to 9 are missing' in gap.text
     assert fold.chronicle.gaps() == [(2, 9)]
     assert state_at(fold.chronicle, 11).digest() == fold.digests[11]
-    with pytest.raises(ConfigError, match='entry 2 is missing.*it can at 9'):
+    with pytest.raises(ConfigError, match='entry 2 is missing.*is at 9'):
         state_at(fold.chronicle, 4)
     assert [line.kind for line in all_lines(fold.chronicle, order_id='o1')] == ['Gap']
     other.chronicle.close()
@@ -335,7 +335,7 @@ def test_a_full_disk_refuses_and_loses_nothing_that_was_written(fold):
 def test_the_last_of_the_disk_is_left_to_the_raft_log(tmp_path):
     fold = Fold(tmp_path, Bounds(reserve_bytes=1 << 62))
     fold.begin()
-    with pytest.raises(ChronicleRefused, match='the log of the coordinators needs them'):
+    with pytest.raises(ChronicleRefused, match='the Raft log needs'):
         fold.write()
     fold.chronicle.close()
 
@@ -428,7 +428,7 @@ def test_a_folder_without_an_event_log_is_named(tmp_path):
 
 def test_an_index_that_is_not_kept_is_refused_with_what_is(fold):
     fold.begin().write()
-    with pytest.raises(ConfigError, match='entry 7 is not here; it holds 1 to 1'):
+    with pytest.raises(ConfigError, match='entry 7 is not stored; the log has entries 1 to 1'):
         state_at(fold.chronicle, 7)
 
 

@@ -32,14 +32,14 @@ def test_log_tells_who_did_what_and_when(data, capsys):
     lines = said(capsys, 'log', '--data', data.folder)
     assert len(lines) == 15
     assert lines[1].endswith('  1  r0 is enrolled at node 0  [ann]')
-    assert lines[-2].endswith('10  closed to robots: node 3, street 4-5  [ann]')
+    assert lines[-2].endswith('10  blocked: node 3, lane 4-5  [ann]')
 
 
 def test_log_of_one_order_or_robot(data, capsys):
     lines = said(capsys, 'log', '--data', data.folder, '--order', 'o1')
     assert [line.split('  ')[-1] for line in lines] == [
-        'order o1 is accepted: GO d', 'order o1 goes to r0 (nearest); order o1 ASSIGNED',
-        'r0 is told to GO at d', 'r0 answers DONE; order o1 DONE']
+        'order o1 is accepted: GO d', 'order o1 is assigned to r0 (nearest); order o1 ASSIGNED',
+        'r0 is sent the command GO at d', 'r0 reports DONE; order o1 DONE']
     lines = said(capsys, 'log', '--data', data.folder, '--robot', 'r1')
     assert not any('r0' in line for line in lines) and len(lines) == 5
 
@@ -60,20 +60,20 @@ def test_log_since_counts_back_from_the_newest_entry(data, capsys):
 
 def test_a_since_that_means_nothing_is_refused(data, capsys):
     assert main(['log', '--data', str(data.folder), '--since', 'tea time']) == 2
-    assert "--since 'tea time' is no time" in capsys.readouterr().err
+    assert "--since 'tea time' is not a time" in capsys.readouterr().err
 
 
 def test_an_id_that_the_log_does_not_know_is_said_to_be_unknown(data, capsys):
     assert main(['log', '--data', str(data.folder), '--robot', 'R01']) == 0
     assert capsys.readouterr() == (
-        '', "swarm: the log holds nothing about robot 'R01': did you mean 'r1'?\n")
+        '', "swarm: the log has no events for robot 'R01': did you mean 'r1'?\n")
     assert main(['log', '--data', str(data.folder), '--order', 'o99']) == 0
-    assert "nothing about order 'o99'" in capsys.readouterr().err
+    assert "no events for order 'o99'" in capsys.readouterr().err
 
 
 def test_a_folder_of_several_coordinators_names_them(data, capsys):
     assert main(['log', '--data', str(data.folder.parent)]) == 2
-    assert f'name one of {data.folder}' in capsys.readouterr().err
+    assert f'one of {data.folder}' in capsys.readouterr().err
 
 
 def test_who_follows_sees_each_line_once(data, capsys, monkeypatch):
@@ -113,8 +113,8 @@ def test_replay_as_tables(data, capsys):
     assert 'entry 11, term 1' in text
     assert 'robot  standing' in text and 'r0     idle' in text
     assert 'o3        MOVE  ACCEPTED  shelf  desk  100' in text
-    assert '2 done and 0 not' in text
-    assert 'blocked: node 3; street 4-5' in text
+    assert '2 done, 0 failed' in text
+    assert 'blocked: node 3; lane 4-5' in text
 
 
 def test_replay_shows_what_people_paused_and_which_loads_stand_where(tmp_path, capsys):
@@ -130,17 +130,17 @@ def test_replay_shows_what_people_paused_and_which_loads_stand_where(tmp_path, c
     assert 'paused: the fleet; r0' in text and 'drained: r1' in text
     assert 'loads in storage: crate-9 on s1' in text
     text = '\n'.join(said(capsys, 'replay', '--data', fold.folder))
-    assert 'paused: nobody\ndrained: nobody\nloads in storage: none known' in text
+    assert 'paused: none\ndrained: none\nloads in storage: none known' in text
 
 
 def test_replay_of_an_order_shows_its_last_change_and_its_history(data, capsys):
     text = '\n'.join(said(capsys, 'replay', '--data', data.folder, '--order', 'o1'))
-    assert 'entry 5, ' in text and 'history of the order' in text
+    assert 'entry 5, ' in text and 'order history' in text
     assert [line.split()[3] for line in text.splitlines()[-3:]] == ['ACCEPTED', 'ASSIGNED', 'DONE']
     assert main(['replay', '--data', str(data.folder), '--order', 'nobody']) == 2
-    assert "nothing is kept of an order 'nobody'" in capsys.readouterr().err
+    assert "no record of order 'nobody'" in capsys.readouterr().err
 
 
 def test_replay_beyond_the_end_is_refused_with_what_is_kept(data, capsys):
     assert main(['replay', '--data', str(data.folder), '--at', '99']) == 2
-    assert 'it holds 1 to 11' in capsys.readouterr().err
+    assert 'entries 1 to 11' in capsys.readouterr().err

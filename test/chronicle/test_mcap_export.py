@@ -104,7 +104,7 @@ def test_a_file_does_not_begin_in_1970_though_the_first_entries_have_no_ros_time
 def test_lines_are_there_for_the_log_panel_with_their_gravity(data, tmp_path):
     found = exported(tmp_path)
     told = {ros.function: ros for topic, _, _, ros in found if topic == '/rosout'}
-    assert told['WayBlocked'].msg == 'closed to robots: node 3, street 4-5'
+    assert told['WayBlocked'].msg == 'blocked: node 3, lane 4-5'
     assert told['WayBlocked'].level == 20 and told['RobotLost'].level == 30
     line = [ros for topic, _, _, ros in found if topic == '/fleet/north/log'][-1]
     assert (line.kind, line.term) == ('TermBegan', 2)
@@ -148,7 +148,7 @@ def test_nothing_is_written_over_or_left_half_done(data, tmp_path, capsys):
     path.write_text('mine')
     arguments = ['log', 'export', '--mcap', str(path), '--data', str(data.folder)]
     assert main(arguments) == 2 and path.read_text() == 'mine'
-    assert 'nothing is written over' in capsys.readouterr().err
+    assert 'already exists' in capsys.readouterr().err
     path.unlink()
     assert main([*arguments, '--to', '99']) == 2
     assert not list(tmp_path.glob('log.mcap*'))

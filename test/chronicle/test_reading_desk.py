@@ -115,6 +115,13 @@ def test_a_leader_that_was_cut_off_answers_nobody(group):
     assert group.call(GetOrder.Request(order_id='o1'))[0] == group.leader
 
 
+def test_the_leader_names_the_nodes_in_log_lines(group):
+    group.submit(move('o1'))
+    group.done('o1')
+    lines = group.call(GetLog.Request(limit=500))[1].lines
+    assert next(line.text for line in lines if line.kind == 'Enrolled').endswith(' at park_0')
+
+
 def test_event_logs_of_all_replicas_agree_and_follow_goes_on_at_the_next_leader(group):
     group.submit(move('o1'))
     group.done('o1')
@@ -150,7 +157,7 @@ def test_a_disk_that_refuses_the_event_log_stops_no_order(tmp_path):
         assert answer.found and answer.order.pick == 'shelf_0' and not answer.history
         log = group.call(GetLog.Request())[1]
         assert [line.kind for line in log.lines] == ['Gap']
-        assert 'the log of the coordinators needs them' in group.scribes[leader].trouble
+        assert 'the Raft log needs' in group.scribes[leader].trouble
     finally:
         group.close()
 

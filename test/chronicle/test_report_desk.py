@@ -86,6 +86,6 @@ def test_sums_that_cannot_be_written_hold_up_neither_the_event_log_nor_its_reade
     made = Scribe(tmp_path, Bounds(reserve_bytes=0))
     try:
         assert 'unable to open' in answered(made, GetReport.Request(bounds=BOUNDS))[0].reason
-        assert 'sums for reports are not written' in made.sums_trouble and not made.trouble
+        assert 'report statistics' in made.sums_trouble and not made.trouble
     finally:
         made.close()

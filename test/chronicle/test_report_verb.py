@@ -47,8 +47,8 @@ def said(capsys, data, *arguments):
 def test_a_report_says_its_time_and_zone_and_what_each_figure_means(data, capsys):
     lines = said(capsys, data, '--since', '2d')
     assert lines[0].endswith(' 12:30+02:00')
-    assert '        97  orders that were handed in and accepted' in lines
-    assert '        96  orders that were carried out' in lines
+    assert '        97  orders submitted and accepted' in lines
+    assert '        96  orders completed' in lines
 
 
 def test_days_begin_at_midnight_of_this_machine_and_a_date_means_to_its_end(data, capsys):
@@ -89,7 +89,7 @@ def test_rows_may_be_for_a_time_and_for_a_robot_at_once(data, capsys):
 
 
 @pytest.mark.parametrize('arguments, words', (
-    (('--since', 'tea time'), "--since 'tea time' is no time"),
+    (('--since', 'tea time'), "--since 'tea time' is not a time"),
     (('--since', '1h', '--until', '2h'), 'is not before --until')))
 def test_what_means_nothing_is_refused_with_what_would(data, capsys, arguments, words):
     assert main(['report', '--data', data, *arguments]) == 2

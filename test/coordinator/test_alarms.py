@@ -33,7 +33,7 @@ def alarmed(state, kind=OrderKind.MOVE):
 def test_a_robot_leaves_with_its_order_and_load_and_ends_it_once_after_the_alarm(state, then):
     floor = alarmed(state)
     loaded = dict(floor.loaded)
-    assert floor.command() is None, 'no order gets on'
+    assert floor.command() is None, 'orders are suspended'
     assert floor.flee() == ''
     floor.answer()
     assert (floor.at(), floor.loaded) == (then, loaded)
@@ -46,7 +46,7 @@ def test_a_robot_leaves_with_its_order_and_load_and_ends_it_once_after_the_alarm
 @pytest.mark.parametrize('state', (State.PICKING, State.DROPPING))
 def test_a_load_is_picked_or_set_down_to_the_end_before_its_robot_leaves(state):
     floor = alarmed(state)
-    assert 'can not leave' in floor.flee()
+    assert 'cannot leave' in floor.flee()
     floor.answer()
     assert floor.flee() == ''
 
@@ -64,7 +64,7 @@ def test_work_that_can_be_done_anew_is_broken_off():
 def test_a_robot_whose_load_is_in_doubt_is_told_nothing():
     floor = alarmed(State.PICKING)
     floor.answer(Outcome.IN_DOUBT, happened=True)
-    assert 'can not leave' in floor.flee()
+    assert 'cannot leave' in floor.flee()
 
 
 def test_no_order_is_given_out_while_there_is_an_alarm():
@@ -92,7 +92,7 @@ def test_two_robots_are_never_sent_to_one_refuge():
     floor.apply(RAISED)
     one, two = (ev.CommandSent(robot, robot, int(CommandKind.PARK), 3, 'p') for robot in
                 ('r0', 'r1'))
-    assert (floor.why_not(one), floor.why_not(two)) == ('', 'another robot goes there')
+    assert (floor.why_not(one), floor.why_not(two)) == ('', 'another robot is going there')
 
 
 def test_an_alarm_has_several_sources_and_one_end():

@@ -92,7 +92,7 @@ def test_a_load_goes_to_another_robot_when_the_battery_does_not_reach_the_drop()
     until(group, 'o', OrderState.CARRYING)
     group.robots['r0'].battery, group.robots['r1'].battery = 0.001, 0.9
     until(group, 'o', OrderState.SETTING_DOWN)
-    assert 'the battery of r0, at 0 %, does not reach shelf_1' in group.status('o').reason
+    assert 'the battery of r0, at 0 %, is too low to reach shelf_1' in group.status('o').reason
     until(group, 'o', OrderState.DONE)
     kinds = {name: [kind for kind, _, _ in robot.actions]
              for name, robot in group.robots.items()}

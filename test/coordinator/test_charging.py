@@ -131,7 +131,7 @@ def test_ways_are_taken_for_longer_than_they_are_and_few_kinds_are_told_apart():
 
 
 def test_bounds_that_would_leave_robots_with_nothing_are_refused():
-    with pytest.raises(ConfigError, match='must grow in this order'):
+    with pytest.raises(ConfigError, match='must increase in this order'):
         CoordinatorConfig(voters=('c1',), node_id='c1', charge_below=0.7)
 
 

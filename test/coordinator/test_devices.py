@@ -95,7 +95,7 @@ def test_a_door_that_does_not_open_is_out_of_order_until_it_does():
         hall.ask()
         hall.say('gate', SHUT, moving=True)
     assert hall.devices.closed == {hall.site.node_named('one')}
-    assert 'moving, asked to open for' in hall.devices.says(hall.now_s)['gate']
+    assert 'moving, requested to open for' in hall.devices.says(hall.now_s)['gate']
     hall.wishes.clear()
     assert hall.ask(5.0) == {'gate': OPEN}, 'else nobody would learn that it was mended'
     hall.say('gate', OPEN)
@@ -115,7 +115,7 @@ def test_a_door_whose_fault_comes_and_goes_stays_out_of_order_until_it_was_quiet
     assert len(closed) == 2 and hall.devices.closed
     hall.say('gate', OPEN)
     assert hall.open() == {'one'}, 'who stands before it may pass'
-    assert hall.devices.troubles(hall.now_s) == ['door gate: open; it told of a fault 0 s ago']
+    assert hall.devices.troubles(hall.now_s) == ['door gate: open; it reported a fault 0 s ago']
     for _ in range(40):
         hall.ask()
         hall.say('gate', OPEN)

@@ -87,9 +87,9 @@ def test_a_leader_whose_disk_refuses_becomes_a_follower_that_says_so(fault, word
     group.submit(move('precious'))
     group.run(until=lambda: group.replicas[old].disk_refusal, limit_s=2.0)
     status = group.replicas[old].status()
-    assert status['role'] == 'follower' and status['last_step_down'] == 'its disk refuses'
+    assert status['role'] == 'follower' and status['last_step_down'] == 'disk write failed'
     assert words in status['disk_refusal'] and '/log' in status['disk_refusal']
-    assert 'looks again in 1 s and goes on by itself' in status['disk_refusal']
+    assert 'automatically in 1 s' in status['disk_refusal']
     group.run(until=lambda: group.leader not in (None, old), limit_s=2.0)
     run_until_done(group, 'precious')
     assert group.replicas[old].disk_refusal and group.replicas[old].state.index > 0
@@ -256,6 +256,6 @@ def test_a_replica_on_a_full_disk_survives_when_the_others_come_and_go():
     for is_there in (True, False):
         group.replicas[name].found_or_join(is_there)
     words = {voter: replica.group_word() for voter, replica in group.replicas.items()}
-    assert '2 of 3 voters answer' in group_lines(words)[0]
+    assert '2 of 3 voters respond' in group_lines(words)[0]
     assert [row['coordinator'] for row in group_rows(words)
             if row['role'] == 'disk failed'] == [name]

@@ -137,7 +137,7 @@ def test_an_order_is_given_to_one_robot_only():
     state = started((placed(), ev.TaskAssigned('o0', 'r0'), ev.TaskAssigned('o0', 'r1')))
     assert state.live['o0'].robot == 'r0'
     assert state.robots['r1'].order_id == ''
-    assert state.counters.refused == {'TaskAssigned: the order does not wait': 1}
+    assert state.counters.refused == {'TaskAssigned: the order is not waiting': 1}
 
 
 def test_a_robot_without_a_boot_gets_no_order():
@@ -210,7 +210,7 @@ def test_clearing_a_robot_away_while_it_picks_leaves_the_order_in_doubt():
 def test_a_settlement_without_a_doubt_is_answered_with_why_not():
     state = on_its_way()
     effects = step(state, ev.Settled('r0', True))
-    assert effects.refused == {0: 'nothing that r0 did is in doubt'}
+    assert effects.refused == {0: 'no step of r0 is in doubt'}
 
 
 def test_an_order_fails_after_so_many_attempts():

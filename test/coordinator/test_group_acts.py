@@ -46,12 +46,12 @@ def test_a_wave_is_cancelled_by_one_act_with_one_answer(group):
 
 def test_who_takes_a_group_for_an_order_is_told_so(group):
     assert answered(group, Cancellation('W1')) == (
-        False, 'no order W1 is known, but a group: with `--group W1` it is meant as one')
+        False, 'W1 is a group, not an order: use `--group W1`')
 
 
 def test_an_unknown_group_is_refused_with_what_may_be_meant(group):
     assert answered(group, GroupCancellation('w1')) == (
-        False, "no group 'w1' is known: did you mean 'W1'?")
+        False, "unknown group 'w1': did you mean 'W1'?")
 
 
 def test_a_leader_that_loses_the_lead_midway_says_so_once_and_the_next_one_ends_it(group):

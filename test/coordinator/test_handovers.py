@@ -76,7 +76,7 @@ def test_a_conveyor_that_does_not_get_ready_is_out_of_order_and_tried_again_late
         hall.pass_time(1.0, State.AT_DROP)
         hall.say(SHUT)
     assert hall.handovers.out_of_order(hall.now_s) == {
-        'pack_1': 'conveyor belt_1: did not get ready'}
+        'pack_1': 'conveyor belt_1: timed out getting ready'}
     hall.order.state = State.DONE
     for _ in range(61):
         hall.pass_time(1.0)
@@ -97,9 +97,9 @@ def test_a_fault_and_silence_are_told_in_words():
     hall.say(SHUT)
     assert not hall.handovers.out_of_order(hall.now_s)
     hall.pass_time(11.0)
-    assert hall.handovers.says(hall.now_s) == {'belt_1': 'silent for 11 s'}
+    assert hall.handovers.says(hall.now_s) == {'belt_1': 'offline for 11 s'}
     words = hall.handovers.out_of_order(hall.now_s)
-    assert words == {'pack_1': 'conveyor belt_1: silent'}
+    assert words == {'pack_1': 'conveyor belt_1: offline'}
     hall.pass_time(11.0)
     assert hall.handovers.out_of_order(hall.now_s) == words, 'the log gets each reason once'
 

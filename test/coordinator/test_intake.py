@@ -46,7 +46,7 @@ def test_an_order_of_each_kind_with_all_that_it_takes_is_let_in():
     (OrderKind.GO, 'drop', 'a go needs a drop'), (OrderKind.PARK, 'drop', 'a park needs a drop'),
     (OrderKind.INSPECT, 'places', 'an inspect needs 1 to 1000 places'),
     (OrderKind.ACT, 'drop', 'an act needs a drop'),
-    (OrderKind.ACT, 'work', 'an act needs an action: the name of what the robot is to do there'),
+    (OrderKind.ACT, 'work', 'an act needs an action: the name of the custom action to run there'),
     (OrderKind.SEQUENCE, 'legs', 'a sequence needs legs')])
 def test_a_field_that_is_missing_is_named(kind, field, words):
     fields = {name: value for name, value in FULL[kind].items() if name != field}
@@ -70,7 +70,7 @@ def test_a_field_that_a_kind_does_not_use_is_refused_and_not_dropped(kind):
 
 @pytest.mark.parametrize('kind, work, words', [
     (OrderKind.MOVE, Work(parameters=(('lane', 3),)),
-     'a move takes no parameters: say pick_parameters or drop_parameters'),
+     'a move takes no parameters: give pick_parameters or drop_parameters'),
     (OrderKind.GO, Work(parameters=(('lane', 3),)), 'a go takes no parameters: leave it out'),
     (OrderKind.INSPECT, Work('scan'), 'an inspect takes no action: leave it out'),
     (OrderKind.SEQUENCE, Work('scan'), 'a sequence takes no action: leave it out'),

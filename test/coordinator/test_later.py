@@ -56,9 +56,9 @@ def test_an_order_that_comes_after_another_one_says_what_that_does_and_waits_fro
     floor.place('b', 's1', after=('a',))
     orders = later(floor, clock)
     assert orders.holds(floor.order('b'))
-    assert orders.why_not(floor.order('b')) == 'comes after order a, which waits itself'
+    assert orders.why_not(floor.order('b')) == 'comes after order a, which is also waiting'
     floor.assign('a')
-    assert orders.why_not(floor.order('b')) == 'comes after order a, which r0 carries out'
+    assert orders.why_not(floor.order('b')) == 'comes after order a, which r0 is executing'
     floor.until(State.DONE, 'a')
     assert not orders.holds(floor.order('b'))
     assert orders.since_ms(floor.order('b')) == floor.order('a').changed_ms

@@ -61,7 +61,7 @@ def test_a_pick_in_doubt_and_a_load_that_somebody_took_off_are_told_as_such(floo
     assert not floor.strand('r0', 's2')
     left = floor.where_is('o')
     assert (left.state, left.place, left.order_id) == (LoadState.STRANDED, 's2', 'o.r1')
-    assert in_words(left) == 'o was left at s2; order o.r1 waits to move it'
+    assert in_words(left) == 'o was left at s2; order o.r1 is waiting to move it'
 
 
 def test_what_people_say_of_places_counts_and_is_noted_with_their_names(floor):
@@ -69,7 +69,7 @@ def test_what_people_say_of_places_counts_and_is_noted_with_their_names(floor):
     assert floor.where_is('PAL-1') == LoadPlace('PAL-1', LoadState.STANDS, 's1', who='ann')
     floor.apply(ev.SlotSet('s1', False, '', 'bob'))
     gone = floor.where_is('PAL-1')
-    assert in_words(gone) == 'PAL-1 is no longer at s1, says bob: nobody knows where it is'
+    assert in_words(gone) == 'PAL-1 is no longer at s1, according to bob: its location is unknown'
     assert not load_names(floor.state)
 
 

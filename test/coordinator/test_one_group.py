@@ -173,16 +173,16 @@ def beside_a_new_group(stored, group_id, orders):
 @pytest.mark.parametrize('orders', [0, 100])
 def test_an_old_log_beside_a_group_that_release_6f2e686_founded_is_not_counted(stored, orders):
     _, members = beside_a_new_group(stored, 12, orders)
-    assert '2 of 3 voters answer' in group_lines(members)[0]
+    assert '2 of 3 voters respond' in group_lines(members)[0]
 
 
 @pytest.mark.parametrize('orders', [0, 100])
 def test_an_old_log_beside_a_group_that_two_empty_disks_founded_is_no_voter(stored, orders):
     group, members = beside_a_new_group(stored, FOUNDED | 12, orders)
-    assert 'Two groups of one name' in why_foreign(group.replicas['c1'].raft)
+    assert 'Split brain' in why_foreign(group.replicas['c1'].raft)
     assert [row['part'] for row in group_rows(members)] == ['other group', 'voter', 'voter']
-    assert group_lines(members)[0].startswith(f'{group.leader} leads')
-    assert group_lines(members)[0].endswith('2 of 3 voters answer, 2 are needed: none may fail')
+    assert group_lines(members)[0].startswith(f'{group.leader} is the leader')
+    assert group_lines(members)[0].endswith('2 of 3 voters respond, 2 are needed: none may fail')
     voters = frozenset(group.voters)
     finding, = consensus(Facts(None, Picture(
         'ring', 5.0, lease=group.leases[-1], alive=voters, voters=voters, members=members)))
@@ -208,7 +208,7 @@ def test_a_voter_whose_replies_do_not_reach_the_leader_is_not_counted():
     group.cut = {name}
     group.run(seconds=3.0)
     members = {voter: replica.group_word() for voter, replica in group.replicas.items()}
-    assert '2 of 3 voters answer' in group_lines(members)[0]
+    assert '2 of 3 voters respond' in group_lines(members)[0]
     finding, = consensus(Facts(None, Picture('ring', 5.0, lease=group.leases[-1],
                                              members=members)))
     assert finding.text.startswith(f'{name} runs, but')

@@ -50,8 +50,8 @@ def actions(group):
 
 
 @pytest.mark.parametrize('state, words', (
-    (OrderState.ACCEPTED, 'order o is CANCELLED; its load stands at shelf_0'),
-    (OrderState.ASSIGNED, 'order o is CANCELLED; its load stands at shelf_0'),
+    (OrderState.ACCEPTED, 'order o is CANCELLED; its load is at shelf_0'),
+    (OrderState.ASSIGNED, 'order o is CANCELLED; its load is at shelf_0'),
     (OrderState.CARRYING, 'r0 puts the load of order o back at shelf_0, and the order ends')))
 def test_an_order_cancelled_at_any_stage_leaves_its_load_where_it_was_and_says_so(state, words):
     group = ready(robots=1)
@@ -106,7 +106,7 @@ def test_an_act_on_an_order_that_nobody_knows_is_refused_and_not_in_the_log(what
     apply = state.apply
     state.apply = lambda index, batch: applied.extend(batch.events) or apply(index, batch)
     assert ask(group, what) == (
-        False, 'no order x is known: it was never accepted, or ended long ago')
+        False, 'unknown order x: it was never accepted, or ended long ago')
     group.run(seconds=0.5)
     assert not {OrderAmended, OrderCancelled}.intersection(map(type, applied))
 
@@ -210,7 +210,7 @@ def test_a_taken_slot_makes_orders_wait_or_use_alternates():
     assert group.status('second').reason == 'waits for a place: shelf_2 holds the load first'
     assert ask(group, SlotWord('shelf_2', False)) == (True, '')
     until(group, 'second', OrderState.DONE)
-    assert ask(group, SlotWord('shelf_1', True))[1] == 'shelf_1 is no storage place of this site'
+    assert ask(group, SlotWord('shelf_1', True))[1].startswith('shelf_1 is not a storage place')
 
 
 def test_an_order_whose_place_stays_taken_fails_after_the_bound():

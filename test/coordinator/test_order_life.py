@@ -137,7 +137,7 @@ def test_a_cancellation_in_doubt_ends_an_order_before_its_next_leg():
 
 def test_a_drop_under_way_cannot_be_cancelled():
     floor = under_way(State.DROPPING)
-    assert 'must not be broken off' in floor.why_not(CANCEL)
+    assert 'cannot be interrupted' in floor.why_not(CANCEL)
     floor.answer()
     assert floor.at() == State.DONE
 
@@ -145,7 +145,7 @@ def test_a_drop_under_way_cannot_be_cancelled():
 def test_an_ended_order_answers_with_its_state():
     floor = under_way(State.DONE)
     assert floor.why_not(CANCEL) == 'order o has ended: it is DONE'
-    assert 'no order x is known' in floor.why_not(ev.OrderCancelled('x'))
+    assert 'unknown order x' in floor.why_not(ev.OrderCancelled('x'))
 
 
 def test_to_cancel_twice_is_to_cancel_once():
@@ -475,7 +475,7 @@ def test_stations_take_any_number_of_loads():
 
 
 def test_people_may_only_speak_of_slots():
-    assert Floor().why_not(ev.SlotSet('d0', True)) == 'd0 is no storage place of this site'
+    assert Floor().why_not(ev.SlotSet('d0', True)) == 'd0 is not a storage place of this site'
 
 
 # Pre-emption, pauses, drains

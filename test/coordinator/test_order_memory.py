@@ -11,6 +11,7 @@ from order_rig import Floor
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.state import id_retention
 from robot_swarm_orch.coordinator.state.id_retention import IdRetention
+from robot_swarm_orch.domain.error_codes import code_of, Refusal
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from test_tally import MeasuredGroup, NOON_S
 
@@ -88,7 +89,7 @@ def test_an_order_that_may_have_been_forgotten_is_refused_whenever_it_was_made(h
     assert len(known) <= most
     for order_id, ended_s in fleet.ended_s.items():
         if order_id not in known:
-            assert fleet.why_too_old(ended_s - 1.0).startswith('too old: it was made ')
+            assert code_of(fleet.why_too_old(ended_s - 1.0)) is Refusal.TOO_OLD
     assert not fleet.why_too_old(0.0), 'who does not say when is taken at his word'
     assert not fleet.why_too_old(fleet.now_s + 1.0)
     if len(known) == len(fleet.ended_s):
@@ -103,10 +104,9 @@ def test_an_order_is_new_however_long_the_fleet_had_nothing_to_do():
         fleet.keep_house()
     assert len(fleet.floor.state.ended) == 1
     assert not fleet.why_too_old(fleet.now_s - 600.0)
-    assert fleet.why_too_old(fleet.now_s - 61 * DAY_S) == (
-        'too old: it was made 61.0 days ago, and orders are known for 60.0 days after their end, '
-        'so it may have been carried out. Look, and hand it in as a new order if it was not '
-        '[too-old]')
+    reason = fleet.why_too_old(fleet.now_s - 61 * DAY_S)
+    assert code_of(reason) is Refusal.TOO_OLD
+    assert '61.0 days ago' in reason and 'for 60.0 days' in reason
 
 
 def test_a_leader_forgets_a_few_at_a_time(monkeypatch):

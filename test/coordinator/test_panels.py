@@ -39,13 +39,13 @@ class Hall:
 def test_an_alarm_is_raised_once_as_soon_as_a_panel_says_so():
     hall = Hall()
     assert hall.hears(QUIET, for_s=5.0) == []
-    assert hall.hears(ALARM, for_s=5.0) == ['the fire panel p says so']
+    assert hall.hears(ALARM, for_s=5.0) == ['the fire panel p reports an alarm']
 
 
 def test_a_person_ends_the_alarm_only_when_the_panel_is_quiet():
     hall = Hall()
     hall.hears(ALARM)
-    assert 'p still says alarm' in hall.panels.why_not_end(hall.now_s, hall.site)
+    assert 'p still reports an alarm' in hall.panels.why_not_end(hall.now_s, hall.site)
     hall.hears(QUIET)
     assert hall.panels.why_not_end(hall.now_s, hall.site) == ''
 
@@ -56,7 +56,7 @@ def test_a_panel_that_is_silent_for_long_or_has_a_fault_is_an_alarm():
         hall.hears(QUIET)
         assert hall.hears(said, for_s=SILENT_S - 1.0) == []
         assert hall.panels.troubles(hall.now_s, hall.site)
-        assert hall.hears(said, 'wire broken', for_s=5.0) == ['the fire panel p is silent']
+        assert hall.hears(said, 'wire broken', for_s=5.0) == ['the fire panel p is offline']
 
 
 def test_a_site_may_have_silence_as_a_trouble_alone():
@@ -72,7 +72,7 @@ def test_work_can_go_on_though_a_panel_stays_silent_until_it_was_heard_again():
     hall.lead()  # and another leader knows it as well
     assert hall.hears(for_s=3.0 * SILENT_S) == []
     assert hall.hears(QUIET) == ['PanelsHeard']
-    assert hall.hears(for_s=SILENT_S + 3.0) == ['the fire panel p is silent']
+    assert hall.hears(for_s=SILENT_S + 3.0) == ['the fire panel p is offline']
 
 
 def test_an_answer_to_another_leader_is_nothing():

@@ -68,13 +68,13 @@ def test_of_two_processes_under_one_id_exactly_one_ends(later_s, delays, is_swap
     # A word that comes late makes its sender look younger: then both may stay at first, and in the
     # end their boot ids decide.
     assert later_s <= max(delays) + 0.06 or ended == [parties[1]]
-    assert "two processes answer as coordinator 'c1'" in ended[0].ended
+    assert "two processes run as coordinator 'c1'" in ended[0].ended
 
 
 def test_the_one_that_stays_says_so_for_a_while():
     first, second = Party('a', 'c1', 1, 0.0), Party('a', 'c1', 2, 2.0)
     live([first, second], 4.0)
-    assert second.ended and 'the younger one ends' in first.presence.trouble(4.0)
+    assert second.ended and 'the newer one exits' in first.presence.trouble(4.0)
     assert first.presence.trouble(20.0) == ''
 
 

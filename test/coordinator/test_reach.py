@@ -90,7 +90,7 @@ def test_no_robot_sets_out_for_what_lies_behind_a_barrier(aisle, order, place):
     group.submit(order)
     group.run(seconds=2.0)
     assert group.status('o').reason == (
-        f'waits for a place: {place} is out of reach behind what is blocked')
+        f'waits for a place: {place} is unreachable because the route is blocked')
     assert [robot.node for robot in group.robots.values()] == before
     until(group, 'o', OrderState.FAILED)
 

@@ -305,7 +305,7 @@ def test_a_replica_that_was_frozen_steps_down_before_it_says_anything():
     group.run(seconds=2.0)
     outputs = replica.poll(group.now_s)
     assert outputs.lease is None and not outputs.grants and not outputs.messages
-    assert 'away' in replica.status()['last_step_down']
+    assert 'stalled' in replica.status()['last_step_down']
 
 
 def test_a_second_boot_is_refused_while_the_first_is_heard_and_joins_when_it_is_not():
@@ -378,8 +378,8 @@ def test_people_enrol_and_clear_and_are_told_why_not():
     group.operate(Clearance('r0', (), 'ann'), 2)
     group.run(seconds=0.2)
     answers = {request: (done, reason) for request, done, reason in group.answers}
-    assert answers[1] == (False, f'node {node} is held by r0')
-    assert answers[2][0] is False and 'was heard' in answers[2][1]
+    assert answers[1] == (False, 'park_0 is reserved by r0')
+    assert answers[2][0] is False and 'switch it off' in answers[2][1]
     group.robots['r0'].silent = True
     group.run(seconds=3.0)
     group.operate(Clearance('r0', (), 'ann'), 3)

@@ -96,7 +96,7 @@ def test_no_order_to_a_blocked_place_gets_a_robot_by_whatever_way(order):
     group.run(seconds=1.0)
     group.submit(go('other', 'shelf_1'))
     group.run(seconds=1.0)
-    assert group.status('urgent').reason.endswith(' is blocked by people')
+    assert group.status('urgent').reason.endswith(' was blocked by an operator')
     assert not any(isinstance(event, ev.TaskPreempted) for _, event in applied)
     ask(group, Blockage(tuple(places), (), False))
     for robot in group.robots.values():

@@ -113,7 +113,7 @@ def test_who_has_nothing_to_unload_and_where_nothing_can_go_is_said():
         assert not done
         return reason
     assert why_not('r9', 'shelf_3') == 'r9 is unknown'
-    assert why_not('r0', 'shelf_3') == 'r0 says that it carries nothing'
+    assert why_not('r0', 'shelf_3') == 'r0 reports no load'
     group.robots['r0'].carrying = True
     group.run(seconds=0.3)
     assert why_not('r0', 'shelv_3').startswith("unknown place 'shelv_3': did you mean")
@@ -125,4 +125,4 @@ def test_who_has_nothing_to_unload_and_where_nothing_can_go_is_said():
     group.submit(move('o', 'shelf_0', 'shelf_1'))
     until(group, 'o', OrderState.ASSIGNED)
     assert why_not('r1', 'shelf_2') == (
-        'r1 carries out order o: cancel that, and it sets its load down')
+        'r1 is executing order o: cancel the order to make it set its load down')

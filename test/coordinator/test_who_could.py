@@ -53,7 +53,7 @@ def act(group, what):
 
 def test_an_order_for_tools_that_no_robot_has_says_so_when_it_is_accepted_and_when_asked():
     group = ready()
-    words = 'no robot can take it: 2 are without the tools for it (forklift)'
+    words = 'no robot can take it: 2 lack the tools (forklift)'
     assert placed(group, go(tools=('forklift',))) == words
     assert asked(group) == words
 
@@ -61,7 +61,7 @@ def test_an_order_for_tools_that_no_robot_has_says_so_when_it_is_accepted_and_wh
 def test_an_order_for_a_robot_that_was_never_heard_says_so():
     group = ready()
     act(group, Enrolment('r055', group.site.places['park_5'].node))
-    words = 'no robot can take it: r055 was never heard'
+    words = 'no robot can take it: r055 has never connected'
     assert placed(group, go(robot='r055')) == words
     assert asked(group) == words
 
@@ -72,7 +72,7 @@ def test_an_order_to_charge_for_a_robot_that_carries_a_load_says_so():
     robot.report = lambda: replace(report(), carrying=True)
     group.run(seconds=0.3)
     assert placed(group, Order('o', 't', OrderKind.CHARGE, '', '', robot='r0')) == ''
-    assert asked(group) == 'no robot can take it: r0 carries a load of no order'
+    assert asked(group) == 'no robot can take it: r0 carries a load without an order'
 
 
 @pytest.mark.parametrize('what, words', [
@@ -91,7 +91,7 @@ def test_an_order_counts_what_keeps_the_robots():
     group.robots['r2'].silent = True
     group.run(seconds=1.5)
     placed(group, go())
-    assert asked(group) == ('no robot can take it: 1 is drained, 1 charges, 1 does not report')
+    assert asked(group) == ('no robot can take it: 1 is drained, 1 charges, 1 is offline')
 
 
 def test_who_hands_an_order_in_again_is_told_its_state_and_no_more():

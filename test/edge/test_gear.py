@@ -100,5 +100,5 @@ def test_the_base_and_others_hear_of_a_robot_by_its_front():
 
 
 def test_a_robot_that_must_see_its_lane_does_not_drive_backwards():
-    with pytest.raises(ConfigError, match='the camera looks ahead'):
+    with pytest.raises(ConfigError, match='camera_required and backwards_mps'):
         RobotConfig(backwards_mps=0.5, camera=True, camera_required=True)

@@ -252,7 +252,7 @@ def test_a_driver_without_cmd_vel_is_refused_unless_it_is_kept_out_of_lifts():
                                         'c': [0, 20]},
              'edges': [['a', 'b'], ['b', 'l0'], ['l1', 'c']],
              'devices': {'lift': {'kind': 'lift', 'nodes': {'ground': 'l0', 'upper': 'l1'}}}}
-    with pytest.raises(ConfigError, match='cannot ride in lifts.*`only`'):
+    with pytest.raises(ConfigError, match='cannot use lifts.*`only`'):
         GuidedRig(load_site(house))
     GuidedRig(load_site({
         **house, 'robots': {'rider': {'names': 'x*', 'footprint_radius_m': 0.75}},

@@ -83,7 +83,7 @@ def test_who_may_stand_on_either_level_has_no_pose_and_says_why():
 
 
 def test_a_map_of_a_level_at_which_no_lift_stops_is_refused():
-    with pytest.raises(SiteError, match='at the level uper no lift stops: did you mean'):
+    with pytest.raises(SiteError, match='the level uper: did you mean'):
         load_site({**HOUSE, 'levels': {'uper': {'at': [0, 0]}}})
     with pytest.raises(SiteError, match='the level upper is'):
         load_site({**HOUSE, 'levels': {'upper': {'at': [0]}}})

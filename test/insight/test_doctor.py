@@ -15,7 +15,7 @@ from robot_swarm_orch.insight.machine import (
     participants_by_domain, read_machine, sync_times_s, udp_ports)
 from robot_swarm_orch.insight.picture import Process
 from robot_swarm_orch.telemetry.crashes import Crash
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import BARS, Reason
 
 
 def healthy(**fields):
@@ -46,7 +46,7 @@ def test_a_process_that_crashed_is_named_with_its_newest_report():
                           f'ValueError: {day}') for day in (20, 22, 21))
     finding = found('crashes', healthy(machine=machine(crashes=crashes)))
     assert 'coordinator_c1' in finding.text and 'ValueError: 22' in finding.text
-    assert 'the last of 3 times' in finding.text and '/data/crashes/22.json' in finding.remedy
+    assert 'of 3 crashes' in finding.text and '/data/crashes/22.json' in finding.remedy
 
 
 def test_simulated_time_is_told_from_a_wrong_clock():
@@ -55,13 +55,13 @@ def test_simulated_time_is_told_from_a_wrong_clock():
     assert not doctor.clocks(healthy(picture=picture(report('r1'), offsets_s=simulated)))
     finding = found('clocks', healthy(picture=picture(
         report('r1'), offsets_s={**simulated, 'r1': 0.0, 'c1': 0.0})))
-    assert 'r2 tell simulated time' in finding.text and 'use_sim_time' in finding.remedy
+    assert 'r2 use simulated time' in finding.text and 'use_sim_time' in finding.remedy
 
 
 @pytest.mark.parametrize('environment, words', [
-    ({'ROS_AUTOMATIC_DISCOVERY_RANGE': 'OFF'}, 'is OFF: nobody is found'),
-    ({'ROS_LOCALHOST_ONLY': '1'}, 'robots on other machines are not heard'),
-    ({'ROS_DISCOVERY_SERVER': '10.0.0.1:11811'}, 'do not see who else sends')])
+    ({'ROS_AUTOMATIC_DISCOVERY_RANGE': 'OFF'}, 'is OFF'),
+    ({'ROS_LOCALHOST_ONLY': '1'}, 'ROS_LOCALHOST_ONLY is set'),
+    ({'ROS_DISCOVERY_SERVER': '10.0.0.1:11811'}, 'without ROS_SUPER_CLIENT')])
 def test_a_discovery_range_that_hides_the_fleet(environment, words):
     assert words in found('domain', healthy(machine=machine(environment=environment))).text
 
@@ -94,9 +94,9 @@ def test_multicast_is_missed_only_where_it_is_needed():
     none = (Interface('lo', True, True, False),)
     mute = (*none, Interface('wlan0', True, False, False))
     deaf = (*none, Interface('wlan0', True, False, True, False))
-    assert 'only this machine is heard' in found(
+    assert 'only the loopback' in found(
         'multicast', healthy(machine=machine(interfaces=none))).text
-    assert 'no interface (wlan0) does multicast' in found(
+    assert 'no interface (wlan0) supports multicast' in found(
         'multicast', healthy(machine=machine(interfaces=mute))).text
     assert 'does not come back' in found(
         'multicast', healthy(machine=machine(interfaces=deaf))).text
@@ -119,7 +119,7 @@ def test_a_slow_disk_is_told_by_its_p99(slow_s, level):
     findings = doctor.disk(healthy(machine=machine(sync_times_s=times)))
     assert [finding.level for finding in findings] == ([] if level is None else [level])
     if level == doctor.Level.ERROR:
-        assert '400 ms' in findings[0].text and 'costs an election' in findings[0].text
+        assert '400 ms' in findings[0].text and 'an election' in findings[0].text
 
 
 def test_a_disk_that_is_slow_in_truth_is_found():
@@ -141,11 +141,11 @@ def silence(**fields):
 
 
 @pytest.mark.parametrize('fields, words, remedy', [
-    ({'elsewhere': {77: ('row',)}}, 'wrong domain: nothing of site row is heard on domain 62, but '
+    ({'elsewhere': {77: ('row',)}}, 'wrong domain: site row was not found on domain 62, but '
      'it is on domain 77', 'ROS_DOMAIN_ID=77'),
     ({'sites_here': ('depot',)}, 'wrong site id', '--site depot'),
     ({'elsewhere': {77: ('depot',)}}, 'on domain 77 there is site depot', '--site depot'),
-    ({}, 'nothing of site row is heard on domain 62', 'start the fleet')])
+    ({}, 'site row was not found on domain 62', 'start the fleet')])
 def test_a_fleet_that_is_not_here_is_looked_for_elsewhere(fields, words, remedy):
     finding = found('fleet', silence(**fields))
     assert words in finding.text and remedy in finding.remedy
@@ -154,14 +154,14 @@ def test_a_fleet_that_is_not_here_is_looked_for_elsewhere(fields, words, remedy)
 def test_no_consensus_is_told_with_who_is_missing():
     seen = picture(report('r1', Reason.LEASE), leader=None, alive=frozenset(('c3',)))
     finding = found('consensus', healthy(picture=seen))
-    assert 'of 3 only c3 is heard' in finding.text and 'start c1, c2' in finding.remedy
+    assert 'only c3 is online' in finding.text and 'start c1, c2' in finding.remedy
 
 
 def test_a_coordinator_that_is_missing_while_others_go_on():
     seen = picture(report('r1'), alive=frozenset(('c1', 'c2')))
     finding = found('consensus', healthy(picture=seen))
-    assert 'of 3 coordinators c3 is not heard' in finding.text
-    assert 'bears the loss of 0 more' in finding.text
+    assert 'of 3 coordinators c3 is offline' in finding.text
+    assert 'the loss of 0 more' in finding.text
 
 
 @pytest.mark.parametrize('fields, words', [
@@ -178,7 +178,7 @@ def test_a_change_of_leader_is_no_second_fleet():
 
 def test_two_robots_of_one_name():
     seen = picture(report('r1'), boots={'r1': (1, 2, 1, 2)})
-    assert 'two programs report under one name: r1' in found(
+    assert 'under the same name: r1' in found(
         'one_name', healthy(picture=seen)).text
 
 
@@ -209,8 +209,8 @@ def test_robots_that_need_a_person_are_told_by_kind():
     findings = doctor.robots(healthy(picture=seen))
     texts = [finding.text for finding in findings]
     assert len(texts) == 3
-    assert any('r2 stands: the laser sees something ahead (and r3)' in text for text in texts)
-    assert any('r4 is silent' in text and '(and r5)' in text for text in texts)
+    assert any(text.startswith('r2 ') and 'obstacle ahead (and r3)' in text for text in texts)
+    assert any('r4 has been offline' in text and '(and r5)' in text for text in texts)
     assert all(finding.remedy for finding in findings)
 
 
@@ -218,7 +218,7 @@ def test_a_frozen_camera_is_a_finding_of_its_own():
     seen = picture(report('r1', Reason.STALE_CAMERA),
                    safeties={'r1': safety(Reason.STALE_CAMERA, 'frozen: always the same image')})
     finding = found('cameras', healthy(picture=seen))
-    assert 'r1 stands: its camera is frozen' in finding.text
+    assert 'r1 is stopped: its camera is frozen' in finding.text
 
 
 def test_what_a_process_says_of_itself_is_passed_on():
@@ -227,14 +227,14 @@ def test_what_a_process_says_of_itself_is_passed_on():
     assert (finding.level, finding.text) == (doctor.Level.WARN, 'sim: the world lost 3.0 s')
 
 
-BOX = 'something bars the way from a to b, seen 9 s ago by r2'
+BOX = f'something{BARS}a to b, seen 9 s ago by r2'
 
 
 def test_what_lies_in_the_way_is_no_fault_of_the_process_that_tells_it():
     seen = picture(report('r1'), processes={
         '/c1': Process('/c1', 1, f'leader, term 1; {BOX}: clear it away')})
     finding = found('floor', healthy(picture=seen))
-    assert finding.text == BOX and 'clear it away' in finding.remedy
+    assert finding.text == BOX and 'remove the obstacle' in finding.remedy
     assert not doctor.examine(healthy(picture=seen))['processes']
 
 
@@ -298,7 +298,7 @@ def test_a_machine_without_profile_relies_on_multicast():
 
 def test_what_could_not_be_looked_at_is_not_called_ok():
     results = doctor.examine(silence())
-    assert '--    queue of orders: nothing to look at' in doctor.lines(results)
+    assert '--    order queue: not checked' in doctor.lines(results)
     checks = {check['name']: check for check in doctor.to_plain(results)['checks']}
     assert checks['disk']['looked'] and not checks['robots']['looked']
 
@@ -310,9 +310,9 @@ def test_an_open_fleet_is_told_so_and_half_a_signed_one_is_a_fault():
             for name, sign in signs.items()}))
     open_ = doctor.examine(told(c1=False, edge=False))
     assert doctor.is_healthy(open_) and doctor.to_plain(open_)['healthy']
-    assert 'this fleet is open' in '\n'.join(doctor.lines(open_))
+    assert 'authentication is off' in '\n'.join(doctor.lines(open_))
     assert not doctor.examine(told(c1=True, edge=True))['signatures']
-    assert found('signatures', told(c1=True, edge=False)).text.startswith('edge sign nothing')
+    assert found('signatures', told(c1=True, edge=False)).text.startswith('edge do not sign')
 
 
 def test_a_coordinator_that_answers_the_leader_is_not_missing_before_it_is_discovered():

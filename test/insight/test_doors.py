@@ -24,10 +24,10 @@ def test_who_stands_before_a_door_hears_which_and_how_it_is():
     fleet.until(fleet.leader)
     fleet.run(1.0)
     fleet.order('o1', '', 'desk')
-    fleet.until(lambda: 'stands: waiting for the door gate_3 (moving, asked to open for'
+    fleet.until(lambda: 'is waiting for the door gate_3 (moving, requested to open for'
                 in fleet.why('r001'))
     door.faults.silent_until_s = 1e9
-    fleet.until(lambda: 'the door gate_3 (silent for' in fleet.why('r001'))
+    fleet.until(lambda: 'the door gate_3 (offline for' in fleet.why('r001'))
     fleet.until(lambda: fleet.replicas[fleet.leader()].doors()[1])
     door.faults.sticks_until_s = door.faults.silent_until_s = 0.0
     fleet.until(lambda: fleet.world.x[0] > 10.0)
@@ -45,10 +45,10 @@ def test_who_stands_before_a_conveyor_hears_that_it_is_not_ready():
     fleet.until(fleet.leader)
     fleet.run(1.0)
     fleet.order('o1', 'shelf', 'pack')
-    fleet.until(lambda: 'stands: waiting until belt_1 is ready (not ready, asked for'
+    fleet.until(lambda: 'is waiting until belt_1 is ready (not ready, requested for'
                 in fleet.why('r001'))
     belt.faults.silent_until_s = 1e9
-    fleet.until(lambda: 'until belt_1 is ready (silent for' in fleet.why('r001'))
+    fleet.until(lambda: 'until belt_1 is ready (offline for' in fleet.why('r001'))
     fleet.until(lambda: 'conveyor belt_1' in str(fleet.replicas[fleet.leader()].doors()[1]))
     belt.faults.sticks_until_s = belt.faults.silent_until_s = 0.0
     fleet.until(lambda: fleet.replicas[fleet.leader()].state.done == 1)
@@ -66,12 +66,12 @@ def test_who_waits_for_a_lift_or_rides_in_it_hears_which():
     lift = fleet.doors.lifts['lift_1']
     lift.faults.sticks_until_s = 1e9
     fleet.order('o1', '', 'desk')
-    fleet.until(lambda: 'waiting for the lift lift_1 (moving, asked to open at ground for'
+    fleet.until(lambda: 'waiting for the lift lift_1 (moving, requested to open at ground for'
                 in fleet.why('r001'))
     fleet.until(lambda: any('lift lift_1: moving' in trouble
                             for trouble in fleet.replicas[fleet.leader()].doors()[1]), 65.0)
     lift.faults.sticks_until_s = 0.0
-    fleet.until(lambda: 'stands in the lift lift_1 (moving, asked to open at upper for'
+    fleet.until(lambda: 'is in the lift lift_1 (moving, requested to open at upper for'
                 in fleet.why('r001'))
     fleet.until(lambda: fleet.world.y[0] > 19.0 and fleet.world.x[0] < 0.0)
     assert fleet.judges.violations() == []

@@ -18,6 +18,7 @@ from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.types import OrderState, OrderStatus, Reason
 
 CHOSEN = 'nearest of 12 idle robots, 34 s away; runner-up r004 41 s'
+OPEN_IT = '; open it with `swarm unblock PLACE --site row` when it is clear'
 
 
 def said(state, *reports, robot='', reason='', **fields):
@@ -32,8 +33,8 @@ def test_an_order_under_way_says_who_has_it_why_that_robot_and_why_it_stands():
     text = said(OrderState.CARRYING, *reports, robot='r1', reason=CHOSEN,
                 waits=(waits('r1', 4, 'r2'),),
                 safeties={'r2': safety(Reason.PAYLOAD, 'drop at desk')})
-    assert text == (f'order o1 is carried by r1 ({CHOSEN}), which stands: waiting for node 4 held '
-                    'by r2, which is dropping at desk')
+    assert text == (f'order o1 is carried by r1 ({CHOSEN}), which is waiting for r2 to clear n4; '
+                    'r2 is dropping at desk')
 
 
 def test_the_answer_names_robots_that_should_be_listened_to():
@@ -45,11 +46,11 @@ def test_the_answer_names_robots_that_should_be_listened_to():
 
 @pytest.mark.parametrize('state, reason, words', [
     (OrderState.DONE, CHOSEN, f'is done, carried out by r1 ({CHOSEN})'),
-    (OrderState.FAILED, 'device_failed', 'has failed: device_failed; mend the cause'),
+    (OrderState.FAILED, 'device_failed', 'has failed: device_failed; fix the cause'),
     (OrderState.CANCELLED, 'cancelled by anna', 'was cancelled: cancelled by anna'),
     (OrderState.REFUSED, 'queue full: 1000 orders wait; try again later',
-     'was refused: queue full: 1000 orders wait'),
-    (OrderState.IN_DOUBT, '', 'is in doubt: nobody can tell whether the pick or drop of r1'),
+     'was rejected: queue full: 1000 orders wait'),
+    (OrderState.IN_DOUBT, '', 'is in doubt: it is unknown whether the pick or drop of r1'),
     (OrderState.UNKNOWN, '', 'is unknown: it was never accepted here')])
 def test_an_order_at_its_end_says_how_it_ended(state, reason, words):
     assert words in said(state, report('r1'), robot='r1', reason=reason)
@@ -62,16 +63,18 @@ def test_an_order_that_waits_for_a_place_says_for_which_and_not_for_robots():
 
 
 def test_an_order_that_comes_after_another_one_names_it():
-    text = said(OrderState.ACCEPTED, reason=f'{COMES_AFTER}o0, which r1 carries out')
-    assert text == ('order o1 waits: it comes after order o0, which r1 carries out; ask '
-                    '`swarm why o0 --site row` about that one')
+    text = said(OrderState.ACCEPTED, reason=f'{COMES_AFTER}o0, which r1 is executing')
+    assert text == ('order o1 is waiting: it comes after order o0, which r1 is executing; see '
+                    '`swarm why o0 --site row`')
     text = said(OrderState.ACCEPTED, reason=f'{NOT_YET}2026-05-04 06:00:00 UTC')
-    assert text == 'order o1 waits: it does not begin before 2026-05-04 06:00:00 UTC'
+    assert text == 'order o1 is waiting: it does not begin before 2026-05-04 06:00:00 UTC'
 
 
 @pytest.mark.parametrize('why, remedy', (
-    (BY_PEOPLE, '; open it with `swarm unblock PLACE --site row`, once it is free again'),
-    (BEHIND, '; open it with `swarm unblock PLACE --site row`, once it is free again'),
+    (BY_PEOPLE, OPEN_IT),
+    (BEHIND, OPEN_IT),
+    (' is blocked by people', OPEN_IT),  # this and the next as release 0.1 writes them
+    (' is out of reach behind what is blocked', OPEN_IT),
     (' is where order o2 sets its load down', '')))
 def test_what_helps_an_order_depends_on_what_is_wrong_with_its_place(why, remedy):
     told = f'{NO_PLACE}desk{why}'
@@ -83,22 +86,21 @@ def test_an_order_to_a_closed_part_is_told_how_to_open_that():
     seen = picture(report('r1')).view
     text = said(OrderState.ACCEPTED, report('r1'), reason=told,
                 view=replace(seen, blocked_edges=RAMP))
-    assert text == (f'order o1 {told}; open it with `swarm open ramp --site row`, once it is free '
-                    'again')
+    assert text == (f'order o1 {told}; open it with `swarm open ramp --site row` when it is clear')
 
 
 def test_a_waiting_order_says_in_the_leaders_words_what_keeps_the_robots():
     """A robot that stands idle may be the wrong one; only the leader knows what an order asks."""
     text = said(OrderState.ACCEPTED, report('r1'), reason=NO_ROBOT + '1 is without the tools')
-    assert text == ('order o1 waits: no robot can take it: 1 is without the tools; ask `swarm '
-                    'why ROBOT --site row` about the robots that do not work')
+    assert text == ('order o1 is waiting: no robot can take it: 1 is without the tools; run '
+                    '`swarm why ROBOT --site row` for the robots that are not working')
     busy = said(OrderState.ACCEPTED, report('r1'), reason=NO_ROBOT + '2 carry out orders')
-    assert busy == 'order o1 waits: no robot can take it: 2 carry out orders'
+    assert busy == 'order o1 is waiting: no robot can take it: 2 carry out orders'
 
 
 def test_nobody_is_called_for_an_order_that_only_waits_its_turn():
     for reason, is_called in (
-            (f'{COMES_AFTER}o0, which waits itself', False), (f'{NOT_YET}2026-05-04', False),
+            (f'{COMES_AFTER}o0, which is also waiting', False), (f'{NOT_YET}2026-05-04', False),
             (f'{NO_ROBOT}7 carry out orders, 1 charges, 1 is paused', False),
             (f'{NO_ROBOT}1 is paused, 2 are lost', True)):
         status = OrderStatus('o1', 't', 4, 9, OrderState.ACCEPTED, '', reason)
@@ -109,29 +111,29 @@ def test_nobody_is_called_for_an_order_that_only_waits_its_turn():
 def test_a_waiting_order_says_how_many_more_urgent_ones_go_before_it():
     reason = f'{NO_ROBOT}2 carry out orders{bars.behind(5, 4)}'
     assert said(OrderState.ACCEPTED, report('r1'), reason=reason) == (
-        'order o1 waits: no robot can take it: 2 carry out orders; behind 5 more urgent orders, '
-        '4 of them for their deadlines')
+        'order o1 is waiting: no robot can take it: 2 carry out orders; behind 5 more urgent '
+        'orders, '
+        '4 of them due to their deadlines')
 
 
 def test_a_waiting_order_that_robots_can_take_says_how_many():
     text = said(OrderState.ACCEPTED, report('r1'), reason=f'1 robot{CAN_TAKE}')
-    assert text == ('order o1 waits: 1 robot can take it now; the most urgent and the nearest are '
-                    'paired within a second')
+    assert text == ('order o1 is waiting: 1 robot can take it now; orders are assigned by '
+                    'urgency and distance within a second')
 
 
 def test_a_waiting_order_of_which_the_leader_says_no_more_claims_nothing():
-    assert said(OrderState.ACCEPTED, report('r1')) == 'order o1 waits: for a robot'
+    assert said(OrderState.ACCEPTED, report('r1')) == 'order o1 is waiting for a robot'
 
 
 def test_an_order_that_came_back_says_why():
     for word in (f'2 robots{CAN_TAKE}', f'{NO_ROBOT}2 are lost'):
         text = said(OrderState.ACCEPTED, report('r1'), reason=f'r3 fell silent; {word}')
-        assert text.startswith(f'order o1 waits again (r3 fell silent): {word}')
+        assert text.startswith(f'order o1 is waiting again (r3 fell silent): {word}')
 
 
 def test_an_order_waits_while_nobody_leads_or_all_are_stopped():
-    assert 'no coordinator leads' in said(OrderState.ACCEPTED, report('r1'), leader=None,
-                                          alive=frozenset())
+    assert 'no leader' in said(OrderState.ACCEPTED, report('r1'), leader=None, alive=frozenset())
     seen = picture(report('r1'), statuses={'o1': OrderStatus('o1', '', 4, 9,
                                                              OrderState.ACCEPTED)})
     seen = replace(seen, view=replace(seen.view, emergency_stop=True))
@@ -140,8 +142,8 @@ def test_an_order_waits_while_nobody_leads_or_all_are_stopped():
 
 def test_an_order_that_nobody_answers_about():
     seen = picture(report('r1'), leader=None, alive=frozenset(), view=None)
-    assert 'cannot be asked about: no coordinator leads' in explain_order(seen, 'o1').text
-    assert 'the leader has not answered within 3 s' in explain_order(
+    assert 'cannot be queried: no leader' in explain_order(seen, 'o1').text
+    assert 'the leader did not answer within 3 s' in explain_order(
         picture(report('r1')), 'o1').text
 
 
@@ -171,7 +173,7 @@ def test_the_reason_names_the_rank_and_the_runner_up():
 
 def test_a_robot_that_is_not_the_nearest_says_where_the_nearest_went():
     given = whys({'o1': 30, 'o2': 49}, r1=0, r2=50)
-    assert given['o1'] == ('r1', 'number 2 of 2 idle robots by distance, 30 s away; r2, 20 s '
+    assert given['o1'] == ('r1', 'ranked 2 of 2 idle robots by distance, 30 s away; r2, 20 s '
                            'away, got order o2')
     assert given['o2'] == ('r2', 'nearest of 2 idle robots, 1 s away; runner-up r1 49 s')
 

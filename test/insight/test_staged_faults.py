@@ -57,11 +57,11 @@ def test_idle(fleet):
 def test_a_dead_robot_and_the_one_behind_it(fleet):
     dead, other = on_its_way(fleet)
     fleet.kill_robot(dead)
-    start = f'{other} stands: waiting for node '
+    start = f'{other} is waiting for {dead} to clear '
     fleet.until(lambda: fleet.why(other).startswith(start) and 'lost' in fleet.why(other))
-    assert f'held by {dead}, which is silent for ' in fleet.why(other)
-    assert 'look after its power' in fleet.why(other)
-    assert fleet.why(dead).startswith(f'{dead} is silent for ')
+    assert f'; {dead} has been offline for ' in fleet.why(other)
+    assert 'check its power' in fleet.why(other)
+    assert fleet.why(dead).startswith(f'{dead} has been offline for ')
 
 
 def test_a_blocked_lane(fleet):
@@ -71,14 +71,14 @@ def test_a_blocked_lane(fleet):
     fleet.run(8.0)
     assert fleet.operate(Clearance(dead, (node('e'),), 'kim')) == ''
     fleet.until(lambda: fleet.why(other).startswith(
-        f'{other} stands: waiting for node {node("e")} blocked by the body of {dead}; remove '
-        f'{dead} and enrol it anew'))
+        f'{other} is waiting for e, which is blocked by the cleared robot {dead}; remove'))
 
 
 def test_an_emergency_stop(fleet):
     fleet.stop_all(1, True)
     fleet.run(2.0)
-    assert fleet.why('r002') == ('r002 stands: emergency stop of all robots by kim (fire drill); '
+    assert fleet.why('r002') == ('r002 is stopped: emergency stop of all robots by kim (fire '
+                                 'drill); '
                                  'when all is safe, release it with `swarm estop --release '
                                  '--site ring`')
     fleet.stop_all(2, False)
@@ -90,7 +90,7 @@ def test_an_emergency_stop_of_one_robot_is_not_called_one_of_all(fleet):
     fleet.robots['r002'].stops.append(EmergencyStop('kim', 1, True, 'loose wheel'))
     fleet.run(2.0)
     assert fleet.why('r002') == (
-        'r002 stands: emergency stop of this robot by kim (loose wheel); when all is safe, '
+        'r002 is stopped: emergency stop of this robot by kim (loose wheel); when all is safe, '
         'release it with `swarm estop --release --robot r002 --site ring`')
 
 
@@ -100,7 +100,8 @@ def test_a_robot_with_stops_of_both_scopes_names_both_releases(fleet):
     fleet.stop_all(1, True)
     fleet.run(2.0)
     assert fleet.why('r002') == (
-        'r002 stands: emergency stop of this robot and of all robots by sam (repair), kim (fire '
+        'r002 is stopped: emergency stop of this robot and of all robots by sam (repair), kim '
+        '(fire '
         'drill); when all is safe, release it with `swarm estop --release --robot r002 --site '
         'ring` and `swarm estop --release --site ring`')
 
@@ -117,7 +118,7 @@ def test_a_lost_pose(fleet):
     truth = fleet.world.odometry
     fleet.world.odometry = lambda robot: replace(truth(robot), pose_error_m=0.31)
     fleet.run(1.0)
-    assert fleet.why('r001').startswith('r001 stands: pose error 0.310 m > 0.100 m; help it')
+    assert fleet.why('r001').startswith('r001 is stopped: pose error 0.310 m > 0.100 m; ')
 
 
 def test_no_consensus_and_who_is_missing(fleet):
@@ -127,11 +128,11 @@ def test_no_consensus_and_who_is_missing(fleet):
         fleet.kill_replica(name)
     fleet.run(5.0)
     text = fleet.why('r001')
-    assert 'safe stop, no lease since ' in text
-    assert f'no coordinator leads: of 3 only {left} is heard (last leader {last}, term ' in text
+    assert 'safe stop, no lease for ' in text
+    assert f'of 3 coordinators only {left} is online (last leader {last}, term ' in text
     assert 'a majority must run' in text
     finding, = doctor.consensus(doctor.Facts(Machine(62), fleet.picture()))
-    assert 'no consensus' in finding.text
+    assert 'no quorum' in finding.text
 
 
 def test_a_robot_whose_reports_do_not_reach_the_leader(fleet):
@@ -139,8 +140,8 @@ def test_a_robot_whose_reports_do_not_reach_the_leader(fleet):
     fleet.network.send = lambda now, sender, *rest: None if sender == 'r001' else send(
         now, sender, *rest)
     fleet.run(3.0)
-    assert 'leads (term ' in fleet.why('r001') and 'its reports' in fleet.why('r001') or (
-        'its word does not reach the robot in time' in fleet.why('r001'))
+    assert 'leader (term ' in fleet.why('r001') and 'its reports' in fleet.why('r001') or (
+        'the lease does not reach the robot in time' in fleet.why('r001'))
     assert 'network between the robot and the coordinators' in fleet.why('r001')
 
 
@@ -149,7 +150,7 @@ def test_stale_odometry(fleet):
     truth = fleet.world.odometry
     fleet.world.odometry = lambda robot: frozen if robot == 0 else truth(robot)
     fleet.run(2.0)
-    assert 'r001 stands: no fresh odometry since ' in fleet.why('r001')
+    assert 'r001 is stopped: no fresh odometry for ' in fleet.why('r001')
     assert 'is idle' in fleet.why('r002')
 
 
@@ -171,7 +172,7 @@ def test_a_robot_in_doubt_about_its_load(fleet):
     fleet.until(lambda: fleet.robots[name].report is not None
                 and fleet.robots[name].report.safety == Reason.IN_DOUBT)
     fleet.run(1.0)
-    assert 'nobody can tell whether pick' in fleet.why(name)
+    assert 'unknown whether pick' in fleet.why(name)
     assert f'`swarm settle {name} happened --site ring`' in fleet.why(name)
     fleet.until(lambda: fleet.statuses['o1'].state == OrderState.IN_DOUBT)
     assert f'whether the pick or drop of {name} took place' in explain_order(
@@ -187,10 +188,10 @@ def test_a_full_queue_and_the_order_that_was_refused():
         fleet.order(f'o{number}')
     fleet.run(2.0)
     assert fleet.statuses['o4'].state == OrderState.REFUSED
-    assert 'was refused: queue full: 3 orders wait' in explain_order(fleet.picture(), 'o4').text
+    assert 'rejected: queue full: 3 orders' in explain_order(fleet.picture(), 'o4').text
     assert 'emergency stop' in explain_order(fleet.picture(), 'o0').text
     finding, = doctor.queue(doctor.Facts(Machine(62), fleet.picture(), {'queue_bound': 3}))
-    assert 'the queue is full: 3 orders wait of 3 allowed' in finding.text
+    assert 'the queue is full: 3 of at most 3 orders' in finding.text
 
 
 def test_an_order_that_is_asked_about_is_not_placed(fleet):
@@ -221,7 +222,7 @@ def test_an_order_whose_robot_died_says_why_it_waits_again(fleet):
     fleet.order('o1', pick='', drop='')
     fleet.run(0.5)
     text = explain_order(fleet.picture(), 'o1').text
-    assert f'order o1 waits again ({first} fell silent): no robot can take it: 2 are lost' in text
+    assert f'is waiting again ({first} fell silent): no robot can take it: 2 are lost' in text
 
 
 def test_a_robot_that_nobody_enrolled(fleet):
@@ -229,7 +230,7 @@ def test_a_robot_that_nobody_enrolled(fleet):
     fleet.robots['r009'] = stranger
     fleet._by_slot[0].append('r009')
     fleet.run(2.0)
-    assert 'r009 stands: joining, but it is not enrolled; enrol it' in fleet.why('r009')
+    assert 'r009 is stopped: joining, but it is not enrolled; enrol it' in fleet.why('r009')
 
 
 class Crossroads:
@@ -268,6 +269,6 @@ class Crossroads:
 
 def test_a_ring_of_waiting_robots_is_named_by_the_traffics_own_words():
     text = explain(Crossroads().picture(), 'r0').text
-    assert text.startswith('r0 stands: waiting for node 1 held by r1, which waits for node 2 held '
-                           'by r2, which waits for node 3 held by r3, which waits for node 0 held '
-                           'by r0, which closes a ring of 4 robots')
+    assert text.startswith('r0 is waiting for r1 to clear b; r1 is waiting for r2 to clear c; r2 '
+                           'is waiting for r3 to clear d; r3 is waiting for r0 to clear a; this '
+                           'is a deadlock of 4 robots')

@@ -30,7 +30,7 @@ def test_what_needs_a_person_comes_first():
 def test_a_line_tells_mode_place_order_battery_and_why():
     lines = {line.split()[0]: line for line in top.page(busy_fleet(), 200)[4:]}
     assert lines['r1'].split()[:5] == ['r1', 'automatic', 'shelf', '82', '%']
-    assert 'waiting for node 4 held by r4 (12 s)' in lines['r3'] and ' o3 ' in lines['r3']
+    assert 'waiting for r4 to clear n4 (12 s)' in lines['r3'] and ' o3 ' in lines['r3']
     assert 'pose error 0.31 m > 0.10 m' in lines['r5']
     assert lines['r6'].split()[1] == 'lost'
 
@@ -45,8 +45,8 @@ def test_a_robot_that_is_not_heard_is_where_it_was_last():
 
 def test_the_headline_tells_leader_orders_and_cores():
     line = top.headline(busy_fleet())
-    assert 'c1 leads, term 4' in line and '0.75 cores in 2 processes' in line
-    assert 'orders: 0 wait, 0 under way, 0 done' in line
+    assert 'leader c1, term 4' in line and '0.75 cores in 2 processes' in line
+    assert 'orders: 0 waiting, 0 in progress, 0 done' in line
     assert 'NO LEADER' in top.headline(replace(busy_fleet(), lease=None))
 
 

@@ -10,7 +10,7 @@ from robot_swarm_orch.insight.picture import Process
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.named_areas import part_named, ways_in
-from robot_swarm_orch.types import FleetView, Grant, GrantStatus, LastPlace, Mode, Reason
+from robot_swarm_orch.types import BARS, FleetView, Grant, GrantStatus, LastPlace, Mode, Reason
 
 
 def said(*reports, robot='r1', **fields):
@@ -30,8 +30,8 @@ def test_a_chain_is_followed_to_its_end():
         report('r3', Reason.PAYLOAD, held=(5,), order_id='o3'))
     answer = explain(picture(*reports, waits=(waits('r1', 4, 'r2'), waits('r2', 5, 'r3')),
                              safeties={'r3': safety(Reason.PAYLOAD, 'pick at shelf')}), 'r1')
-    assert answer.text == ('r1 stands: waiting for node 4 held by r2, which waits for node 5 held '
-                           'by r3, which is picking at shelf')
+    assert answer.text == ('r1 is waiting for r2 to clear n4; r2 is waiting for r3 to clear n5; '
+                           'r3 is picking at shelf')
     assert [cause.kind for cause in answer.causes] == ['node_held', 'node_held', 'payload']
     assert answer.unheard == ('r1', 'r2')
     plain = answer.to_plain()
@@ -42,8 +42,7 @@ def test_a_chain_is_followed_to_its_end():
 def test_without_the_leaders_word_the_reports_tell_who_holds_the_node():
     reports = (report('r1', Reason.AUTHORITY, wanted=(4, 5), goal=7),
                report('r2', held=(5,)))
-    assert said(*reports) == ('r1 stands: waiting for node 5 held by r2, which stands at node 5 '
-                              'without an order')
+    assert said(*reports) == 'r1 is waiting for r2 to clear n5; r2 is idle at n5'
 
 
 def test_a_ring_of_waiting_robots_is_named_as_one():
@@ -51,46 +50,43 @@ def test_a_ring_of_waiting_robots_is_named_as_one():
                for i in (1, 2, 3)]
     ring = [waits('r1', 2, 'r2'), waits('r2', 3, 'r3'), waits('r3', 1, 'r1')]
     text = said(*reports, waits=ring)
-    assert 'a ring of 3 robots that wait for each other (r1, r2, r3)' in text
+    assert 'deadlock of 3 robots (r1, r2, r3)' in text
     assert 'manual' in text
     outside = report('r9', Reason.AUTHORITY, wanted=(1,), held=(0,), goal=7)
     text = said(outside, *reports, robot='r9', waits=[waits('r9', 1, 'r1'), *ring])
-    assert text.startswith('r9 stands: waiting for node 1 held by r1, which')
-    assert 'a ring of 3 robots that wait for each other (r1, r2, r3)' in text
+    assert text.startswith('r9 is waiting for r1 to clear n1; r1')
+    assert 'deadlock of 3 robots (r1, r2, r3)' in text
 
 
 def test_a_robot_behind_a_silent_one_says_so_and_what_to_do():
     text = said(report('r1', Reason.AUTHORITY, wanted=(4,), goal=7), lost=('r2',),
                 waits=(waits('r1', 4, 'r2'),), silent_s={'r2': 12.1})
-    assert text.startswith('r1 stands: waiting for node 4 held by r2, which is silent for 12 s '
-                           'and counts as lost; it keeps its nodes; look after its power')
+    assert text.startswith('r1 is waiting for r2 to clear n4; r2 has been offline for 12 s and '
+                           'is marked as lost; its nodes stay reserved; check its power')
     assert '`swarm clear r2 --site row`' in text
 
 
 @pytest.mark.parametrize('kind, words', [
-    ('area', 'waiting for node 4, in an area that has as many robots as it takes'),
-    ('shut', 'waiting for node 4, which people have blocked, or the street to it; `swarm unblock '
-     '4 --site row`, once it is free again'),
-    ('blocked', 'waiting for node 4 blocked by the body of r2; remove r2 and enrol it anew'),
-    ('promised', 'waiting for node 4, which r2 takes first, which'),
-    ('plan', 'waiting for node 4, which it may enter when others have made way'),
-    ('junction', 'waiting for node 4, a junction where nobody may wait'),
-    ('ring', 'waiting for node 4 (free, but to enter it would close a ring of waiting robots)')])
+    ('area', 'waiting for n4, in an area that is at its robot limit'),
+    ('shut', 'blocked it or the lane to it; `swarm unblock n4 --site row`'),
+    ('blocked', 'n4, which is blocked by the cleared robot r2; remove r2'),
+    ('promised', 'waiting for r2 to pass n4 first; r2'),
+    ('plan', 'n4, which it may enter after other robots'),
+    ('junction', 'n4, a junction'),
+    ('ring', 'n4 (free, but entering it would cause a deadlock)')])
 def test_other_obstacles_are_told_from_a_held_node(kind, words):
     reports = (report('r1', Reason.AUTHORITY, wanted=(4,), goal=7), report('r2', held=(6,)))
     assert words in said(*reports, waits=(waits('r1', 4, 'r2', kind),))
 
 
 @pytest.mark.parametrize('word, text', [
-    (report('r1', Reason.AUTHORITY, wanted=(6,), goal=7), 'stands: waiting for node 6, in ramp, '
-     'which people have closed'),
-    (report('r1', goal=7, errors=('no_way',)), 'stands: no way leads to node 7 (desk) in ramp, '
-     'which people have closed')])
+    (report('r1', Reason.AUTHORITY, wanted=(6,), goal=7), 'is waiting for n6, in ramp'),
+    (report('r1', goal=7, errors=('no_way',)), 'is stopped: no route leads to desk in ramp')])
 def test_a_closed_part_is_told_by_its_name_with_what_opens_it(word, text):
     seen = picture(word, waits=(waits('r1', 6, '', 'shut'),))
     seen = replace(seen, view=replace(seen.view, blocked_edges=RAMP))
     assert explain(seen, 'r1').text == (
-        f'r1 {text}; `swarm open ramp --site row`, once it is free again')
+        f'r1 {text}, which an operator closed; `swarm open ramp --site row` when it is clear')
 
 
 def test_what_is_to_be_opened_is_the_whole_aisle_that_was_closed():
@@ -113,28 +109,29 @@ def test_who_is_idle_in_a_paused_part_of_whatever_name_is_paused(paused, kind):
 
 @pytest.mark.parametrize('asked, words', [
     ({'drained': ('r1',)}, 'r1 is drained: it gets no further orders until `swarm undrain r1 '),
-    ({'paused': ('*',)}, 'r1 is paused by people, or its area is: it comes to rest')])
+    ({'paused': ('*',)}, 'r1 is paused, or its area is: it will stop')])
 def test_a_robot_at_work_says_at_once_what_people_have_just_told_it(asked, words):
     seen = picture(report('r1', goal=7, order_id='o1', speed_mps=1.0))
     seen = replace(seen, view=replace(seen.view, **asked))
-    assert f'and nothing limits it. Besides, {words}' in explain(seen, 'r1').text
+    assert f'and nothing limits it. In addition, {words}' in explain(seen, 'r1').text
 
 
 def test_a_blocked_node_is_named_without_the_leaders_words_too():
     seen = picture(report('r1', Reason.AUTHORITY, wanted=(4,), goal=7))
     seen = replace(seen, view=replace(seen.view, blocked=(4,)))
-    assert 'waiting for node 4 blocked' in explain(seen, 'r1').text
+    assert 'n4, which is blocked' in explain(seen, 'r1').text
 
 
 @pytest.mark.parametrize('word, topic, words, kind', [
-    (report('r1', Reason.STALE_ODOM), 'odom', 'stands: nobody publishes /r1/odom; start the node',
+    (report('r1', Reason.STALE_ODOM), 'odom', 'stopped: nobody publishes /r1/odom; start the',
      'stale_odom'),
-    (report('r1', Reason.STALE_SCAN), 'scan', 'stands: nobody publishes /r1/scan; start the node',
+    (report('r1', Reason.STALE_SCAN), 'scan', 'stopped: nobody publishes /r1/scan; start the',
      'stale_scan'),
-    (report('r1', goal=7), 'cmd_vel', 'stands: nobody publishes /r1/cmd_vel; start', 'base_deaf'),
-    (report('r1', Reason.PAYLOAD), 'load_state', 'node 3: nobody publishes /r1/load_state; look',
+    (report('r1', goal=7), 'cmd_vel', ': nobody publishes /r1/cmd_vel; start', 'base_deaf'),
+    (report('r1', Reason.PAYLOAD), 'load_state', 'n3: nobody publishes /r1/load_state; check',
      'payload_silent'),
-    (report('r1', Reason.EMERGENCY), 'robot_stop', '. Besides, nobody publishes /r1/robot_stop',
+    (report('r1', Reason.EMERGENCY), 'robot_stop', '. In addition, nobody publishes '
+     '/r1/robot_stop',
      'emergency')])
 def test_what_a_robots_topics_lack_is_the_cause_or_said_besides(word, topic, words, kind):
     """The edge node counts who is there; its word names the topic."""
@@ -149,14 +146,14 @@ def test_a_robot_without_odometry_is_known_though_it_never_reports():
     seen = picture(lacks=lacks)
     assert seen.is_known('r1') and 'r1' in seen.robots()
     assert explain(seen, 'r1').text.startswith(
-        'r1 cannot say where it is: nobody publishes /r1/odom; start the node')
+        'r1 cannot report its position: nobody publishes /r1/odom; start the')
 
 
 def test_of_a_bought_vehicle_the_broker_is_named_and_no_topic():
     lacks = {'r1': {'vda5050 0': 'has not told its state for 9 s'}}
     for seen in (picture(lacks=lacks), picture(report('r1', Reason.STALE_ODOM), lacks=lacks)):
         text = explain(seen, 'r1').text
-        assert 'the vehicle has not told its state for 9 s; look after the vehicle' in text
+        assert 'the vehicle has not told its state for 9 s; check the vehicle' in text
 
 
 def test_a_robot_that_the_leader_does_not_know_is_not_enrolled():
@@ -166,25 +163,25 @@ def test_a_robot_that_the_leader_does_not_know_is_not_enrolled():
     seen = replace(seen, reports={**seen.reports, 'r9': stranger},
                    report_ages_s={**seen.report_ages_s, 'r9': 0.1})
     answer = explain(seen, 'r9')
-    assert answer.causes[0].kind == 'unenrolled' and 'enrol it where it stands' in answer.text
+    assert answer.causes[0].kind == 'unenrolled' and '`swarm enrol r9 NODE' in answer.text
 
 
 def test_no_lease_and_nobody_leads():
     text = said(report('r1', Reason.LEASE), leader=None, alive=frozenset(('c2',)),
                 safeties={'r1': safety(Reason.LEASE, 'last leader c1, term 4')})
-    assert text == ('r1 stands: safe stop, no lease since 3.2 s, no coordinator leads: of 3 only '
-                    'c2 is heard (last leader c1, term 4); start c1, c3, or look after the '
+    assert text == ('r1 is stopped: safe stop, no lease for 3.2 s, no leader: of 3 coordinators '
+                    'only c2 is online (last leader c1, term 4); start c1, c3, or check the '
                     'network: a majority must run')
 
 
 def test_no_lease_and_no_coordinator_at_all():
     text = said(report('r1', Reason.LEASE), leader=None, alive=frozenset())
-    assert 'no coordinator leads and none is heard (last heard term 4); start the' in text
+    assert 'no coordinator is online (last known term 4); start the' in text
 
 
 @pytest.mark.parametrize('heard, words', [
-    (('r2',), 'c1 leads (term 4) but does not hear its reports'),
-    (('r1',), 'hears it, but its word does not reach the robot in time')])
+    (('r2',), 'c1 is the leader (term 4) but does not receive its reports'),
+    (('r1',), 'the lease does not reach the robot in time')])
 def test_no_lease_though_somebody_leads(heard, words):
     seen = picture(report('r1', Reason.LEASE))
     seen = replace(seen, lease=replace(seen.lease, heard=tuple((name, 5) for name in heard)))
@@ -200,46 +197,46 @@ def test_an_emergency_stop_says_of_whom_by_whom_and_how_it_ends(fleet, whom, rel
                    safeties={'r1': safety(Reason.EMERGENCY, 'kim (fire drill)')})
     seen = replace(seen, view=replace(seen.view, emergency_stop=fleet))
     assert explain(seen, 'r1').text == (
-        f'r1 stands: emergency stop {whom}; when all is safe, release it with {release}')
+        f'r1 is stopped: emergency stop {whom}; when all is safe, release it with {release}')
 
 
 @pytest.mark.parametrize('seen, detail, kind, words', [
     (report('r1', Reason.POSE, mode=Mode.LOST), 'pose error 0.31 m > 0.10 m', 'pose_error',
-     'stands: pose error 0.31 m > 0.10 m; help it to find its place'),
+     'pose error 0.31 m > 0.10 m; relocalize it'),
     (report('r1', Reason.POSE, held=(3, 4)), '', 'pose_outside',
-     'at (6.00, 0.00) it is off the nodes that it holds (3, 4); push it back'),
+     'at (6.00, 0.00) it is outside its reserved nodes (n3, n4); move it back'),
     (report('r1', Reason.STALE_ODOM), '0.6 s old', 'stale_odom',
-     'no fresh odometry since 3.2 s; look after its base driver'),
-    (report('r1', Reason.STALE_SCAN), '', 'stale_scan', 'no fresh laser scan since 3.2 s'),
+     'no fresh odometry for 3.2 s; check its base driver'),
+    (report('r1', Reason.STALE_SCAN), '', 'stale_scan', 'no fresh laser scan for 3.2 s'),
     (report('r1', Reason.STALE_ODOM), 'frozen: always the same odometry', 'odom_frozen',
-     'its odometry is frozen, or its base does not obey since 3.2 s; see that the base is'),
+     'its odometry is frozen, or its base does not respond for 3.2 s; check that the base'),
     (report('r1', Reason.STALE_ODOM), 'refused: Odometry.pose: (nan', 'stale_odom',
-     'stands: its odometry is refused: Odometry.pose: (nan'),
-    (report('r1', Reason.STALE_SCAN), 'refused: LaserScan.ranges: 0', 'stale_scan',
-     'stands: its laser scan is refused: LaserScan.ranges: 0'),
+     'its odometry is refused: Odometry.pose: (nan'),
+    (report('r1', Reason.STALE_SCAN), 'rejected: LaserScan.ranges: 0', 'stale_scan',
+     'its laser scan is rejected: LaserScan.ranges: 0'),
     (report('r1', Reason.STALE_SCAN), 'frozen: always the same scan', 'scan_frozen',
-     'its laser is frozen, always the same scan since 3.2 s; restart the laser and its driver'),
+     'the same scan for 3.2 s; restart the lidar'),
     (report('r1', Reason.SCAN, wanted=(4,), goal=7), 'blind from 0.40 m', 'scan_blind',
-     'stands: its laser sees nothing ahead, neither free floor nor an obstacle (blind from'),
+     'nor an obstacle (blind from'),
     (report('r1', Reason.STALE_CAMERA), 'frozen: always the same image', 'camera_frozen',
-     'its camera is frozen, always the same image since 3.2 s; restart the camera driver'),
+     'the same image for 3.2 s; restart the camera driver'),
     (report('r1', Reason.STALE_CAMERA), '0.9 s old', 'stale_camera', 'no fresh camera image'),
     (report('r1', Reason.SCAN, wanted=(4,), goal=7), '0.40 m', 'scan',
-     'stands: the laser sees something about 0.40 m ahead; clear the way'),
+     'is stopped: the lidar detects an obstacle about 0.40 m ahead; remove'),
     (report('r1', Reason.SCAN, speed_mps=0.5), '0.90 m', 'scan',
-     'drives: the laser sees something about 0.90 m ahead'),
+     'is driving: the lidar detects an obstacle about 0.90 m ahead'),
     (report('r1', Reason.DETECTION), 'lane blocked', 'detection',
-     'the camera sees something ahead (lane blocked); clear the lane'),
+     'an obstacle ahead (lane blocked); clear the lane'),
     (report('r1', Reason.INACTIVE, mode=Mode.MANUAL), '', 'manual',
-     'is in manual mode: a person drives it; give it back where it stands at a node'),
+     '`swarm manual r1 --off --site row`'),
     (report('r1', Reason.INACTIVE), '', 'inactive', 'its edge node is not active; activate it'),
     (report('r1', Reason.INACTIVE), 'ValueError: odd', 'halted',
-     'its program failed (ValueError: odd); restart its edge node'),
-    (report('r1', Reason.FENCED), '', 'fenced', 'another program took its name over'),
+     'its agent failed (ValueError: odd); restart its edge node'),
+    (report('r1', Reason.FENCED), '', 'fenced', 'took over its name'),
     (report('r1', Reason.PAYLOAD, carrying=True, held=(7,)), '', 'payload', 'is dropping at desk'),
-    (report('r1', Reason.PAYLOAD), 'charge', 'payload', 'is charging at node 3'),
+    (report('r1', Reason.PAYLOAD), 'charge', 'payload', 'is charging at n3'),
     (report('r1', Reason.JOINING, mode=Mode.JOINING), '', 'joining',
-     'stands: joining, and no leader has answered yet')])
+     'joining, and no leader has answered yet')])
 def test_each_reason_of_the_limiter_has_its_sentence(seen, detail, kind, words):
     safeties = {'r1': safety(seen.safety, detail)}
     assert words in said(seen, safeties=safeties)
@@ -255,32 +252,33 @@ def test_who_else_drives_a_base_is_named_with_the_way_out():
     seen = report('r1', Reason.RIVAL)
     word = '/r1/controller_server and /r1/edge publish on /r1/cmd_vel'
     text = said(seen, safeties={'r1': safety(Reason.RIVAL, word)})
-    assert f'r1 stands: {word}; let one program alone drive it' in text
+    assert f'r1 is stopped: {word}; stop the other publisher' in text
     assert kinds(seen) == ['rival']
 
 
 def test_a_robot_that_was_just_enrolled_waits_for_an_order_and_needs_nobody():
     text = said(report('r1', Reason.FIRST_ORDER))
-    assert text == ('r1 stands: it was enrolled and waits for its first order, or for `swarm '
+    assert text == ('r1 is stopped: it was enrolled and is waiting for its first order, or for '
+                    '`swarm '
                     'resume --robot r1`')
 
 
 def test_doubt_about_a_load_says_how_to_settle_it():
     text = said(report('r1', Reason.IN_DOUBT, order_id='o1', errors=('in_doubt',)),
                 safeties={'r1': safety(Reason.IN_DOUBT, 'pick at shelf')})
-    assert 'nobody can tell whether pick at shelf of order o1 took place' in text
-    assert 'settle it (`swarm settle r1 happened --site row`, or `not` for' in text
+    assert 'unknown whether pick at shelf of order o1 took place' in text
+    assert 'settle it (`swarm settle r1 happened --site row`, or `not`' in text
 
 
 @pytest.mark.parametrize('status, reason, kind, words', [
-    (GrantStatus.REFUSED, 'r1: another boot of it was heard 0.3 s ago', 'joining_refused',
-     'joining is refused, another boot of it was heard 0.3 s ago; if it lasts, switch off'),
-    (GrantStatus.REFUSED, 'r1: it drives on the roadmap 5, not 6', 'joining_refused',
-     'joining is refused, it drives on the roadmap 5, not 6; if it lasts, give it that roadmap'),
+    (GrantStatus.REFUSED, 'r1: another boot of it reported 0.3 s ago', 'joining_refused',
+     'rejected, another boot of it reported 0.3 s ago; if this persists, switch off'),
+    (GrantStatus.REFUSED, 'r1: it uses roadmap 5, not 6', 'joining_refused',
+     'rejected, it uses roadmap 5, not 6; if this persists, give it the site file'),
     (GrantStatus.REFUSED, 'r1: it is larger than the site allows: 0.90 m', 'joining_refused',
      'it is larger than the site allows: 0.90 m; correct its parameters if it is smaller'),
-    (GrantStatus.UNENROLLED, 'r1: a person has to enrol it first', 'unenrolled',
-     'joining, but it is not enrolled; enrol it where it stands')])
+    (GrantStatus.UNENROLLED, 'r1: an operator must enrol it first', 'unenrolled',
+     'joining, but it is not enrolled; enrol it')])
 def test_a_robot_that_is_not_let_in_says_why(status, reason, kind, words):
     seen = report('r1', Reason.JOINING, mode=Mode.JOINING, held=())
     grants = {'r1': Grant('r1', 1, 0, 4, 0, 0, (), status, reason=reason)}
@@ -290,42 +288,42 @@ def test_a_robot_that_is_not_let_in_says_why(status, reason, kind, words):
 
 def test_a_robot_that_joins_at_the_wrong_place_says_where_it_should_be():
     seen = report('r1', Reason.POSE, mode=Mode.JOINING, held=(), errors=('pose',))
-    grants = {'r1': Grant('r1', 1, 0, 4, 0, 0, (12, 13))}
-    assert 'outside the nodes that the log keeps for it (12, 13)' in said(seen, grants=grants)
+    grants = {'r1': Grant('r1', 1, 0, 4, 0, 0, (4, 5))}
+    assert 'outside the nodes reserved for it (n4, n5)' in said(seen, grants=grants)
 
 
 def test_a_neighbour_that_is_near_is_followed():
     reports = (report('r1', Reason.PEER, wanted=(4,), goal=7), report('r2', held=(4,)))
     assert said(*reports, safeties={'r1': safety(Reason.PEER, 'r2')}) == (
-        'r1 stands: r2 is near, which stands at node 4 without an order')
+        'r1 is stopped: r2 is near; r2 is idle at n4')
 
 
 def test_a_silent_robot_is_told_with_how_long():
-    assert 'r1 is silent for at least 3 s and counts as lost' in said(lost=('r1',))
-    assert 'r1 is silent for 12 s' in said(lost=('r1',), silent_s={'r1': 12.0})
+    assert 'offline for at least 3 s and is marked as lost' in said(lost=('r1',))
+    assert 'offline for 12 s' in said(lost=('r1',), silent_s={'r1': 12.0})
     seen = picture(lost=('r1',), silent_s={'r1': 12.0})
     seen = replace(seen, view=replace(seen.view, silent=(LastPlace('r1', 7, 14.04, 0.0),)))
     assert explain(seen, 'r1').text.startswith(
-        'r1 is silent for 12 s, last at node 7 (desk), x 14.0 y 0.0 m, and counts as lost; ')
-    assert 'r1 is silent for 9 s' in said(report('r1'), report_ages_s={'r1': 9.0})
+        'r1 has been offline for 12 s, last at desk, x 14.0 y 0.0 m, and is marked as lost; ')
+    assert 'offline for 9 s' in said(report('r1'), report_ages_s={'r1': 9.0})
 
 
 def test_a_robot_that_the_leader_hears_is_not_called_silent():
     lost = picture(lost=('r1',))
     answer = explain(replace(lost, view=replace(lost.view, modes=(Mode.AUTOMATIC,))), 'r1')
-    assert answer.text == ('r1 is heard by the leader (AUTOMATIC), but was not heard here within '
-                           '3 s: ask again')
+    assert [cause.kind for cause in answer.causes] == ['unheard']
+    assert '(AUTOMATIC)' in answer.text and 'within 3 s' in answer.text
     assert not answer.to_plain()['person_needed']
 
 
 def test_a_robot_without_any_odometry_is_not_just_silent():
     text = said(lost=('r1',), safeties={'r1': safety(Reason.STALE_ODOM, 'none yet')})
-    assert 'it has no odometry (none yet), so it knows no place to report' in text
+    assert 'it has no odometry (none yet), so it has no position' in text
 
 
 def test_a_halted_robot_is_not_just_silent():
     text = said(lost=('r1',), safeties={'r1': safety(Reason.INACTIVE, 'ValueError: odd')})
-    assert 'its program failed (ValueError: odd)' in text
+    assert 'its agent failed (ValueError: odd)' in text
 
 
 def test_two_programs_of_one_name_are_told_from_a_restart():
@@ -341,12 +339,12 @@ def test_an_unknown_robot_is_told_with_the_known_ones():
 @pytest.mark.parametrize('seen, words', [
     (report('r1', held=(0,)), 'r1 is idle at shelf: it has no order'),
     (report('r1', goal=7, order_id='o1', speed_mps=1.2, wanted=(4,)),
-     'r1 drives to node 7 (desk) for order o1 at 1.2 m/s, and nothing limits it'),
+     'r1 is driving to desk for order o1 at 1.2 m/s, and nothing limits it'),
     (report('r1', goal=7, wanted=(4,)), 'turning, or about to start'),
-    (report('r1', order_id='o1'), 'r1 stands between two steps of order o1'),
-    (report('r1', goal=7, errors=('no_way',)), 'no way leads to node 7 (desk)'),
+    (report('r1', order_id='o1'), 'r1 is between two steps of order o1'),
+    (report('r1', goal=7, errors=('no_way',)), 'no route leads to desk'),
     (report('r1', Reason.AUTHORITY, goal=7, wanted=(4,), speed_mps=0.7),
-     'slowing towards the end of what it holds')])
+     'slowing toward the end')])
 def test_what_a_robot_does_that_nothing_stops(seen, words):
     assert words in said(seen)
 
@@ -361,7 +359,7 @@ def test_a_chain_is_cut_where_it_gets_too_long():
                for i in range(count)]
     text = said(*reports, robot='r0', waits=[waits(f'r{i}', i + 1, f'r{i + 1}')
                                              for i in range(count)])
-    assert text.endswith(', and so on') and text.count('which') == 11
+    assert text.endswith(', and so on') and text.count(';') == 11
 
 
 def test_a_view_of_an_empty_fleet_is_no_trouble():
@@ -372,16 +370,17 @@ def test_a_view_of_an_empty_fleet_is_no_trouble():
 def test_robots_that_flee_or_stand_in_refuges_name_the_alarm_and_how_it_ends():
     view = replace(picture(report('r1')).view, alarm='hall B (smoke), raised by anna')
     assert said(report('r1', held=(3,)), view=view) == (
-        'r1 stands at node 3: there is an alarm (hall B (smoke), raised by anna); when all is '
+        'r1 is stopped at n3: there is an alarm (hall B (smoke), raised by anna); when all is '
         'safe, end it with `swarm alarm end --site row`')
     assert kinds(report('r1', held=(3,), goal=7, speed_mps=1.0), view=view) == ['alarm']
 
 
-def test_who_finds_no_way_for_a_box_is_told_with_it():
-    box = 'something bars the way from a to b, seen 9 s ago by r2'
+@pytest.mark.parametrize('blocks', (BARS, ' bars the way from '))  # also as release 0.1 writes it
+def test_who_finds_no_way_for_a_box_is_told_with_it(blocks):
+    box = f'something{blocks}a to b, seen 9 s ago by r2'
     words = said(report('r1', goal=7, errors=('no_way',)), processes={
         '/c1': Process('/c1', 1, f'leader, term 1; {box}: clear it away')})
-    assert f'no way leads to node 7 (desk); {box}' in words and 'clear it away' in words
+    assert f'no route leads to desk; {box}' in words and 'remove the obstacle' in words
 
 
 def test_a_robot_that_cannot_write_its_journal_says_so():

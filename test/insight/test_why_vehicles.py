@@ -23,7 +23,7 @@ def test_what_stops_the_vehicle_is_the_cause_and_the_rest_is_told_besides(seen):
     found = answer(seen, REMARK, FATAL)
     assert found.causes[0].kind == 'vehicle' and found.to_plain()['person_needed']
     assert found.text == ('r1 is stopped: the vehicle reports the FATAL error driveFault; clear '
-                          'the error at the vehicle. Besides, says maintenanceDue')
+                          'the error at the vehicle. In addition, says maintenanceDue')
 
 
 def test_a_warning_is_no_cause_and_an_emergency_stop_of_the_fleet_comes_first():

@@ -206,7 +206,7 @@ def test_a_leader_whose_followers_have_all_lost_their_memory_steps_down():
                                   sent_tick=raft.tick_count))
         raft.tick()
         drain(raft)
-    assert raft.role is Role.FOLLOWER and 'no majority' in raft.last_step_down
+    assert raft.role is Role.FOLLOWER and 'no quorum' in raft.last_step_down
 
 
 # Groups

@@ -307,7 +307,7 @@ def test_a_full_disk_loses_nothing_and_with_room_the_store_goes_on(room):
     count = 0
     for disk, store, promise, said in meet_a_failure(spoil):
         assert 'No space left on device' in said
-        assert 'Free or mend the disk' in said or 'have room' in said
+        assert 'Free or repair the disk' in said or 'have room' in said
         with pytest.raises(DiskRefused, match='No space left on device'):
             store.reopen()
         check_goes_on(disk, store, promise, f'room {room}')
@@ -423,7 +423,7 @@ def test_a_store_on_a_bad_disk_does_not_open_and_leaves_no_lock():
     live(disk)
     for fault in ('read_only', 'fails_to_sync'):
         setattr(disk, fault, True)
-        with pytest.raises(DiskRefused, match=f'cannot keep a log in {FOLDER}.*nothing was lost'):
+        with pytest.raises(DiskRefused, match=f'cannot store a log in {FOLDER}.*nothing was lost'):
             open_store(disk)
         disk.heal()
         open_store(disk).close()
@@ -462,5 +462,5 @@ def test_a_first_segment_that_lost_its_header_beside_a_snapshot_is_refused():
         if other.endswith('.log') and other != path:
             disk.unlink(other)
     with_bytes(disk, path, b'SWRF')
-    with pytest.raises(CorruptLog, match=r'\(offset 0\) is damaged.*remembers the vote'):
+    with pytest.raises(CorruptLog, match=r'\(offset 0\) is damaged.*contains the vote'):
         open_store(disk)

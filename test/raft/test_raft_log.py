@@ -79,7 +79,7 @@ def test_a_log_with_a_gap_is_refused():
 
 def test_compacted_entries_cannot_be_asked_for():
     log = RaftLog(Snapshot(5, 1, b'', Members(('c1',))), log_of([1], 6))
-    with pytest.raises(InvariantError, match='entry 5 is asked for, but the log begins at 6'):
+    with pytest.raises(InvariantError, match='entry 5 was requested, but the log begins at 6'):
         log.slice(5, 6)
 
 
@@ -181,10 +181,10 @@ def test_a_damaged_message_is_a_message_or_refused(message, data):
     ([2, 5, 'c1', 'c2', 3, 0, 0, [[3, 0]], 0, 0, 0, 0], 'an entry has 3 fields'),
     ([2, 5, 'c1', 'c2', 3, 0, 0, [[3, 0, 'text']], 0, 0, 0, 0], 'expected bytes'),
     ([2, 5, 'c1', 'c2', 3, 0, 0, [[3, 2, b'?']], 0, 0, 0, 0], 'members are two lists'),
-    ([2, 5, 'c1', 'c2', 3, 0, 0, [[3, 2, b'']], 0, 0, 0, 0], 'not the bytes of a configuration'),
+    ([2, 5, 'c1', 'c2', 3, 0, 0, [[3, 2, b'']], 0, 0, 0, 0], 'not a valid configuration'),
     ([2, 7, 'c1', 'c2', 3, 9, 2, [['c1'], ['']], 0, 0, b'', True, 0, 0], 'non-empty id'),
-    ([2, 7, 'c1', 'c2', 3, 9, 2, [[], ['c1']], 0, 0, b'', True, 0, 0], 'need a voter'),
-    ([2, 7, 'c1', 'c2', 3, 9, 2, [['c1'], ['c1']], 0, 0, b'', True, 0, 0], 'nobody twice'),
+    ([2, 7, 'c1', 'c2', 3, 9, 2, [[], ['c1']], 0, 0, b'', True, 0, 0], 'include a voter'),
+    ([2, 7, 'c1', 'c2', 3, 9, 2, [['c1'], ['c1']], 0, 0, b'', True, 0, 0], 'unique ids'),
     ([2, 7, 'c1', 'c2', 3, 0, 2, [['c1'], []], 0, 0, b'', True, 0, 0], 'in 1..2'),
     ([2, 7, 'c1', 'c2', 3, 9, 2, ['c1'], 0, 0, b'', True, 0, 0], 'members are two lists')])
 def test_a_refusal_names_its_reason(parts, words):

@@ -138,10 +138,10 @@ def test_a_candidate_counts_only_voters_of_its_newest_configuration():
 
 
 @pytest.mark.parametrize('kind, node_id, words', [
-    ('add', 'c2', 'belongs to the group already'),
+    ('add', 'c2', 'already in the group'),
     ('add', '', 'non-empty string'),
-    ('promote', 'c2', 'no learner'),
-    ('remove', 'c9', 'does not belong'),
+    ('promote', 'c2', 'not a learner'),
+    ('remove', 'c9', 'not in the group'),
     ('replace', 'c2', 'unknown change')])
 def test_a_change_that_makes_no_sense_is_refused_with_the_reason(kind, node_id, words):
     raft = settled()
@@ -230,7 +230,7 @@ def test_what_would_leave_no_majority_that_answers_is_refused():
     for _ in range(31):
         raft.tick()
         accept(raft, 'c2', 1, sent_tick=raft.tick_count)
-    with pytest.raises(MembershipRefused, match='only 1 answer now'):
+    with pytest.raises(MembershipRefused, match='only 1 respond'):
         raft.change_members('remove', 'c2')
     assert raft.change_members('remove', 'c3') == 2
 

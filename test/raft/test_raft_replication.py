@@ -247,7 +247,7 @@ def test_a_leader_without_a_majority_steps_down():
     for _ in range(7):
         raft.tick()
     assert raft.role is Role.FOLLOWER and raft.leader_id is None
-    assert 'no majority' in raft.last_step_down
+    assert 'no quorum' in raft.last_step_down
 
 
 def test_a_heartbeat_goes_out_every_interval_and_nothing_in_between():

@@ -82,7 +82,7 @@ def test_entries_replace_a_conflicting_suffix(reopen):
 def test_entries_with_a_gap_are_refused_and_change_nothing(reopen):
     store = reopen()
     store.save(None, run_of(1, 2), None)
-    with pytest.raises(StorageError, match='does not join'):
+    with pytest.raises(StorageError, match='does not continue'):
         store.save(None, run_of(4, 4), None)
     assert reopen().load()[2] == list(run_of(1, 2))
 
@@ -239,7 +239,7 @@ def test_damage_in_an_older_segment_is_refused_even_at_its_end(tmp_path):
     store.close()
     path = tmp_path / segments.segment_name(2)
     path.write_bytes(path.read_bytes()[:-1])
-    with pytest.raises(CorruptLog, match='no torn write'):
+    with pytest.raises(CorruptLog, match='not a torn write'):
         FileStore(tmp_path)
 
 
@@ -320,7 +320,7 @@ def test_a_snapshot_without_a_log_is_refused(tmp_path):
     store.save(HardState(1, None, 9), run_of(1, 9), snapshot_at(6))
     store.close()
     (tmp_path / segments.segment_name(1)).unlink()
-    with pytest.raises(CorruptLog, match='a vote may be forgotten'):
+    with pytest.raises(CorruptLog, match='a vote may be lost'):
         FileStore(tmp_path)
 
 

@@ -82,7 +82,7 @@ def test_a_node_that_two_robots_go_on_to_name_is_an_alarm(scene):
         scene.hear(0.2 * step, report('r002', 'd', 'cd', count=step))
         drawing = scene.draw(0.2 * step)
     assert list(of(drawing, 'held_twice')) == [NODE['c']]
-    assert words(drawing, 'held_twice_text') == ['HELD TWICE: r001, r002']
+    assert words(drawing, 'held_twice_text') == ['RESERVED TWICE: r001, r002']
     scene.hear(2.4, report('r001', 'a', 'ab', count=20))
     drawing = scene.draw(2.4)
     assert ('held_twice', NODE['c']) in drawing.removed and not of(drawing, 'held_twice')
@@ -146,7 +146,7 @@ def test_a_silent_robot_that_is_enrolled_stays_where_it_was_heard_last(scene):
     scene.hear(0.0, report('r001', 'a'))
     scene.hear_view(view('r001', modes=(Mode.LOST,)))
     drawing = scene.draw(60.0)
-    assert words(drawing, 'alarm_text') == ['SILENT 60 s']
+    assert words(drawing, 'alarm_text') == ['OFFLINE 60 s']
     assert of(drawing, 'robot')[0].color == SEVERE
     scene.hear(60.0, report('r001', 'a', count=2))
     assert not of(scene.draw(60.1), 'alarm'), 'heard again, whatever the older word says'
@@ -155,8 +155,8 @@ def test_a_silent_robot_that_is_enrolled_stays_where_it_was_heard_last(scene):
 @pytest.mark.parametrize('change, text', [
     ({'emergency_stop': True}, 'EMERGENCY STOP'), ({'mode': Mode.LOST}, 'LOST: NO POSE'),
     ({'safety': Reason.IN_DOUBT}, 'IN DOUBT: WAS IT LOADED?'),
-    ({'safety': Reason.LEASE}, 'NO LEASE'), ({'site_hash': 1}, 'ANOTHER ROADMAP'),
-    ({'safety': Reason.STALE_SCAN}, 'NO LASER')])
+    ({'safety': Reason.LEASE}, 'NO LEASE'), ({'site_hash': 1}, 'WRONG ROADMAP'),
+    ({'safety': Reason.STALE_SCAN}, 'NO LIDAR')])
 def test_what_needs_a_person_is_an_alarm_in_words(scene, change, text):
     scene.hear(0.0, report('r001', 'a', **change))
     drawing = scene.draw(0.0)
@@ -223,10 +223,10 @@ def test_the_banner_tells_of_leader_and_orders_and_of_what_is_wrong(scene):
     scene.draw(0.0)
     drawing = scene.draw(3.0)
     banner, trouble = (of(drawing, 'fleet')[number].text for number in (0, 1))
-    for part in ('c2 leads', 'term 3', '1 of 2 robots, 1 moving',
-                 '1 waiting, 2 under way, 3 done'):
+    for part in ('leader c2', 'term 3', '1 of 2 robots, 1 moving',
+                 '1 waiting, 2 in progress, 3 done'):
         assert part in banner
-    for part in ('EMERGENCY STOP', 'NO LEADER HEARD FOR 3 s', 'NOT HEARD: r002'):
+    for part in ('EMERGENCY STOP', 'NO LEADER FOR 3 s', 'OFFLINE: r002'):
         assert part in trouble
     assert len(of(drawing, 'blocked')[0].points) == 4
     scene.hear_view(view('r001', commit_index=9, blocked_edges=(nodes('ab'),)))
@@ -243,7 +243,7 @@ def test_the_banner_tells_of_leader_and_orders_and_of_what_is_wrong(scene):
 def test_a_deposed_leaders_word_does_not_count(scene):
     scene.hear_view(view(term=4, leader_id='c1'))
     scene.hear_view(view(term=3))
-    assert 'c1 leads' in of(scene.draw(0.0), 'fleet')[0].text
+    assert 'leader c1' in of(scene.draw(0.0), 'fleet')[0].text
 
 
 def test_zones_show_how_many_robots_are_in_each(scene):
