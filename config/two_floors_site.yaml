@@ -1,7 +1,7 @@
 # Two floors beside each other in one plane, joined by two lifts, with three doors.
 # `./swarm demo --site-file config/two_floors_site.yaml --robots 40` runs it.
 # Made by `python -m robot_swarm_orch.sim.floors --write config/two_floors_site.yaml`.
-name: two_floors  # names the fleet in topics unless the parameter site_id is given
+name: two_floors  # site ID in topic names, unless the parameter site_id is set
 nodes:  # where robots stop and turn: [x, y] in the map frame [m]
   ground_n0_1: [0.0, 2.0]
   ground_n1_1: [2.0, 2.0]
@@ -391,7 +391,7 @@ nodes:  # where robots stop and turn: [x, y] in the map frame [m]
   upper_lift_2_left: [100.0, 26.0]
   upper_lift_2_way: [96.0, 26.0]
   upper_lift_2_out: [92.0, 26.0]
-edges:  # straight streets between two nodes; third word: both (default) or oneway
+edges:  # lanes between two nodes; third item: both (default) or oneway
   - [ground_n0_1, ground_n1_1, oneway]
   - [ground_n1_1, ground_n2_1, oneway]
   - [ground_n2_1, ground_n3_1, oneway]
@@ -989,7 +989,7 @@ places:  # name: [kind, node]; kinds: storage, station, charger, parking
   upper_charger_010: [charger, upper_n13_15]
   upper_parking_031: [parking, upper_n13_11]
   upper_parking_032: [parking, upper_n13_13]
-racks:  # what lasers see and pictures show: [x min, y min, x max, y max] [m]
+racks:  # obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]
   - [1.1, 11.1, 2.9, 18.9]
   - [5.1, 11.1, 6.9, 18.9]
   - [9.1, 11.1, 10.9, 18.9]
@@ -1004,7 +1004,7 @@ racks:  # what lasers see and pictures show: [x min, y min, x max, y max] [m]
   - [77.1, 11.1, 78.9, 18.9]
   - [81.1, 11.1, 82.9, 18.9]
   - [85.1, 11.1, 86.9, 18.9]
-devices:  # doors, gates and lifts by their names: the nodes in the doorway of each
+devices:  # doors, gates and lifts by name, with the nodes in each doorway
   lift_1: {kind: lift, nodes: {ground: ground_lift_1, upper: upper_lift_1}, opens_s: 3.0, rides_s: 8.0}
   lift_2: {kind: lift, nodes: {ground: ground_lift_2, upper: upper_lift_2}, opens_s: 3.0, rides_s: 8.0}
   lobby_ground: {nodes: [ground_lift_1_in, ground_lift_1_out], opens_s: 3.0}

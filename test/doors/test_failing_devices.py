@@ -242,14 +242,14 @@ def test_a_rejected_subscription_faults_its_device_alone(tmp_path, connect):
                              f'plugin_opt_config_file {rules}') as port:
         link = connect(port)
         until(lambda: 'rejects the subscription to gate/state' in link.look()['gate'].fault)
-        assert link.look()['fire'].fault == 'nothing was heard on fire'
+        assert link.look()['fire'].fault == 'no message received on fire'
 
 
 def test_an_invalid_topic_faults_its_device_alone(port, device, connect):
     report(device)
     link = connect(port, max_age_s='unlimited', gate={'say': {**GATE['say'], 'topic': 'a/#/b'}})
     until(lambda: link.look()['fire'] == DeviceSignal(QUIET))
-    assert 'no MQTT topic name' in link.look()['gate'].fault
+    assert 'not a valid MQTT topic' in link.look()['gate'].fault
 
 
 @pytest.mark.filterwarnings('error::pytest.PytestUnhandledThreadExceptionWarning')
@@ -289,7 +289,7 @@ def plc_link(folder, port, clock, server=(), **doors):
     ({'open': {'coil': 900}}, "{'coil': 900} with exception 02"),
     ({'ask': {'coil': 900}}, "{'coil': 900} with exception 02"),
     ({'fault': {'register': 900, 'bit': 0}}, 'exception 02'),
-    ({'fault': {'register': 1, 'bit': 16}}, 'bits 0 to 15')])
+    ({'fault': {'register': 1, 'bit': 16}}, '0 to 15')])
 def test_an_illegal_modbus_address_faults_its_device_alone(tmp_path, plc, clock, wrong, fault):
     port, program = plc
     with plc_link(tmp_path, port, clock,

@@ -78,7 +78,7 @@ def test_a_door_at_a_broker_does_as_asked_and_is_lost_with_the_broker(tmp_path):
     mqtt = pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
     port, asked = free_port(), []
     with broker(port) as running, linked(tmp_path, MQTT, port) as link:
-        until(lambda: link.look()['gate'].fault == 'nothing was heard on gate/state')
+        until(lambda: link.look()['gate'].fault == 'no message received on gate/state')
         door = mqtt.Client(mqtt.CallbackAPIVersion.VERSION2)
         door.on_message = lambda _client, _data, message: asked.append(message.payload)
         door.on_connect = lambda client, *_: client.subscribe([('gate/set', 1), ('lift/set', 1)])
@@ -94,7 +94,7 @@ def test_a_door_at_a_broker_does_as_asked_and_is_lost_with_the_broker(tmp_path):
         assert asked == [b'ON', b'OFF']
         for word, said in (('up', DeviceSignal(OPEN)), ('down', DeviceSignal()),
                            ('half', DeviceSignal(moving=True)),
-                           ('jam', DeviceSignal(fault='it says so itself')),
+                           ('jam', DeviceSignal(fault='it reports a fault')),
                            ('up', DeviceSignal(OPEN))):
             door.publish('gate/state', word, qos=1, retain=True)
             until(lambda said=said: link.look()['gate'] == said)
@@ -157,7 +157,7 @@ def test_a_door_behind_a_plc_does_as_asked_and_is_lost_with_the_plc(tmp_path):
             panel.write_coil(1, True)
             assert link.look()['gate'] == DeviceSignal(OPEN)
             panel.write_coil(2, True)
-            assert 'open and shut' in link.look()['gate'].fault
+            assert 'open and closed' in link.look()['gate'].fault
             panel.write_coil(1, False)
             link.ask('gate', SHUT)
             assert link.look()['gate'] == DeviceSignal()
@@ -168,23 +168,23 @@ def test_a_door_behind_a_plc_does_as_asked_and_is_lost_with_the_plc(tmp_path):
             panel.write_coil(7, True)
             assert link.look()['lift'] == DeviceSignal('upper')
             panel.write_coil(6, True)
-            assert link.look()['lift'].fault == 'its PLC says that it is at ground and upper'
+            assert link.look()['lift'].fault == 'its PLC reports it at ground and upper at once'
             panel.write_register(3, 4)
-            assert link.look()['gate'].fault == 'its PLC says so'
+            assert link.look()['gate'].fault == 'its PLC reports a fault'
             panel.close()
         until(lambda: 'the PLC does not answer' in link.look()['gate'].fault)
 
 
 @pytest.mark.parametrize('text, words', [
-    ('doors: {}', 'one of mqtt, modbus'),
+    ('doors: {}', 'out of mqtt, modbus'),
     ('mqtt: {port: 1}\ndoors: {gate: {}}', 'it needs a host'),
     ('mqtt: {host: a}\ndoors: {gate: {ask: {topic: a}}}', 'gate: ask is'),
     ('modbus: {host: a}\ndoors: {gate: {ask: {coil: 1}, open: {coil: x}}}', 'gate: open is'),
     ('modbus: {host: a}\ndoors: {gate: {ask: {input: 1}, open: {coil: 1}}}', 'only a coil'),
     ('modbus: {host: a}\ndoors: {lift: {ask: {g: {coil: 1}, u: {coil: 2}}, open: {coil: 1}}}',
-     'asked for g, u, but may say open'),
+     'g, u, but its states are open'),
     ('mqtt: {host: a}\ndoors: {lift: {ask: {topic: a, g: 1, shut: 0}, say: {topic: b, g: 1, '
-     'shut: 0}}}', 'a lift two levels or more'),
+     'shut: 0}}}', 'at least two levels'),
     ('mqtt: {host: a}\npanels: {fire: {topic: a, alarm: b}}', 'fire: it is'),
     ('modbus: {host: a}\npanels: {fire: {fault: {coil: 1}}}', 'fire: it is'),
     ('modbus: {host: a}\npanels: {fire: {alarm: {coil: x}}}', 'fire: alarm is'),

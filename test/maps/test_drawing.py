@@ -45,7 +45,7 @@ def test_racks_stay_if_they_stay_parallel_to_the_axes():
     assert drawing.moved(Transform.parse('0,0,90')).racks == [
         pytest.approx((-1.0, 0.5, -0.5, 1.5))]
     turned = drawing.moved(Transform.parse('0,0,30'))
-    assert turned.racks == [] and '1 racks are left out' in turned.remarks[0]
+    assert turned.racks == [] and '1 racks are omitted' in turned.remarks[0]
 
 
 def test_the_first_rule_that_fits_gives_the_kind():

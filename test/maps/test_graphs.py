@@ -18,7 +18,7 @@ def test_points_are_nodes_and_lines_are_streets_in_one_direction(tmp_path):
     assert drawing.nodes == {'0': (0.0, 0.0), '1': (4.0, 0.0), '2': (4.0, 3.0)}
     assert drawing.edges() == [['0', '1'], ['1', '2', 'oneway'], ['2', '0', 'oneway']]
     assert drawing.places == {'desk': ('station', '1')}
-    assert drawing.remarks[0].startswith('1 streets have points between their ends')
+    assert drawing.remarks[0].startswith('1 lanes have an invalid curve')
 
 
 def test_another_frame_needs_a_transform(tmp_path):
@@ -43,7 +43,7 @@ def streets(site):
 def test_a_street_from_a_node_to_itself_is_left_out(tmp_path):
     site, remarks = mended(tmp_path, line(20, 2, 2))
     assert site.real_count == 3
-    assert '1 streets that lead from a node to itself are left out (at 2)' in remarks
+    assert '1 lanes that lead from a node to itself are omitted (at 2)' in remarks
 
 
 def test_nodes_on_one_point_become_one(tmp_path):
@@ -51,7 +51,7 @@ def test_nodes_on_one_point_become_one(tmp_path):
                            line(20, 3, 1), line(21, 3, 2))
     assert site.node_names == ('0', '1', '2') and ('2', '1') in streets(site)
     assert site.places['3'].node == 2
-    assert '1 nodes lie where others do and are one with them (such as 3 with 2)' in remarks
+    assert '1 nodes coincide with others and are merged (such as 3 with 2)' in remarks
 
 
 def test_a_street_through_other_nodes_is_cut_there(tmp_path):
@@ -59,7 +59,7 @@ def test_a_street_through_other_nodes_is_cut_there(tmp_path):
                            line(21, 3, 0))
     assert {('0', '1'), ('1', '4'), ('4', '3'), ('3', '4')} <= streets(site)
     assert not {('0', '3'), ('3', '0')} & streets(site)
-    assert any('are cut there (such as 0 - 3 at 1)' in text for text in remarks)
+    assert any('are split there (such as 0 - 3 at 1)' in text for text in remarks)
 
 
 def test_what_nav2_is_told_beyond_a_site_is_counted(tmp_path):
@@ -67,8 +67,8 @@ def test_what_nav2_is_told_beyond_a_site_is_counted(tmp_path):
         20, 2, 1, cost=10.0, metadata={'speed_limit': 20, 'aisle': 3},
         operations={'door': {'type': 'open_door', 'trigger': 'ON_ENTER'}}))
     assert any(all(words in text for words in (
-        '1 costs on streets (the lowest 10)', '1 operations on streets (open_door)',
-        '1 speed limits on streets (the lowest 20)', '1 metadata on streets (aisle)'))
+        '1 costs on lanes (lowest 10)', '1 operations on lanes (open_door)',
+        '1 speed limits on lanes (lowest 20)', '1 metadata on lanes (aisle)'))
         for text in remarks)
 
 
@@ -97,7 +97,7 @@ def test_degrees_near_the_origin_are_the_metres_that_they_were(tmp_path):
 def test_degrees_anywhere_else_are_refused_by_their_name(tmp_path):
     with pytest.raises(SiteError, match=r'degrees of longitude and latitude \(urn:.*CRS84\)'):
         read_graph(graph(tmp_path, in_degrees(GRAPH, 11.5, 48.1), **CRS), is_moved=True)
-    with pytest.raises(SiteError, match='degrees of longitude and latitude, where Nav2'):
+    with pytest.raises(SiteError, match='degrees of longitude and latitude, but Nav2'):
         read_graph(graph(tmp_path, in_degrees(GRAPH, 11.5, 48.1)))
 
 
@@ -114,21 +114,21 @@ def test_points_are_nodes_however_a_map_program_stores_them(tmp_path):
     many = {'type': 'MultiPoint', 'coordinates': [[0.0, 0.0, 0.0]]}
     drawing = read_graph(graph(tmp_path, [{**features[0], 'geometry': many}, *features[1:]]))
     assert drawing.nodes == read_graph(graph(tmp_path, GRAPH)).nodes
-    assert 'features[7] is left out: it is nowhere on the map' in drawing.remarks
+    assert 'features[7] is omitted: it has no geometry' in drawing.remarks
 
 
 def test_a_key_that_stands_twice_is_refused(tmp_path):
     path = graph(tmp_path, GRAPH)
     path.write_text(path.read_text().replace('"id": 0', '"id": 0, "id": 9'))
-    with pytest.raises(SiteError, match="'id' stands twice"):
+    with pytest.raises(SiteError, match="'id' appears twice"):
         read_graph(path)
 
 
 @pytest.mark.parametrize('features, words', [
-    ([point(0, 0, 0), point(0, 2, 2)], r'features\[1\]: node 0 stands twice'),
+    ([point(0, 0, 0), point(0, 2, 2)], r'features\[1\]: node 0 is defined twice'),
     ([point(0, 0, 0), line(5, 0, 7)], r'features\[1\]: it joins 0 and 7, but there is no node 7'),
     ([point(0, 0, 0), line(5, 0, 0)], 'leads from node 0 to itself'),
-    ([point(0, 'far', 0)], 'is no point'), ([point(0, 1e9, 0)], 'is no point in metres'),
+    ([point(0, 'far', 0)], 'not a point'), ([point(0, 1e9, 0)], 'not a valid point'),
     ([{'type': 'Feature'}], 'needs `geometry` and `properties`'), ('none', 'no list `features`')])
 def test_a_graph_that_does_not_fit_together_is_refused(tmp_path, features, words):
     with pytest.raises(SiteError, match=words):
@@ -138,7 +138,7 @@ def test_a_graph_that_does_not_fit_together_is_refused(tmp_path, features, words
 def test_what_is_no_json_is_refused_with_line_and_column(tmp_path):
     path = tmp_path / 'torn.geojson'
     path.write_text('{"features": [\n  {]')
-    with pytest.raises(SiteError, match='no JSON: .*line 2 column 4'):
+    with pytest.raises(SiteError, match='invalid JSON: .*line 2 column 4'):
         read_graph(path)
 
 
@@ -148,8 +148,8 @@ def test_a_layout_becomes_nodes_streets_and_places(tmp_path):
     assert drawing.edges() == [['n1', 'n2', 'oneway'], ['n2', 'n3', 'oneway'],
                                ['n3', 'n1', 'oneway']]
     assert drawing.places == {'s1': ('charger', 'n1'), 's2': ('station', 'n2')}
-    assert drawing.remarks[0].startswith('2 streets have points between their ends')
-    assert 'of the 2 nodes of station s1 the first is used, n1' in drawing.remarks
+    assert drawing.remarks[0].startswith('2 lanes have an invalid curve')
+    assert 'station s1 has 2 nodes: the first one is used, n1' in drawing.remarks
 
 
 def test_of_several_layouts_one_has_to_be_chosen(tmp_path):
@@ -157,7 +157,7 @@ def test_of_several_layouts_one_has_to_be_chosen(tmp_path):
     with pytest.raises(SiteError, match='hall, yard: choose one'):
         read_layout(path)
     assert read_layout(path, 'yard').places == {}
-    with pytest.raises(SiteError, match="no layout 'attic': there are hall, yard"):
+    with pytest.raises(SiteError, match="no layout 'attic'; available: hall, yard"):
         read_layout(path, 'attic')
 
 
@@ -177,5 +177,5 @@ def test_a_graph_in_millimetres_gets_a_word_about_it(tmp_path):
                       ((0, 0, 0), (1, 4, 0), (2, 4, 3))] + GRAPH[3:]]
     plain, large = (read_any(graph(tmp_path, features), ImportOptions()).remarks
                     for features in graphs)
-    assert not any('millimetres' in text for text in plain)
-    assert any('if these are millimetres, give --transform 0,0,0,0.001' in text for text in large)
+    assert not any('millimeters' in text for text in plain)
+    assert any('millimeters, pass --transform 0,0,0,0.001' in text for text in large)

@@ -35,13 +35,13 @@ def test_a_trajectory_with_weights_is_the_circle_that_it_means_in_the_map_frame(
     found = bulging(tmp_path, QUARTER, transform=Transform(10.0, 0.0, 0.0, 2.0))
     site = site_in(written(found.mapping, 'layout.lif', found.remarks))
     assert np.hypot(*(site.xy[:site.real_count] - (15, 5)).T) == pytest.approx(50 ** 0.5, abs=0.01)
-    assert report.facts(site)[-1].startswith('1 curves with 5 nodes') and not found.remarks
+    assert report.facts(site)[-1].startswith('1 curves with 5 generated nodes') and not found.remarks
 
 
 @pytest.mark.parametrize('wrong, words', [
-    ({'knotVector': [0, 1]}, 'do not fit'), ({'knotVector': [1, 1, 1, 0, 0, 0]}, 'must rise'),
+    ({'knotVector': [0, 1]}, 'inconsistent'), ({'knotVector': [1, 1, 1, 0, 0, 0]}, 'ascending'),
     ({'controlPoints': [1, 2, 3]}, 'with x and y'),
-    ({'controlPoints': [{'x': 9, 'y': y} for y in range(3)]}, 'does not lead from')])
+    ({'controlPoints': [{'x': 9, 'y': y} for y in range(3)]}, 'does not connect')])
 def test_a_malformed_trajectory_is_named_as_driven_straight(tmp_path, wrong, words):
     remark, = bulging(tmp_path, {**QUARTER, **wrong}).remarks
     assert 'driven straight' in remark and 'a - b' in remark and words in remark

@@ -22,7 +22,7 @@ def test_streets_for_loaded_or_empty_vehicles_only_are_left_out(tmp_path):
     told_of(hall, 'c', 'b')[0]['loadRestriction'] = {'unloaded': False, 'loaded': True}
     drawing = read_layout(lif(tmp_path, hall))
     assert ('a', 'b') not in drawing.streets and ('c', 'b') not in drawing.streets
-    assert drawing.remarks[0].startswith('2 of 8 streets are left out')
+    assert drawing.remarks[0].startswith('2 of 8 lanes are omitted')
     assert len(drawing.nodes) == 3, 'nothing leads to b'
     told_of(hall, 'a', 'b').append(
         {'vehicleTypeId': 'amr', 'loadRestriction': {'unloaded': False, 'loaded': True}})
@@ -31,7 +31,7 @@ def test_streets_for_loaded_or_empty_vehicles_only_are_left_out(tmp_path):
 
 def test_a_layout_on_which_robots_may_not_drive_with_a_load_is_refused(tmp_path):
     path = lif(tmp_path, square(loadRestriction={'unloaded': True, 'loaded': False}))
-    with pytest.raises(SiteError, match='no street is left: 8 of 8 streets are left out'):
+    with pytest.raises(SiteError, match='no lane is left: 8 of 8 lanes are omitted'):
         read_layout(path)
 
 
@@ -48,7 +48,7 @@ def test_streets_of_other_vehicle_types_are_left_out(tmp_path):
     every = read_layout(path)
     assert set(every.nodes) == {'a', 'b'}, 'what each type may use'
     assert 'amr, truck' in every.remarks[0] and '--vehicle-type' in every.remarks[0]
-    with pytest.raises(SiteError, match="no vehicle type 'trukc': there are amr, truck.*truck"):
+    with pytest.raises(SiteError, match="no vehicle type 'trukc'; available: amr, truck.*truck"):
         read_layout(path, vehicle_type='trukc')
 
 
@@ -56,8 +56,8 @@ def test_what_a_site_cannot_hold_is_counted_in_one_remark(tmp_path):
     hall = square(maxSpeed=0.3, maxHeight=1.2, actions=[{'actionType': 'beep'}])
     told_of(hall, 'a', 'b')[0].update(maxSpeed=1.5, vehicleOrientation=3.1415926)
     remark, = read_layout(lif(tmp_path, hall)).remarks
-    for words in ('8 speed limits (the lowest 0.3 m/s)', '8 limits of height (the lowest 1.2 m)',
-                  '8 actions on streets (beep)', '1 streets to be driven backwards'):
+    for words in ('8 speed limits (lowest 0.3 m/s)', '8 height limits (lowest 1.2 m)',
+                  '8 actions on lanes (beep)', '1 lanes to be driven backward'):
         assert words in remark
 
 
@@ -72,7 +72,7 @@ def test_levels_under_one_id_are_told_apart_and_lifts_left_out(tmp_path):
     drawing = read_layout(path, 'main/ground')
     assert set(drawing.nodes) == set('abcd')
     assert drawing.remarks == [
-        '1 streets to other layouts are left out, such as a lift (b - n)']
+        '1 lanes to other layouts, such as lifts, are omitted (b - n)']
 
 
 def test_layouts_of_one_level_are_put_together(tmp_path):
@@ -96,8 +96,8 @@ def test_a_station_is_at_the_first_of_its_nodes_that_is_open(tmp_path):
                         {'stationId': 't', 'interactionNodeIds': ['a']}]
     drawing = read_layout(lif(tmp_path, hall), vehicle_type='amr')
     assert drawing.places == {'s': ('station', 'c')}
-    assert 'of the 2 nodes of station s the first open one is used, c' in drawing.remarks
-    assert any(text.startswith('station t is left out') for text in drawing.remarks)
+    assert 'station s has 2 nodes: the first usable one is used, c' in drawing.remarks
+    assert any(text.startswith('station t is omitted') for text in drawing.remarks)
 
 
 def test_ids_may_be_numbers_and_a_name_any_form_of_unicode(tmp_path):
@@ -118,5 +118,5 @@ def test_lists_that_are_null_are_empty(tmp_path):
 def test_version_2_is_named(tmp_path):
     path = lif(tmp_path)
     path.write_text('{"metaInformation": {"lifVersion": "2.0.0"}, "origins": []}')
-    with pytest.raises(SiteError, match='LIF 2, and only LIF 1 can be read'):
+    with pytest.raises(SiteError, match='LIF 2, and only LIF 1'):
         read_any(path, ImportOptions())

@@ -36,7 +36,7 @@ def test_geojson_nodes_in_several_frames_get_a_remark(tmp_path):
 @pytest.mark.parametrize('text, words', [
     ('{"a": ' + '[' * 100 + ']' * 100 + '}', 'levels deep'),
     ('{"a": [' + '0,' * 5_000_000 + '0]}', 'more than 5,000,000 values'),
-    (json.dumps(dict.fromkeys(range(90_000), 0))[:-1] + ', "89999": 0}', 'stands twice')],
+    (json.dumps(dict.fromkeys(range(90_000), 0))[:-1] + ', "89999": 0}', 'twice')],
     ids=['depth', 'values', 'key'])
 def test_json_beyond_the_limits_is_rejected(tmp_path, text, words):
     (tmp_path / 'map.json').write_text(text)
@@ -57,5 +57,5 @@ def test_an_image_is_rejected_by_its_header(tmp_path, side):
 
 def test_a_grid_is_rejected_by_its_header(tmp_path):
     (tmp_path / 'a.map').write_text('type octile\nheight 1\nwidth 99999999999999\nmap\n.\n')
-    with pytest.raises(SiteError, match='more than the limit'):
+    with pytest.raises(SiteError, match='exceed the limit'):
         read_map(tmp_path / 'a.map')

@@ -69,15 +69,15 @@ def test_without_a_file_the_text_goes_to_standard_output(tmp_path, capsys):
 def test_check_says_what_is_there_and_what_would_help(tmp_path, capsys):
     status, text = said(capsys, 'check', written(tmp_path, ROOM), '--picture', 'room.png')
     assert status == 0
-    assert '10 nodes, 0 one-way and 10 two-way streets' in text
-    assert 'hint: most streets are both ways' in text
+    assert '10 nodes, 0 one-way and 10 two-way lanes' in text
+    assert 'hint: most lanes are two-way' in text
     assert 'hint: there is no station place' in text
     assert cv2.imread('room.png') is not None
 
 
 @pytest.mark.parametrize('features, words', [
-    (GRAPH[:-1], 'could not drive both to and from the nodes 2'),
-    (GRAPH[:5], 'to and from the nodes 2')])
+    (GRAPH[:-1], 'cannot both reach and leave the nodes 2'),
+    (GRAPH[:5], 'reach and leave the nodes 2')])
 def test_a_map_that_does_not_hang_together_is_refused_and_drawn(tmp_path, capsys, features, words):
     path = graph(tmp_path, features)
     status, text = said(capsys, 'check', path)
@@ -97,7 +97,7 @@ def test_nodes_that_lie_too_near_are_named_and_drawn(tmp_path, capsys):
 
 def test_show_draws_a_warehouse(capsys):
     status, text = said(capsys, 'show', default_site_file(), '--out', 'hall.png')
-    assert status == 0 and 'drawn in hall.png' in text
+    assert status == 0 and 'written to hall.png' in text
     assert cv2.imread('hall.png').shape[1] > 600
 
 
@@ -111,8 +111,8 @@ def test_a_floor_is_drawn_with_its_walls_behind_the_streets(tmp_path, capsys):
     floor = saved(tmp_path, hall(racks=[(40, 40, 160, 120)]))
     assert said(capsys, 'show', floor, '--transform', '-3,5,20', '--out', 'hall.png')[0] == 0
     status, text = said(capsys, 'import', floor, '--out', 'site.yaml')
-    assert status == 0 and 'drawn in site.yaml.png' in text
-    assert 'of the free floor lies farther than 1.75 m from any street' in text
+    assert status == 0 and 'written to site.yaml.png' in text
+    assert 'of the free floor is farther than 1.75 m from any lane' in text
     assert dark('hall.png') > 0.1 and dark('site.yaml.png') > 0.1
     said(capsys, 'show', 'site.yaml', '--out', 'bare.png')
     assert dark('bare.png') < 0.05
@@ -132,12 +132,12 @@ def test_what_people_should_know_stands_beside_a_site_on_standard_output(tmp_pat
     ('dok_*=station', True), ('0=parking', False), ('1=parking', True)])
 def test_a_kind_that_fits_nothing_is_told(tmp_path, capsys, rule, is_told):
     status, text = said(capsys, 'check', graph(tmp_path, GRAPH), '--kind', rule)
-    assert status == 0 and (f'--kind {rule} changes nothing' in text) == is_told
+    assert status == 0 and (f'--kind {rule} has no effect' in text) == is_told
 
 
 @pytest.mark.parametrize('option, words', [
-    (('--transform', '1,2'), '--transform is of no use for the format site'),
-    (('--scenario', 'x.scen'), '--scenario is of no use for the format site, only for movingai')])
+    (('--transform', '1,2'), '--transform does not apply to the format site'),
+    (('--scenario', 'x.scen'), '--scenario does not apply to the format site, only to movingai')])
 def test_an_option_that_a_format_has_no_use_for_is_refused(capsys, option, words):
     status, text = said(capsys, 'check', default_site_file(), *option)
     assert status == 2 and words in text
@@ -145,7 +145,7 @@ def test_an_option_that_a_format_has_no_use_for_is_refused(capsys, option, words
 
 def test_a_floor_is_not_scaled_since_its_walls_would_come_nearer(tmp_path, capsys):
     status, text = said(capsys, 'check', saved(tmp_path, hall()), '--transform', '0,0,0,0.5')
-    assert status == 2 and 'a scale is for graphs only' in text
+    assert status == 2 and 'only graphs can be scaled' in text
 
 
 def test_places_are_listed_by_kind(tmp_path, capsys):
@@ -160,7 +160,7 @@ def test_a_file_of_no_known_format_is_refused_with_what_to_do(tmp_path, capsys):
     path = tmp_path / 'hall.dxf'
     path.write_text('0')
     status, text = said(capsys, 'check', path)
-    assert status == 2 and 'say which of site, movingai' in text
+    assert status == 2 and '--format with one of site, movingai' in text
     path = tmp_path / 'other.json'
     path.write_text(json.dumps({'a': 1}))
     assert said(capsys, 'show', path)[0] == 2
@@ -179,10 +179,10 @@ STRANGERS = {
     'plant.json': ('{"name": "hall", "points": [], "paths": []}', 'openTCS'),
     'hall.building.yaml': ('name: hall\nlevels:\n  L1:\n    drawing: {filename: hall.png}\n'
                            '    vertices: [[10, 20, 0, ""]]\n    lanes: []\n',
-                           "Open-RMF's traffic editor.*building_map_generator nav"),
+                           "Open-RMF traffic editor.*building_map_generator nav"),
     '0.yaml': ('building_name: hall\nlevels:\n  L1:\n    lanes: []\n'
-               '    vertices: [[1.0, 2.0, {name: a}]]\n', 'navigation graph of Open-RMF'),
-    'hall.pgm': ('P2 1 1 255 0\n', 'give the map.yaml')}
+               '    vertices: [[1.0, 2.0, {name: a}]]\n', 'Open-RMF navigation graph'),
+    'hall.pgm': ('P2 1 1 255 0\n', 'pass the map.yaml')}
 
 
 @pytest.mark.parametrize('name', STRANGERS)

@@ -24,7 +24,7 @@ def test_free_cells_become_nodes_and_neighbours_streets_both_ways(tmp_path):
 def test_what_hangs_together_with_nothing_is_left_out_and_said(tmp_path):
     drawing = draw_grid(read_map(written(tmp_path, ['...@.', '...@.', '...@@'])), 2.0)
     assert len(drawing.nodes) == 9
-    assert drawing.remarks == ['2 nodes are left out: nothing leads from them to the rest']
+    assert drawing.remarks == ['2 nodes are omitted: no route leads from them to the rest']
 
 
 def test_marked_cells_become_places(tmp_path):
@@ -47,7 +47,7 @@ def test_starts_become_parking_and_goals_storage_and_stations(tmp_path):
     assert drawing.places == {
         'start_0001': ('parking', 'n0_0'), 'start_0002': ('parking', 'n1_0'),
         'goal_0001': ('storage', 'n3_2'), 'goal_0002': ('station', 'n3_0')}
-    with pytest.raises(SiteError, match=r'the start \(1, 1\) of robot 1 is no free cell'):
+    with pytest.raises(SiteError, match=r'the start \(1, 1\) of robot 1 is not a free cell'):
         draw_grid(grid, 2.0, [((1, 1), (0, 0))])
 
 
@@ -55,7 +55,7 @@ def test_a_scenario_for_a_map_of_another_size_is_refused(tmp_path):
     scen = tmp_path / 'room.scen'
     scen.write_text('version 1\n0\troom.map\t8\t6\t0\t0\t3\t2\t3.0\n')
     assert read_scenario(scen, (8, 6)) == [((0, 0), (3, 2))]
-    with pytest.raises(SiteError, match='line 2 is for a map of 8 x 6 cells, and this one has 4'):
+    with pytest.raises(SiteError, match='line 2 is for a map of 8 x 6 cells, but this map has 4'):
         read_any(written(tmp_path, ROOM), ImportOptions(scenario=str(scen)))
 
 
@@ -68,10 +68,10 @@ def test_blanks_and_tabs_that_editors_leave_behind_lines_mean_nothing(tmp_path):
 
 
 @pytest.mark.parametrize('rows, head, words', [
-    (ROOM, 'width 4\nmap\n', 'no MovingAI map'),
-    (['....', '...'], HEAD.format(2, 4), 'line 6 has 3 cells, not the 4'),
-    (['....'], HEAD.format(2, 4), '1 rows follow line 4, not the 2'),
-    (['..x.'], None, "line 5, column 3: 'x' is no cell")])
+    (ROOM, 'width 4\nmap\n', 'not a MovingAI map'),
+    (['....', '...'], HEAD.format(2, 4), 'line 6 has 3 cells, but the header declares 4'),
+    (['....'], HEAD.format(2, 4), '1 rows follow line 4, but the header declares 2'),
+    (['..x.'], None, "line 5, column 3: 'x' is not a valid cell")])
 def test_what_is_no_map_is_refused_by_line(tmp_path, rows, head, words):
     path = written(tmp_path, rows, head=head)
     with pytest.raises(SiteError) as told:
@@ -83,5 +83,5 @@ def test_what_is_no_map_is_refused_by_line(tmp_path, rows, head, words):
 def test_what_is_no_scenario_is_refused_by_line(tmp_path, line):
     path = tmp_path / 'bad.scen'
     path.write_text(f'version 1\n{line}\n')
-    with pytest.raises(SiteError, match='line 2 is no robot'):
+    with pytest.raises(SiteError, match='line 2 is not a MovingAI scenario'):
         read_scenario(path)

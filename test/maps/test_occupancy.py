@@ -66,7 +66,7 @@ def test_every_aisle_of_a_warehouse_gets_a_street_and_the_site_loads(tmp_path):
     columns = [(x + 3.0) / 0.1 for x, y in site.xy if 6.0 < (y - 5.0) < 14.0]
     for (_, _, left, _), (right, _, _, _) in zip(racks, racks[1:]):
         assert sum(left < column < right for column in columns) >= 4
-    assert '0% of the free floor lies farther than 1.75 m from any street' in drawing.remarks
+    assert '0% of the free floor is farther than 1.75 m from any lane' in drawing.remarks
 
 
 def turned(free, degrees):
@@ -110,7 +110,7 @@ def test_of_a_drawn_plan_the_building_is_taken_and_not_the_white_around_it(tmp_p
     outside = draw_floor(floor, 1.75, 0.85, inside=(-4.0, 3.0))
     assert len(outside.nodes) > 3 * len(drawing.nodes)
     assert draw_floor(floor, 1.75, 0.85, inside=(6.0, 11.0)).nodes == drawing.nodes
-    with pytest.raises(SiteError, match='--inside 5.1,15 is no free floor'):
+    with pytest.raises(SiteError, match='--inside 5.1,15 is not on free floor'):
         draw_floor(floor, 1.75, 0.85, inside=(5.1, 15.0))
 
 
@@ -158,7 +158,7 @@ def test_a_map_is_read_however_its_values_are_written(tmp_path, keys):
 
 
 def test_a_floor_of_kilometres_is_refused_before_it_costs_minutes():
-    with pytest.raises(SiteError, match='look at the resolution, 5 m a pixel'):
+    with pytest.raises(SiteError, match='5 m per pixel'):
         draw_floor(Floor(np.ones((400, 400), dtype=bool), 5.0), 1.75, 0.85)
 
 
@@ -171,8 +171,8 @@ def test_where_the_robot_fits_nowhere_is_said():
     ({'resolution': 0.0}, 'resolution is 0.0'), ({'resolution': 'fine'}, 'resolution is'),
     ({'origin': 'here'}, 'origin is'), ({'mode': 'raw'}, 'mode is'),
     ({'origin': [0, 0, 90]}, 'in radians'), ({'resolution': '0,05'}, "resolution is '0,05'"),
-    ({'free_thresh': 19.6}, 'from 0 to 1'), ({'negate': 'maybe'}, 'negate is'),
-    ({'free_thresh': -1.0}, 'no pixel is free'), ({'image': 'gone.pgm'}, 'image of the map'),
+    ({'free_thresh': 19.6}, 'between 0 and 1'), ({'negate': 'maybe'}, 'negate is'),
+    ({'free_thresh': -1.0}, 'no pixel is free'), ({'image': 'gone.pgm'}, 'image is missing'),
     ({'origin': '[-1,5, 2,0, 0]'}, 'with decimal points'),
     ({'image': 'hall.png'}, "did you mean 'hall.pgm'")])
 def test_a_wrong_map_file_is_refused_with_file_and_key(tmp_path, keys, words):
@@ -184,5 +184,5 @@ def test_a_wrong_map_file_is_refused_with_file_and_key(tmp_path, keys, words):
 def test_a_file_that_is_no_image_is_refused(tmp_path):
     path = saved(tmp_path, hall())
     (tmp_path / 'hall.pgm').write_text('no image')
-    with pytest.raises(SiteError, match='no image that OpenCV reads'):
+    with pytest.raises(SiteError, match='not an image'):
         read_floor(path)

@@ -113,11 +113,11 @@ def old(msg, _):
 
 
 @pytest.mark.parametrize(('spoil', 'word'), [
-    (filled(0), 'black'), (filled(255), 'over-exposed'), (filled(120), 'same colour'),
+    (filled(0), 'black'), (filled(255), 'overexposed'), (filled(120), 'same color'),
     (filled(0, 0.6), 'torn'), (frozen, 'frozen'), (old, '3600'),
     (changed(encoding='yuv422'), 'encoding'), (changed(height=4000), 'data'),
     (changed(height=0, width=0, data=b''), 'height'),
-    (lambda msg, _: bytes(serialize_message(msg))[:500], 'ends early')])
+    (lambda msg, _: bytes(serialize_message(msg))[:500], 'truncated')])
 def test_a_robot_that_needs_its_camera_stands_at_each_broken_image_and_then_goes_on(
         model, spoil, word):
     rig = Seeing(model).drive()
@@ -145,7 +145,7 @@ def raising(outputs):
 
 
 @pytest.mark.parametrize(('says', 'word'), [
-    (lambda outputs: [np.full_like(outputs[0], np.nan)], 'no number'), (raising, 'RUNTIME')])
+    (lambda outputs: [np.full_like(outputs[0], np.nan)], 'not finite'), (raising, 'RUNTIME')])
 def test_a_model_that_breaks_on_the_way_is_named_and_the_robot_stands_until_it_works_again(
         model, says, word):
     rig = Seeing(model).drive()
@@ -183,10 +183,10 @@ def made(said, shape=(1, 3, 320, 320), **metadata):
 
 
 @pytest.mark.parametrize(('make', 'word'), [
-    (no_file, 'No such file'), (lambda folder: folder, 'directory'), (written(b''), 'no ONNX'),
-    (written(b'GIF89a'), 'no ONNX'), (cut_off, 'no ONNX'),
+    (no_file, 'No such file'), (lambda folder: folder, 'directory'), (written(b''), 'runnable'),
+    (written(b'GIF89a'), 'runnable'), (cut_off, 'runnable'),
     (made(anchors()), 'no classes are named'), (made(anchors(), names='{0: '), 'names'),
-    (made(anchors(), (1, 1, 320, 320), names="['a']"), 'three colours'),
+    (made(anchors(), (1, 1, 320, 320), names="['a']"), 'three color'),
     (made(np.zeros((1, 2, 3, 4)), names="['a']"), 'one output'),
     (made(np.zeros((4, 9, 6)), names="['a']"), 'one output')])
 def test_each_broken_model_is_refused_at_the_start_with_one_line_that_names_it(

@@ -134,11 +134,11 @@ def test_a_model_for_pictures_of_any_size_is_told_one(tmp_path, channels):
     (anchors(), {}, (1, 3, 320, 320), 'no classes are named'),
     (anchors(), {'camera_classes': ('a',)}, (1, 3, 320, 320), '1 classes are named'),
     (anchors(), {'camera_classes': NAMES, 'camera_head': 'final'}, (1, 3, 320, 320), 'correct'),
-    (anchors(classes=2), {'camera_classes': ('a', 'b')}, (1, 3, 320, 320), 'say which'),
-    (anchors(), {'camera_classes': NAMES}, (1, 1, 320, 320), 'three colours'),
-    (anchors(), {'camera_classes': NAMES}, (4, 3, 320, 320), 'takes 4 pictures'),
-    (anchors(), {'camera_classes': NAMES}, (3, 320, 320), 'one picture'),
-    (np.zeros((1, 1000)), {}, (1, 3, 224, 224), 'name its 1000 classes'),
+    (anchors(classes=2), {'camera_classes': ('a', 'b')}, (1, 3, 320, 320), 'choose one'),
+    (anchors(), {'camera_classes': NAMES}, (1, 1, 320, 320), 'three color'),
+    (anchors(), {'camera_classes': NAMES}, (4, 3, 320, 320), 'batch size is 4'),
+    (anchors(), {'camera_classes': NAMES}, (3, 320, 320), 'one image'),
+    (np.zeros((1, 1000)), {}, (1, 3, 224, 224), 'list its 1000 classes'),
     (np.zeros((1, 2, 3, 4)), {'camera_classes': NAMES}, (1, 3, 320, 320), 'one output'),
 ])
 def test_a_model_that_fits_nothing_is_refused_with_what_was_found(
@@ -150,7 +150,7 @@ def test_a_model_that_fits_nothing_is_refused_with_what_was_found(
 def test_a_model_that_says_no_numbers_is_named(tmp_path):
     said = anchors()
     said[0, 5, 0] = np.nan
-    with pytest.raises(ConfigError, match='no number'):
+    with pytest.raises(ConfigError, match='not finite'):
         detector(model_file(tmp_path, said), camera_classes=NAMES).look(PICTURE)
 
 

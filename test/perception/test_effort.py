@@ -151,7 +151,7 @@ def test_a_lighter_model_that_looks_farther_makes_nothing_clear_that_was_not_see
 def test_an_image_that_is_left_out_says_nothing_unless_the_last_one_spoke_against_the_verdict():
     eyes = Eyes(camera_block_frames=3)
     eyes.took_s = [SLOW_S, SLOW_S]
-    while 'some images only' not in str(eyes.ladder):
+    while 'skipping images' not in str(eyes.ladder):
         eyes.look(0.0)
     eyes.took_s = [QUICK_S, QUICK_S]
     looks = [eyes.look(0.0) for _ in range(10)]

@@ -59,7 +59,7 @@ def test_weights_that_no_signature_covers_are_refused_with_what_to_do(parted, tm
 def test_what_a_model_means_may_stand_in_the_parameters_of_a_robot(parted, tmp_path, capsys):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
     assert main(['bench', 'perception', '--frames', '1', '--model', str(parted)]) == 2
-    assert 'name its 3 classes in camera_classes' in capsys.readouterr().err
+    assert 'list its 3 classes in camera_classes' in capsys.readouterr().err
     file = tmp_path / 'robot.yaml'
     file.write_text(f'/**: {{ros__parameters: {{camera_model: {parted}, camera_scale: imagenet, '
                     f'camera_classes: [{", ".join(LABELS)}]}}}}')

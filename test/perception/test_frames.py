@@ -19,8 +19,8 @@ def torn(rest):
 
 @pytest.mark.parametrize(('pixels', 'word'), [
     (np.zeros((480, 640, 3), np.uint8), 'black'), (np.full((48, 64), 3, np.uint8), 'black'),
-    (np.full((480, 640, 3), 255, np.uint8), 'over-exposed'),
-    (np.maximum(SCENE, 251), 'over-exposed'),
+    (np.full((480, 640, 3), 255, np.uint8), 'overexposed'),
+    (np.maximum(SCENE, 251), 'overexposed'),
     (np.full((480, 640, 3), 120, np.uint8), 'covered'),
     (torn(0), 'torn'), (torn(128), 'torn'), (torn(np.array((0, 135, 0), np.uint8)), 'torn')])
 def test_an_image_that_shows_nothing_is_named(pixels, word):

@@ -74,7 +74,7 @@ def test_on_fresh_pictures_the_model_is_right_and_misses_few_blocked_lanes(model
 def test_a_file_that_is_no_model_is_refused_by_name(tmp_path, content):
     path = tmp_path / 'lane.onnx'
     path.write_bytes(content)
-    with pytest.raises(ConfigError, match='lane.onnx is no ONNX model'):
+    with pytest.raises(ConfigError, match='lane.onnx is not a runnable ONNX model'):
         LaneModel(open_session(path), perf_counter, path)
 
 
@@ -93,7 +93,7 @@ def test_a_model_of_something_else_is_refused(tmp_path):
     other = helper.make_model(graph, opset_imports=[helper.make_opsetid('', 17)], ir_version=8)
     path = tmp_path / 'other.onnx'
     path.write_bytes(other.SerializeToString())
-    with pytest.raises(ConfigError, match='other.onnx has no metadata'):
+    with pytest.raises(ConfigError, match='other.onnx lacks the metadata'):
         LaneModel(open_session(path), perf_counter, path)
     helper.set_model_props(other, {'name': 'lane', 'version': '1', 'kind': 'lane',
                                    'classes': 'clear,blocked', 'lane_length_m': '3.5'})

@@ -75,7 +75,7 @@ def test_a_person_ahead_blocks_the_lane_in_every_supported_layout(tmp_path, case
 REJECTED = {
     'fractions': (rows(*FRACTIONS, 0.9, 0, 0), {}, '', 'not in pixels'),
     'final fractions': (rows(*FRACTIONS, 0.9, 0), {'task': 'detect'}, '', 'not in pixels'),
-    'undecoded yolox': (rows(0.4, 0.6, 1.6, 2.3, 0.9, 0.9, 0, 0), {}, '', 'offsets in a grid'),
+    'undecoded yolox': (rows(0.4, 0.6, 1.6, 2.3, 0.9, 0.9, 0, 0), {}, '', 'grid offsets'),
     'pixels as detr': (rows(*CENTRE, 0.9, 0, 0), {}, 'detr', 'not fractions'),
     'rotated without metadata': (columns(*CENTRE, 0.9, 0, 0, 0.1), {}, '', 'rotated boxes'),
     'rotated as objectness': (columns(*CENTRE, 0.9, 0, 0, 0), OBB, 'objectness', 'metadata'),

@@ -27,10 +27,10 @@ def test_an_obstacle_is_a_line_of_text():
 
 
 @pytest.mark.parametrize('text, word', [
-    ('1 2', 'must be'), ('1 2 0.5 pallet 1 2 3', 'must be'), ('1 2 0.5 tree', "'tree' is none"),
-    ('a 2 0.5', 'could not convert'), ('1 nan 0.5', 'no place'), ('1 2 0', 'no radius'),
-    ('1 2 9', 'no radius'), ('1 2 0.5 box 5 5', 'after it came'),
-    ('1 2 0.5 box nan', 'after it came')])
+    ('1 2', 'must be'), ('1 2 0.5 pallet 1 2 3', 'must be'), ('1 2 0.5 tree', "'tree' is not"),
+    ('a 2 0.5', 'could not convert'), ('1 nan 0.5', 'position'), ('1 2 0', 'radius above'),
+    ('1 2 9', 'radius above'), ('1 2 0.5 box 5 5', 'later than'),
+    ('1 2 0.5 box nan', 'later than')])
 def test_a_wrong_text_is_refused_and_shown(text, word):
     with pytest.raises(ConfigError, match=word) as refusal:
         parse_obstacle(text)

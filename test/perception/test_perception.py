@@ -60,15 +60,15 @@ def test_a_model_tells_its_name_and_the_lane_that_it_judges():
 @pytest.mark.parametrize('key', sorted(METADATA))
 def test_a_model_without_metadata_is_refused_and_the_missing_word_named(key):
     metadata = {name: value for name, value in METADATA.items() if name != key}
-    with pytest.raises(ConfigError, match=f'no metadata {key}'):
+    with pytest.raises(ConfigError, match=f'lacks the metadata {key}'):
         model(FakeSession(metadata=metadata))
 
 
 @pytest.mark.parametrize('key, value, word', [
     ('kind', 'detector', "kind 'detector'"), ('classes', 'cat,dog', 'cat,dog'),
     ('classes', 'blocked,clear', 'clear,blocked are needed'),
-    ('lane_length_m', 'long', "lane_length_m 'long'"), ('lane_length_m', '-1', 'no length'),
-    ('lane_length_m', 'nan', 'no length')])
+    ('lane_length_m', 'long', "lane_length_m 'long'"), ('lane_length_m', '-1', 'positive length'),
+    ('lane_length_m', 'nan', 'positive length')])
 def test_a_model_for_something_else_is_refused(key, value, word):
     with pytest.raises(ConfigError, match=word):
         model(FakeSession(metadata={**METADATA, key: value}))
@@ -93,7 +93,7 @@ def test_a_model_that_says_no_probability_is_an_error():
     session = FakeSession()
     known = model(session)
     session.blocked = float('nan')
-    with pytest.raises(ConfigError, match='no probability'):
+    with pytest.raises(ConfigError, match='not a probability'):
         known.blocked_probability(image())
 
 

@@ -60,7 +60,7 @@ def test_there_is_one_trial_at_a_time_and_all_ways_back_end_at_the_last_good_mod
         number += 1
         if act == 'push':
             if was_tried:
-                with pytest.raises(ConfigError, match='still tried'):
+                with pytest.raises(ConfigError, match='still being tested'):
                     next_plan(known, number, 'north', model(number))
                 continue
             new = next_plan(known, number, 'north', model(number), first=(robot,))
@@ -93,9 +93,9 @@ def test_a_plan_survives_as_text_and_what_is_none_is_refused():
 
 def test_the_stage_is_told_in_words():
     known = Rollout(plan(2)).with_word('r1', '')
-    assert 'not through with it: r2' in in_words(known)
-    assert 'was undone' in in_words(known.with_word('r2', 'too late'))
-    assert in_words(known.with_word('r2', '')).startswith('all robots go by m2')
+    assert 'not finished: r2' in in_words(known)
+    assert 'was rolled back' in in_words(known.with_word('r2', 'too late'))
+    assert in_words(known.with_word('r2', '')).startswith('all robots use m2')
 
 
 # -- on one robot --------------------------------------------------------------------------------
@@ -141,7 +141,7 @@ def test_a_model_that_agrees_in_time_passes_and_the_old_one_rests_then():
 
 
 def test_a_model_that_differs_or_is_late_does_not_pass():
-    assert 'differs from the old one on 3 of 3' in tried(Eye(1.0), Eye()).verdict
+    assert 'differs from the old model on 3 of 3' in tried(Eye(1.0), Eye()).verdict
     assert 'took longer than 25 ms' in tried(Eye(took_s=0.05), Eye()).verdict
 
 

@@ -53,14 +53,14 @@ def test_what_was_changed_or_signed_by_others_does_not_count(tmp_path, model):
     with pytest.raises(Unsigned, match='cannot be checked'):
         verify(model, keys)
     sign(model, theirs)
-    with pytest.raises(Unsigned, match='not among those allowed'):
+    with pytest.raises(Unsigned, match='not allowed'):
         verify(model, keys)
     sign(model, ours)
     model.write_bytes(b'other weights')
-    with pytest.raises(Unsigned, match='changed since'):
+    with pytest.raises(Unsigned, match='changed after'):
         verify(model, keys)
     (tmp_path / 'lane.onnx.sig').write_text('no signature')
-    with pytest.raises(Unsigned, match='does not count'):
+    with pytest.raises(Unsigned, match='is rejected'):
         verify(model, keys)
 
 
@@ -74,7 +74,7 @@ def test_a_robot_keeps_the_last_model_that_was_signed(tmp_path, model):
     good = model.read_bytes()
     model.write_bytes(b'from nowhere')
     used, trouble = last_good(model, keys, kept)
-    assert used.read_bytes() == good and 'the last one that was signed is used' in trouble
+    assert used.read_bytes() == good and 'last signed version' in trouble
 
 
 def test_models_are_signed_and_checked_by_command(tmp_path, model, capsys):
@@ -83,7 +83,7 @@ def test_models_are_signed_and_checked_by_command(tmp_path, model, capsys):
     assert main(['model', 'verify', str(model), '--signers', f'{private}.pub']) == 0
     model.write_bytes(b'')
     assert main(['model', 'verify', str(model), '--signers', f'{private}.pub']) == 2
-    assert 'changed since' in capsys.readouterr().err
+    assert 'changed after' in capsys.readouterr().err
 
 
 @pytest.mark.parametrize('text', ['', 'ssh-rsa AAAA me', 'ssh-ed25519 !!', 'ssh-ed25519'])

@@ -170,7 +170,7 @@ def test_wheels_in_gazebo_slip_on_oil_push_robots_and_go_on_turning_at_a_rack():
     gap = hypot(made.x[1] - made.x[0], made.y[1] - made.y[0]) - 2.0 * ROBOT.footprint_radius_m
     assert gap > -0.1  # frictionless hulls slide round each other
     assert made.wheel_odometry(0).pose.x_m > made.x[0] - 2.0 + 1.0
-    with pytest.raises(ConfigError, match='leave out drive: wheels'):
+    with pytest.raises(ConfigError, match='remove drive: wheels'):
         made.bodies.spill([(0.0, 0.0)])
     straight, oily = (world('gazebo on wheels', slippery_patches=patches) for patches in (0, 200))
     for made in straight, oily:
@@ -179,7 +179,7 @@ def test_wheels_in_gazebo_slip_on_oil_push_robots_and_go_on_turning_at_a_rack():
 
 
 def test_wheels_are_refused_where_gazebo_does_not_move_bodies():
-    with pytest.raises(ConfigError, match="drive 'wheels' needs the physics gazebo"):
+    with pytest.raises(ConfigError, match="drive 'wheels' needs physics gazebo"):
         WorldOptions(physics='mujoco', drive='wheels')
     with pytest.raises(ConfigError, match='forces or wheels'):
         WorldOptions(drive='legs')
@@ -197,7 +197,7 @@ def test_without_mujoco_the_way_to_get_it_is_named(monkeypatch):
 
 
 def test_nobody_can_push_what_has_no_mass():
-    with pytest.raises(ConfigError, match='choose the physics mujoco'):
+    with pytest.raises(ConfigError, match='use physics mujoco'):
         world('kinematic').push(0, (100.0, 0.0), 1.0)
 
 

@@ -46,7 +46,7 @@ def test_a_node_held_twice_is_found_between_two_reports():
     judge.feed('b', 2, 70, 0.05, (6, 7))
     assert not judge.violations
     judge.feed('a', 1, 11, 0.10, (6,))
-    assert judge.violations == ['0.05 s: node 6 held by a and b']
+    assert judge.violations == ['0.05 s: node 6 is reserved by both a and b']
 
 
 def test_a_node_held_twice_is_found_when_the_report_in_between_comes_late():
@@ -137,7 +137,7 @@ def test_a_load_that_stays_on_the_robot_of_a_cancelled_order_is_found():
     judge = LoadJudge(('shelf',))
     judge.feed(happen('pick', place='shelf'))
     judge.close({'o1': ('shelf', 'dock'), 'never_picked': ('shelf', 'dock')}, {})
-    assert judge.violations == ['o1 is called cancelled, but a has its load']
+    assert judge.violations == ['o1 is reported as cancelled, but a carries its load']
 
 
 def test_a_second_load_on_a_storage_place_is_found():
@@ -149,13 +149,13 @@ def test_a_second_load_on_a_storage_place_is_found():
     judge.feed(happen('drop', 'o2', place='shelf'))
     assert not judge.violations
     judge.feed(happen('drop', 'o3', place='shelf'))
-    assert 'where o2 stands' in judge.violations[0]
+    assert 'occupied by o2' in judge.violations[0]
 
 
 def test_a_cancellation_that_was_answered_and_not_kept_is_found():
     judge = LoadJudge(())
     judge.close({}, {'o1': True, 'o2': False})
-    assert judge.violations == ['o2 was to be cancelled, as was answered, and is not']
+    assert judge.violations == ['the cancellation of o2 was acknowledged but not carried out']
 
 
 def test_an_order_begun_before_another_is_done_or_before_its_time_is_found():
@@ -178,7 +178,7 @@ def test_two_leaders_in_a_term_are_found():
         judge.feed(term, leader)
     assert not judge.violations and judge.most_in_a_term == 1
     judge.feed(2, 'c3')
-    assert judge.violations == ["term 2 has the leaders ['c2', 'c3']"]
+    assert judge.violations == ["term 2 has several leaders: ['c2', 'c3']"]
     assert judge.most_in_a_term == 2
 
 
@@ -245,7 +245,7 @@ def test_owners_that_differ_from_the_rules_are_found():
     judge.compare(0.0, 'c1', {2: 0, 3: 0, 1: 1, 5: 1})
     assert not judge.violations
     judge.compare(0.0, 'c1', {3: 0, 1: 1, 2: 1, 5: 1})
-    assert 'nodes [2]' in judge.violations[0]
+    assert 'for node 2' in judge.violations[0]
 
 
 def test_a_row_of_an_earlier_incarnation_counts_for_nothing():
@@ -277,7 +277,7 @@ def test_a_robot_that_believes_in_what_it_does_not_own_is_found():
     assert not judge.violations
     judge.believe(1.0, 'b', (5, 1))
     assert len(judge.violations) == 2
-    assert 'both believe' in judge.violations[0] and 'belongs to a' in judge.violations[1]
+    assert 'both assume' in judge.violations[0] and 'belongs to a' in judge.violations[1]
 
 
 def test_an_acknowledgement_before_a_majority_has_it_is_found():
@@ -303,7 +303,7 @@ def test_motion_after_the_lease_is_found():
     judge.feed(2.5, 'a', [], False)
     assert not judge.violations
     judge.feed(2.5, 'a', [lease(1, 1)], True)  # the same again, held back: no longer than before
-    assert 'its lease ended at 2.00 s' in judge.violations[0]
+    assert 'its lease expired at 2.00 s' in judge.violations[0]
 
 
 def test_motion_by_the_lease_of_an_old_term_is_found():
@@ -382,7 +382,7 @@ def test_a_refused_program_that_speaks_to_the_base_is_found():
     assert not judge.violations
     judge.feed(3.3, 'a', 7, refused, True, False)
     judge.feed(5.2, 'a', 7, (), True, True)
-    assert len(judge.violations) == 1 and 'speaks to its base' in judge.violations[0]
+    assert len(judge.violations) == 1 and 'commands its base' in judge.violations[0]
 
 
 def test_a_limiter_that_speeds_up_or_trusts_old_input_is_found():
@@ -407,12 +407,12 @@ def test_a_robot_that_runs_empty_two_at_a_charger_and_a_long_wait_are_found_once
     assert not judge.violations and judge.longest_s == 4.9
     judge.feed(5.1, [0.19, 0.5, 0.9], far, y)
     judge.feed(5.2, [0.19, 0.5, 0.9], far, y)
-    assert judge.violations == ['5.10 s: a has been low since 0.00 s and stands at no charger']
+    assert judge.violations == ['5.10 s: a has had a low battery since 0.00 s and is not at a charger']
     judge.feed(5.3, [0.19, 0.5, 0.9], [0.1, 12.0, 15.0], y)
     assert judge.charges.tolist() == [1, 0, 0]
     judge.feed(5.4, [0.2, 0.5, 0.9], [0.1, -0.1, 4.0], y)
     judge.feed(5.5, [0.2, 0.5, 0.9], [0.1, -0.1, 4.0], y)
-    assert judge.violations[1:] == ['5.40 s: a and b are at one charger, number 0']
+    assert judge.violations[1:] == ['5.40 s: a and b are at the same charger, number 0']
     judge.feed(5.6, [0.2, 0.0, 0.9], far, y)
     judge.feed(5.7, [0.2, 0.0, 0.9], far, y)
-    assert judge.violations[2:] == ['5.60 s: b has run empty'] and judge.least == 0.0
+    assert judge.violations[2:] == ['5.60 s: the battery of b is empty'] and judge.least == 0.0

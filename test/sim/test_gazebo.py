@@ -89,7 +89,7 @@ def test_a_robot_shows_that_it_drives_carries_and_hears_nobody(made, monkeypatch
 
 def test_a_server_that_ends_stops_the_simulation_with_its_reason(made):
     made.bodies._gazebo._server.kill()
-    with pytest.raises(InvariantError, match='the Gazebo server of the simulation ended'):
+    with pytest.raises(InvariantError, match='the Gazebo server of the simulation exited'):
         made.step(1.0)
 
 
@@ -102,7 +102,7 @@ def test_a_world_that_is_gone_leaves_no_server(made):
 
 def test_without_gazebo_the_way_to_get_it_is_named(monkeypatch, tmp_path):
     monkeypatch.setenv('SWARM_GAZEBO_PYTHON', str(tmp_path / 'python'))
-    with pytest.raises(ConfigError, match='SWARM_GAZEBO_PYTHON names .*python, which does not'):
+    with pytest.raises(ConfigError, match='cannot start .*python .SWARM_GAZEBO_PYTHON'):
         check_physics('gazebo')
     (tmp_path / 'python').write_text(f'#!/bin/sh\nexec {sys.executable} -I -S "$@"\n')
     (tmp_path / 'python').chmod(0o755)

@@ -190,7 +190,7 @@ def test_robots_continue_from_where_they_were_if_a_reset_is_ignored(world, user)
 def test_polling_notices_that_the_server_has_ended(world):
     world.bodies._gazebo._server.kill()
     world.bodies._gazebo._server.wait()
-    with pytest.raises(InvariantError, match='the Gazebo server of the simulation ended'):
+    with pytest.raises(InvariantError, match='the Gazebo server of the simulation exited'):
         world.poll_controls()
 
 

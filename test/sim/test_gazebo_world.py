@@ -82,7 +82,7 @@ def test_robots_of_your_own_come_into_the_hall_and_their_topics_over_bridges(tmp
     assert table[1]['gz_topic_name'] in {name.split('<')[0] for name in said}
     assert main(['gazebo', 'bridge', 'r-1', '--out', str(tmp_path)]) == 2
     assert main(['gazebo', 'world', '--models', __file__, '--out', str(out)]) == 2
-    assert 'it is no SDF file' in capsys.readouterr().err
+    assert 'not an SDF file' in capsys.readouterr().err
 
 
 def test_walls_cover_what_is_dark_in_the_floor_plan():

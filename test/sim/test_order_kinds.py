@@ -133,7 +133,7 @@ def test_an_act_that_no_robot_can_do_waits_and_says_so():
     floor.cluster.run(5.0)
     told = floor.replica._leader.tasking.status_of(floor.replica.state.order('o'))
     assert told.state == OrderState.ACCEPTED
-    assert told.reason == 'no robot can take it: 2 are without the tools for it (scan)'
+    assert told.reason == 'no robot can take it: 2 lack the tools (scan)'
 
 
 def test_a_cancelled_load_is_really_put_back():

@@ -78,4 +78,4 @@ def test_robots_that_are_too_large_for_a_changed_site_do_not_go_over():
     cluster.run(30.0)
     leader = cluster.replicas[cluster.leader()]
     assert versions(cluster) == {0} and in_the_way(leader.state) == [
-        'r001 has not gone over yet', 'r002 has not gone over yet']
+        'r001 has not switched yet', 'r002 has not switched yet']

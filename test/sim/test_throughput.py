@@ -26,7 +26,7 @@ def test_a_run_that_ends_before_it_has_settled_says_so(capsys):
 def test_a_run_fails_and_names_the_robots_that_stand_for_want_of_a_leader(capsys, monkeypatch):
     monkeypatch.setattr(Cluster.stuck, '__defaults__', (10.0,))
     assert throughput.main([*CHEAP, '--duration', '30', '--kill-leader-at', '10']) == 1
-    assert 'on their way: 3 r001 r002 r003' in capsys.readouterr().out
+    assert 'a minute: 3 r001 r002 r003' in capsys.readouterr().out
 
 
 @pytest.mark.parametrize('words, cause', [

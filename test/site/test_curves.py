@@ -76,10 +76,10 @@ def test_a_curve_is_in_the_area_and_the_escape_route_of_its_ends_and_is_laid_for
 
 
 @pytest.mark.parametrize('curve, words', [
-    ({}, 'says nothing'), ({'radius': 6, 'turn': 'left'}, 'mean.*radius_m'),
+    ({}, 'keys are: nothing'), ({'radius': 6, 'turn': 'left'}, 'mean.*radius_m'),
     ({**LEFT, 'radius_m': 4}, 'must be 4.24 or more'), ({**LEFT, 'turn': 'up'}, 'left or right'),
-    ({'via': 3}, 'via must be'), ({'via': [[1, 5, 2]]}, 'here are 3 numbers'),
-    ({'via': [[1, 'nan']]}, 'via must be'), ({'via': [[3000, 0]]}, 'in metres'),
+    ({'via': 3}, 'via must be'), ({'via': [[1, 5, 2]]}, 'found 3 numbers'),
+    ({'via': [[1, 'nan']]}, 'via must be'), ({'via': [[3000, 0]]}, 'in meters'),
     ({**LEFT, 'within_m': 'x'}, 'within_m is'),
     ({**LEFT, 'within_m': 0.01}, 'by 0.08 m.*add `within_m: 0.08`')])
 def test_a_wrong_curve_is_refused_with_its_ends_and_what_to_do(curve, words):

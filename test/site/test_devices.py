@@ -43,12 +43,12 @@ def test_a_site_without_doors_keeps_its_hash_and_one_with_them_has_another():
 
 @pytest.mark.parametrize('words, devices', [
     ('unknown nodes: d9', {'gate': {'nodes': ['d9']}}),
-    ('place p lies in the doorway of gate', {'gate': {'nodes': ['s']}}),
-    ('lies in two doorways, of gate and other',
+    ('place p is in the doorway of gate', {'gate': {'nodes': ['s']}}),
+    ('doorways of both gate and other',
      {'gate': {'nodes': ['d1']}, 'other': {'nodes': ['d1']}}),
     ('excludes dor', {'gate': {'nodes': ['d1'], 'excludes': ['dor']}}),
     ("kind 'hatch'", {'gate': {'nodes': ['d1'], 'kind': 'hatch'}}),
-    ('guards no node', {'gate': {'nodes': []}}),
+    ('has no nodes', {'gate': {'nodes': []}}),
     ('it must be', {'gate': ['d1']}),
 ])
 def test_what_makes_no_door_is_refused_by_name(words, devices):
@@ -57,7 +57,7 @@ def test_what_makes_no_door_is_refused_by_name(words, devices):
 
 def test_a_doorway_at_the_end_of_a_way_is_refused():
     drawing = {**RING, 'places': {}, 'devices': {'gate': {'nodes': ['s']}}}
-    with pytest.raises(SiteError, match='gate is the end of a way: from b through s'):
+    with pytest.raises(SiteError, match='gate is a dead end: .* from b through s'):
         load_site(drawing)
 
 
@@ -71,7 +71,7 @@ def test_a_door_comes_and_goes_with_a_live_change_of_the_site():
     coming = next_drawing(first, packed(json.dumps(
         {**RING, 'devices': {'gate': {'nodes': ['d1']}}})))
     changes = changes_between(first, coming)
-    assert 'doors that change: gate' in in_words(changes)
+    assert 'changed doors: gate' in in_words(changes)
     assert not site_of(coming, first, Ways.BOTH).guards
     new = site_of(coming, first, Ways.NEW)
     assert [new.node_names[node] for node in new.guards] == ['d1']

@@ -144,7 +144,7 @@ def test_all_that_is_wrong_with_a_drawing_is_said_at_once():
 def test_a_street_that_ends_nowhere_is_said_so():
     drawing = {'nodes': {'a': [0, 0], 'b': [4, 0]}, 'edges': [['a', 'b', 'oneway']]}
     flaw, = judge(drawing).flaws
-    assert 'both to and from' in flaw.text
+    assert 'both reach and leave' in flaw.text
 
 
 def test_a_drawing_that_cannot_be_read_is_refused_for_that_alone():

@@ -43,8 +43,8 @@ def test_refuges_that_are_named_are_the_only_ones():
 @pytest.mark.parametrize('escape, words', (
     ({'keep_clear': ['a1', 'a5'], 'refuges': ['shelf']}, 'refuge a5 is in an escape route'),
     ({'keep_clear': ['a1', 'bay']}, 'parking place bay is in an escape route'),
-    ({'keep_clear': ['a11']}, 'keep_clear names what is not on this site: a11'),
-    ({'refuges': ['a1', 'nook']}, 'refuges names what is not on this site: nook'),
+    ({'keep_clear': ['a11']}, 'keep_clear .* not in this site: a11'),
+    ({'refuges': ['a1', 'nook']}, 'refuges .* not in this site: nook'),
     ({'keep_free': ['a1']}, 'it must be {keep_clear'),
     ({'keep_clear': ['a1'], 'refuges': ['a6']}, 'a6 is in the doorway of gate')))
 def test_what_can_not_be_is_refused_with_its_name(escape, words):
@@ -57,7 +57,7 @@ def test_a_site_that_changes_takes_its_escape_routes_along():
     with_escape = load_site(a_ring(escape={'keep_clear': ['a1'], 'refuges': ['bay']}))
     coming = next_drawing(before, packed(unpacked(with_escape.source)))
     told = in_words(changes_between(before, coming))
-    assert told == ['escape routes: from then on: a1', 'refuges: from then on: stub']
+    assert told == ['added to escape routes: a1', 'added to refuges: stub']
     for ways in (Ways.NEW, Ways.SHARED):
         site = site_of(coming, before, ways)
         assert named(site, site.escape) == ({'a1'} if ways is Ways.NEW else set())

@@ -87,22 +87,22 @@ def test_the_route_to_a_place_in_a_zone_costs_the_way_at_the_zones_speed():
     ({'free_zones': zone(polygon=[[0, 3], [8, 3]])}, 'yard.*at least three'),
     ({'free_zones': zone(polygon=[[0, 3], [8, 3], [4, 5], [8, 9], [0, 9]])}, 'yard.*not convex'),
     ({'free_zones': zone(polygon=[[0, 3], [8, 3], [8, 4.5], [0, 4.5]])}, 'yard is too narrow'),
-    ({'free_zones': zone(polygon=[[0, 3], [8, 3], [8, 'x'], [0, 9]])}, 'yard.*is no point'),
+    ({'free_zones': zone(polygon=[[0, 3], [8, 3], [8, 'x'], [0, 9]])}, 'yard.*is not a point'),
     ({'free_zones': zone(doors=['dor'])}, 'unknown door dor.*door'),
     ({'free_zones': zone(doors=[])}, 'doors must be a list'),
     ({'free_zones': zone(speed_mps=-1.0)}, 'speed_mps is -1.0'),
     ({'free_zones': zone(hight=2)}, 'yard must be a mapping'),
     ({'places': {'pad': ['station', 'yrad', 4.0, 7.0]}}, "place pad.*unknown free zone 'yrad'"),
-    ({'places': {'pad': ['stat', 'yard', 4.0, 7.0]}}, 'place pad is of unknown kind'),
-    ({'places': {'a': ['station', 'yard', 4.0, 7.0]}}, 'place a in a free zone has the name'),
-    ({'places': {}}, 'yard has no place in it'),
+    ({'places': {'pad': ['stat', 'yard', 4.0, 7.0]}}, 'place pad has the unknown kind'),
+    ({'places': {'a': ['station', 'yard', 4.0, 7.0]}}, 'place a in a free zone has the same name'),
+    ({'places': {}}, 'yard contains no place'),
     ({'places': {'pad': ['station', 'yard', 0.9, 7.0]}}, 'not far enough inside.*yard: pad'),
     ({'places': {'pad': ['station', 'yard', 4.0, 7.0], 'two': ['station', 'yard', 5.0, 7.0]}},
      'nodes closer than 1.700 m.*pad and two'),
     ({'free_zones': zone(polygon=[[0, 2.2], [8, 2.2], [8, 9], [0, 9]]),
-      'places': {'pad': ['station', 'yard', 4.0, 3.75]}}, 'place pad lies within.*door door'),
+      'places': {'pad': ['station', 'yard', 4.0, 3.75]}}, 'place pad is within.*door door'),
     ({'free_zones': zone(polygon=[[0, 0.5], [8, 0.5], [8, 9], [0, 9]])},
-     'too near to the free zone yard'),
+     'too close to the free zone yard'),
 ))
 def test_a_zone_that_does_not_fit_is_refused_with_everything_named(changes, words):
     with pytest.raises(SiteError, match=words):
@@ -115,7 +115,7 @@ def test_a_street_past_a_zone_is_refused_though_its_nodes_are_far_enough():
                     places={'pad': ['station', 'yard', 20.0, 6.0]})
     drawn['nodes'].update({'e': [16.0, 0.0], 'f': [24.0, 0.0], 'd': [14.0, 8.0]})
     drawn['edges'] += [['c', 'e'], ['e', 'f'], ['e', 'd']]
-    with pytest.raises(SiteError, match='street e - f comes too near to the free zone yard'):
+    with pytest.raises(SiteError, match='lane e - f is too close to the free zone yard'):
         load_site(drawn)
 
 
@@ -136,7 +136,7 @@ def test_a_door_of_two_zones_is_refused():
     drawn['free_zones']['next'] = {
         'polygon': [[9.0, 3.0], [16.0, 3.0], [16.0, 9.0], [9.0, 9.0]], 'doors': ['door']}
     drawn['places']['far'] = ['station', 'next', 12.0, 7.0]
-    with pytest.raises(SiteError, match='door is a door of the free zones yard and next'):
+    with pytest.raises(SiteError, match='door is a door of both free zones yard and next'):
         load_site(drawn)
 
 

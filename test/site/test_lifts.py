@@ -43,13 +43,13 @@ def test_the_nodes_of_a_cabin_are_one_place():
 
 
 @pytest.mark.parametrize('words, lift', [
-    ('with a node of its own for each level', {'kind': 'lift', 'nodes': ['l0', 'l1']}),
-    ('with a node of its own for each level', {'kind': 'lift', 'nodes': {'ground': 'l0'}}),
-    ('with a node of its own for each level', {**LIFT, 'excludes': 'gate'}),
-    ('on one node', {'kind': 'lift', 'nodes': {'ground': 'l0', 'upper': 'l0'}}),
-    ('called open', {'kind': 'lift', 'nodes': {'open': 'l0', 'upper': 'l1'}}),
+    ('a separate node for each level', {'kind': 'lift', 'nodes': ['l0', 'l1']}),
+    ('a separate node for each level', {'kind': 'lift', 'nodes': {'ground': 'l0'}}),
+    ('a separate node for each level', {**LIFT, 'excludes': 'gate'}),
+    ('one node for two', {'kind': 'lift', 'nodes': {'ground': 'l0', 'upper': 'l0'}}),
+    ('named open', {'kind': 'lift', 'nodes': {'open': 'l0', 'upper': 'l1'}}),
     ('unknown nodes: l9', {'kind': 'lift', 'nodes': {'ground': 'l0', 'upper': 'l9'}}),
-    ('place shelf lies in the doorway of lift',
+    ('place shelf is in the doorway of lift',
      {'kind': 'lift', 'nodes': {'ground': 'a', 'upper': 'l1'}})])
 def test_what_makes_no_lift_is_refused_by_name(words, lift):
     with pytest.raises(SiteError, match=words):
@@ -57,8 +57,8 @@ def test_what_makes_no_lift_is_refused_by_name(words, lift):
 
 
 def test_streets_between_levels_are_refused_with_their_nodes():
-    for street, words in ((['b', 'd'], 'stops at upper on the node l1, which streets join with'),
-                          (['l0', 'l1'], 'the street l0 - l1 joins two levels of one lift')):
+    for street, words in ((['b', 'd'], 'stops at upper on the node l1, but lanes connect that node to'),
+                          (['l0', 'l1'], 'the lane l0 - l1 connects two levels of one lift')):
         drawing = {**HOUSE, 'edges': [*HOUSE['edges'], street]}
         with pytest.raises(SiteError, match=words) as caught:
             house(drawing)

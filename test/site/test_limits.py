@@ -25,7 +25,7 @@ def chain(first, following, count):
     (f'a: &a {"x" * 10_000}\nb: [{"*a, " * 200}]', 'aliases such as'),
     ('a: &a [*a]', 'inside the value'), ('a: ' + '[' * 100, 'levels deep'),
     (chain('[]', '[*]', 100), 'levels deep'), ('a: !!bool maybe', 'not a valid'),
-    ('a: !!timestamp x', 'not a valid'), ('&k a: 1\n*k : 2', 'stands twice')],
+    ('a: !!timestamp x', 'not a valid'), ('&k a: 1\n*k : 2', 'duplicate')],
     ids=['lists', 'merges', 'text', 'cycle', 'brackets', 'alias depth', 'bool', 'date', 'key'])
 def test_yaml_beyond_the_limits_is_rejected_with_its_position(text, words):
     with pytest.raises(ConfigError, match=rf'x.yaml:\d+:\d+: .*{words}'):
@@ -56,7 +56,7 @@ def test_a_compressed_site_is_not_unpacked_beyond_the_limit(monkeypatch):
 @pytest.mark.parametrize('site, words', [
     ({'warehouse': {'columns': 400, 'blocks': 20, 'block_cells': 400}}, 'limit is 500,000'),
     ({'nodes': {f'n{node}': [0, 0] for node in range(5000)}, 'edges': [['n0', 'n1']]},
-     'lie close together'),
+     'are close together'),
     ({'nodes': {'a': [10 ** 400, 0], 'b': [0, 0]}}, 'node a is at')],
     ids=['warehouse', 'heap', 'number'])
 def test_a_site_beyond_the_limits_is_rejected(site, words):

@@ -86,13 +86,13 @@ def test_clients_are_told_what_kind_of_load_it_is_and_how_large():
 
 
 @pytest.mark.parametrize('told, says', [
-    ({'names': 'A', 'size_m': [1, 0, 1]}, 'kind of load box: size_m'),
-    ({'names': 'A', 'size_m': []}, 'kind of load box: size_m'),
+    ({'names': 'A', 'size_m': [1, 0, 1]}, 'load type box: size_m'),
+    ({'names': 'A', 'size_m': []}, 'load type box: size_m'),
     ({'mass_kg': 5}, 'it must be like'), ({'names': 'A', 'weight': 5}, 'it must be like'),
     ({'names': 'A', 'mass_kg': -1}, 'mass_kg is -1'), ('A', 'it must be like'),
     ({'names': 'A', 'places': ['station_1']}, "did you mean 'station_01'")])
 def test_a_malformed_kind_is_refused_by_name(told, says):
-    with pytest.raises(SiteError, match='mass_kg|kind of load box') as error:
+    with pytest.raises(SiteError, match='mass_kg|load type box') as error:
         floor(box=told)
     assert says in str(error.value)
 

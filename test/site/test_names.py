@@ -60,11 +60,11 @@ def test_a_site_that_no_topic_could_be_named_after_is_refused_with_the_rule(tmp_
 
 @pytest.mark.parametrize('name', ['""', '"a\\tb"', 'x' * 129])
 def test_a_place_that_no_order_could_name_is_refused(tmp_path, name):
-    with pytest.raises(SiteError, match='can be named by nobody: a name has 1 to 128 characters'):
+    with pytest.raises(SiteError, match='invalid name: use 1 to 128 characters'):
         site_of(tmp_path, f'{ROAD}places: {{{name}: [station, b]}}\n')
 
 
 def test_names_that_are_the_same_text_stand_twice():
     drawing = {'nodes': {1: [0, 0], '1': [3, 0]}, 'edges': [[1, '1']]}
-    with pytest.raises(SiteError, match="the node '1' stands twice"):
+    with pytest.raises(SiteError, match="the node '1' is defined twice"):
         load_site(drawing)

@@ -61,14 +61,14 @@ def test_simulated_robots_begin_where_they_may_be():
 
 
 @pytest.mark.parametrize('parts, words', [
-    ({'robots': {}}, 'area block is only for tote, which `robots` does not name'),
-    ({'robots': {'tote': {'footprint_radius_m': 0.3}}}, 'kind of robot tote is'),
+    ({'robots': {}}, 'area block is only for tote, which is not defined in `robots`'),
+    ({'robots': {'tote': {'footprint_radius_m': 0.3}}}, 'robot type tote is'),
     ({'robots': {'tote': {'names': 'T*', 'footprint_radius_m': 2}}}, 'at most that of the site'),
     ({'areas': {'block': {'nodes': list(BLOCK), 'only': 'tote'},
                 'gate': {'nodes': ['a', 'c'], 'only': 'fork'}}},
-     'robots of the kind tote could not drive'),
+     'robots of the type tote cannot'),
     ({'areas': {'block': {'nodes': list(BLOCK), 'only': 'tote'},
-                'ring': {'nodes': list(RING), 'only': 'fork'}}}, 'no kind of robot may drive')])
+                'ring': {'nodes': list(RING), 'only': 'fork'}}}, 'no robot type may use')])
 def test_what_no_robot_could_use_is_refused(parts, words):
     with pytest.raises(SiteError, match=words):
         load_site(changed(**parts))
@@ -90,6 +90,6 @@ def test_a_site_changes_live_but_for_who_may_be_where():
         site = site_of(following, first, ways)
         assert site.barred_to('FORK-1') == {site.node_named(name) for name in site.node_names
                                             if name.startswith('s')}
-    with pytest.raises(SiteError, match='which robots may be where cannot change'):
+    with pytest.raises(SiteError, match='access by robot type cannot be changed'):
         next_drawing(first, packed(str(changed(robots={
             **DRAWING['robots'], 'tote': {'names': 'TOT-*', 'footprint_radius_m': 0.35}}))))

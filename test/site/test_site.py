@@ -58,9 +58,9 @@ def test_nodes_that_cannot_be_left_are_refused_by_name():
     ({'zone_size_m': 0}, 'zone_size_m is 0: it must be a number that is not below 0.1'),
     ({'nodes': {'a': [0, 0], 'b': [1, 5, 2, 0]}}, r'node b is at \[1, 5, 2, 0\].*decimal points'),
     ({'nodes': {'a': [0, 0], 'b': [692015.3, 5335996.1]}}, 'more than 1000 km.*: b. .*map frame'),
-    ({'racks': [[0, 5, 0, 5, 1, 5, 1, 5]]}, 'decimal points: here are 8 numbers'),
+    ({'racks': [[0, 5, 0, 5, 1, 5, 1, 5]]}, 'decimal points: found 8 numbers'),
     ({'areas': {'x': {'robots_max': 1, 'polygon': [[0, 5, 1, 5], [2, 5, 1, 5]]}}},
-     'area x: .*decimal points: here are 4 numbers'),
+     'area x: .*decimal points: found 4 numbers'),
     ({'colour': 'blue'}, 'colour'),
 ])
 def test_mistakes_are_named(changes, named):

@@ -86,7 +86,7 @@ def test_free_zones_stay_as_they_are():
     site = site_of(next_drawing(now, text(more)), now)
     assert site.places['pad'].node == load_site(drawing).places['pad'].node
     assert site.free_zone_at(site.places['pad'].node).name == 'yard'
-    with pytest.raises(SiteError, match='free zones cannot change while robots drive'):
+    with pytest.raises(SiteError, match='free zones cannot be changed'):
         next_drawing(now, text(changed(drawing, places={'pad': ['storage', 'yard', 2, 7]})))
 
 

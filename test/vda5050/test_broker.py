@@ -93,7 +93,7 @@ def test_a_broker_that_refuses_this_client_is_named_with_its_reason(tmp_path):
     broker = MqttClient(MasterConfig(broker_port=server.port), [('a',)])
     broker.start()
     try:
-        until(lambda: 'refuses this client: Not authorized' in broker.trouble(0.0))
+        until(lambda: 'rejects this client: Not authorized' in broker.trouble(0.0))
     finally:
         broker.stop()
         server.kill()

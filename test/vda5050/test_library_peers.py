@@ -196,7 +196,7 @@ def rejection(rig):
     rig.command('safety', {'fieldViolation': True})  # the library rejects orders then
     rig.wait(lambda: rig.reported.field_violation)
     rig.send(CommandKind.GO, 1)
-    rig.wait(lambda: 'refused an order (orderError' in rig.troubles)
+    rig.wait(lambda: 'rejected an order (orderError' in rig.troubles)
     rig.command('safety', {})
     rig.finish()
 

@@ -22,6 +22,6 @@ def test_each_bound_is_broken_by_what_it_is_about_and_by_nothing_else():
     assert figures()['cores'] == 0.2 and not figures()['broken']
     for broken, word in ((figures(cpu_s=60.0), '0.60 cores'), (figures(late_s=0.3), '0.3'),
                          (figures(late_s=0.0), 'no vehicle got an order'),
-                         (figures(held_twice=1), '1 nodes were held twice')):
+                         (figures(held_twice=1), '1 nodes were reserved twice')):
         assert len(broken['broken']) == 1 and word in broken['broken'][0]
         assert vda_lines(broken)[-1].startswith('BROKEN: ')

@@ -217,7 +217,7 @@ def test_a_vehicle_that_loses_the_broker_drives_on_inside_what_it_holds_and_is_n
     rig.robot_side.faults.is_offline = True
     rig.to_fleet.send(rig.base.now_s, rig.robot_side.last_will(rig.utc))
     rig.run(0.5)
-    assert 'lost the broker' in words(rig) and 'may drive on for' in words(rig)
+    assert 'lost its connection' in words(rig) and 'may drive on for' in words(rig)
     end = rig.vehicle.released.way[-1]
     for _ in range(80):
         rig.tick()
@@ -245,8 +245,8 @@ def test_a_vehicle_that_keeps_an_old_order_stands_and_is_named_until_it_is_rid_o
     rig.boot()
     rig.run(12.0)
     assert rig.speed_mps == 0.0 and rig.agent.book.mode == Mode.JOINING
-    assert 'drives an order that it does not have from this fleet' in words(rig)
-    assert 'does not obey cancelOrder' in words(rig)
+    assert 'did not come from this fleet' in words(rig)
+    assert 'has not obeyed cancelOrder' in words(rig)
     cancelled = [action for message in rig.told('instantActions')
                  for action in message['actions'] if action['actionType'] == 'cancelOrder']
     assert len(cancelled) <= 4
@@ -261,7 +261,7 @@ def test_a_refused_order_is_named_and_followed_by_another_one_after_a_pause():
     rig.robot_side.faults.refuses = 'noRouteError'
     rig.send(CommandKind.GO, 4)
     rig.run(20.0)
-    assert 'refused an order (noRouteError' in words(rig)
+    assert 'rejected an order (noRouteError' in words(rig)
     orders = rig.told('order')
     assert 2 <= len(orders) <= 4 and len({order['orderId'] for order in orders}) == len(orders)
     rig.robot_side.faults.refuses = ''
@@ -271,10 +271,10 @@ def test_a_refused_order_is_named_and_followed_by_another_one_after_a_pause():
 @pytest.mark.parametrize('change, named', [
     (lambda told: told.pop('nodeStates'), 'nodeStates is missing'),
     (lambda told: told.update(nodeStates=[{'released': True}]), 'sequenceId is missing'),
-    (lambda told: told.update(orderUpdateId=True), 'orderUpdateId is True'),
+    (lambda told: told.update(orderUpdateId=True), 'orderUpdateId has the invalid value True'),
     (lambda told: told['agvPosition'].update(x=1e999), 'NaN'),
     (lambda told: told.update(serialNumber='0002'), "serialNumber is '0002'"),
-    (lambda told: told.update(headerId=0, timestamp='2025-01-01T00:00:00.000Z'), 'came after')])
+    (lambda told: told.update(headerId=0, timestamp='2025-01-01T00:00:00.000Z'), 'out of order')])
 def test_a_state_that_cannot_count_is_counted_and_named_and_changes_nothing(change, named):
     rig = driving(joined())
     letter = [one for one in rig.to_fleet.sent if one.topic.endswith('/state')][-1]
@@ -294,7 +294,7 @@ def test_a_vehicle_larger_than_its_streets_are_drawn_for_gets_no_orders():
     rig.vehicle.ears.sheet = replace(sheet, radius_m=0.9)
     rig.send(CommandKind.GO, 4)
     rig.run(5.0)
-    assert not rig.told('order') and 'reaches 0.90 m' in words(rig)
+    assert not rig.told('order') and 'extends 0.90 m' in words(rig)
 
 
 def test_limits_of_the_factsheet_are_kept():
@@ -334,7 +334,7 @@ def test_a_pick_that_fails_without_a_load_aboard_has_failed():
 
 def test_options_that_cannot_be_are_refused_by_name():
     for values, named in (({'streets_ahead': 0}, 'streets_ahead'),
-                          ({'actions': ('lift=up',)}, 'begins with none of'),
+                          ({'actions': ('lift=up',)}, 'must begin with'),
                           ({'parameters': ('lhd',)}, 'name=value')):
         with pytest.raises(ConfigError, match=named):
             VehicleOptions(**values)

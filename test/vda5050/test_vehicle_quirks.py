@@ -245,7 +245,7 @@ def test_states_without_a_position_do_not_keep_an_old_position_valid():
     for number in range(1, 5):
         state['headerId'] += 1
         rig.vehicle.hear(topic, json.dumps(state).encode(), 10.0 * number)
-    assert rig.vehicle.odometry().taken_s < 36.0 and 'does not say where it is' in words(rig)
+    assert rig.vehicle.odometry().taken_s < 36.0 and 'does not report its position' in words(rig)
 
 
 @pytest.mark.parametrize('value, named', [

@@ -86,10 +86,10 @@ def models_of(text: str) -> str:
     try:
         root = ElementTree.fromstring(text)
     except ElementTree.ParseError as error:
-        raise ConfigError(f'it is no SDF file: {error}') from error
+        raise ConfigError(f'it is not an SDF file: {error}') from error
     parts = [*root.iterfind('./world/plugin'), *root.iterfind('./world/model'),
              *root.iterfind('./model')]
-    check(bool(parts), 'it holds no models')
+    check(bool(parts), 'it contains no models')
     return ''.join(ElementTree.tostring(part, encoding='unicode') for part in parts)
 
 

@@ -1,5 +1,5 @@
 # h - k crosses seven lanes and shares no node with any: one robot on it closes them all.
-# refused: would lock more than 6 nodes and crossings beside their ends: h - k \(7\)
+# refused: would lock more than 6 nodes and crossings besides their ends: h - k \(7\)
 # nodes: h k
 name: across_all_lanes
 nodes: {h: [-3, 0], k: [21, 0],

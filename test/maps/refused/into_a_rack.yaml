@@ -1,5 +1,5 @@
 # The street a - b leaves 0.5 m to the rack; a robot needs 0.85 m.
-# refused: nearer than 0.850 m \(footprint plus error\) to a rack: a - b
+# refused: closer than 0.850 m \(footprint radius plus pose error\) to a rack: a - b
 # nodes: a b
 name: into_a_rack
 nodes: {a: [0, 0], b: [6, 0], c: [6, -4], d: [0, -4]}
