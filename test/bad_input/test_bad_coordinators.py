@@ -68,7 +68,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
         out.send(torn)
         said = fleet.said('coordinator_c1')
         return ('uses protocol version 9' in said and 'RaftMessage.payload' in said
-                and 'refused' in stage.health['/coordinator_c1'].message)
+                and 'rejected' in stage.health['/coordinator_c1'].message)
     stage.until(lambda: '/coordinator_c1' in stage.health, 'c1 is heard')
     stage.until(told, 'c1 has said it')
     message = stage.warned('/coordinator_c1', ["'c2' uses protocol version 9", 'the same release'])
@@ -124,7 +124,7 @@ def test_a_leader_whose_disk_is_full_falls_silent_and_comes_back_when_there_is_r
             break
     said = said_within(fleet, name, ['disk_refused', 'File too large', 'Free or repair the disk'])
     assert 'stops leading and voting' in said and 'Traceback' not in said
-    message = stage.warned(f'/{name}', ['follower, silent', 'File too large'])
+    message = stage.warned(f'/{name}', ['follower, storage failed', 'File too large'])
     assert 'recovers automatically' in message
     for order_id in ['first', *accepted]:
         assert submit(stage, order_id) == OrderState.ACCEPTED

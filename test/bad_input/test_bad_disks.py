@@ -107,7 +107,7 @@ def test_the_log_of_another_coordinator_is_refused(fleet, tmp_path):
     """Copied or mounted under the wrong name, it would make one vote count twice."""
     laid_log(tmp_path / 'coordinator_c1')
     said = refused(fleet, site_id='north')
-    assert "memory of 'ring/demo/c1', not of 'north/demo/c1'" in said
+    assert "log of 'ring/demo/c1', not of 'north/demo/c1'" in said
 
 
 def _without_override():

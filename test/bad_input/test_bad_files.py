@@ -31,15 +31,16 @@ FILES = {
         ['node_twice.yaml:5:3:', "duplicate key 'a', first used in line 3"]),
     'site_with_an_isolated_node.yaml': (
         RING.replace('c: [2, 2]', 'c: [2, 2], lost: [8, 8]'), 'site',
-        ['isolated_node.yaml: ', 'drive both to and from the nodes lost:', 'add edges']),
+        ['isolated_node.yaml: ', 'both reach and leave the nodes lost:', 'add edges']),
     'site_with_an_unknown_node.yaml': (
         RING.replace('nodes: {a:', 'nodes: {aisle:'), 'site',
-        ['unknown_node.yaml: ', "edge ['a', 'b']", 'unknown is a']),
-    'site_that_is_a_list.yaml': ('- a\n- b\n', 'site', ['is_a_list.yaml: it must hold a mapping']),
+        ['unknown_node.yaml: ', "edge ['a', 'b']", 'unknown: a']),
+    'site_that_is_a_list.yaml': ('- a\n- b\n', 'site',
+                                 ['is_a_list.yaml: it must contain a mapping']),
     'site_that_is_a_picture.yaml': (b'\x89PNG\r\n\x1a\n', 'site',
                                     ['is_a_picture.yaml', 'not valid UTF-8 text: byte 0 is 0x89']),
     'model_that_is_none.onnx': (
-        b'not a model', 'camera', ['model_that_is_none.onnx is no ONNX model']),
+        b'not a model', 'camera', ['model_that_is_none.onnx is not a runnable ONNX model']),
     'parameters_with_a_bad_indent.yaml': (
         '/**:\n  ros__parameters:\n    speed_mps: 1.0\n   horizon: 4\n', 'params',
         ['parameter file', 'bad_indent.yaml:4:4:']),

@@ -101,7 +101,7 @@ def test_a_respawned_node_has_the_same_command_line_and_environment(launch, tmp_
     ('gazebo.launch.py', (), "needs Gazebo's command gz"),
     ('gazebo.launch.py', ('gui:=false',), 'SWARM_GAZEBO_PYTHON'),
     ('vda5050.launch.py', (), 'vehicles_file is missing'),
-    ('device.launch.py', (f'doors_file:={__file__}',), 'table of doors')])
+    ('device.launch.py', (f'doors_file:={__file__}',), 'device table')])
 def test_an_error_starts_no_process(launch, tmp_path, name, arguments, reason):
     (tmp_path / 'nice').symlink_to('/usr/bin/nice')
     process = launch(name, *arguments, PATH=str(tmp_path), SWARM_GAZEBO_PYTHON='/no/python')

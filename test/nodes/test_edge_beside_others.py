@@ -96,7 +96,7 @@ def test_a_controller_left_running_makes_the_robot_stand_until_it_is_gone(robot,
     """Also while it says nothing: it might begin to at any moment."""
     nav2.create_publisher(kind, 'cmd_vel', 1)
     robot.stands_for(Reason.RIVAL, '/r001/controller_server', 'publish on /r001/cmd_vel')
-    robot.complains('r001 stands', '/r001/controller_server')
+    robot.complains('r001 is stopped', '/r001/controller_server')
     nav2.destroy_node()
     robot.stands_for(Reason.STALE_ODOM)
 

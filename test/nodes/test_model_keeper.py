@@ -137,8 +137,8 @@ def test_a_model_that_differs_is_undone_and_the_last_good_one_stays(tmp_path):
     hall.push(lane_model(tmp_path / 'bad.onnx', 0.9), ('r1', 'r2'))
     hall.until(lambda: hall.known.said and hall.all_use('good'))
     robot, why = next(iter(hall.known.said.items()))  # whoever of the two found it first
-    assert 'differs from the old one' in why
-    assert 'was undone' in hall.robots[robot].keeper.troubles()[0][1]
+    assert 'differs from the old model' in why
+    assert 'was rolled back' in hall.robots[robot].keeper.troubles()[0][1]
     hall.start('r4')  # bought later, it hears all of it from the others
     hall.until(lambda: hall.all_use('good'))
 
@@ -148,7 +148,7 @@ def test_what_is_no_model_is_undone_and_what_is_not_the_signed_file_is_never_loa
     text.write_text('no model')
     hall.push(text)
     hall.until(lambda: hall.known is not None and hall.known.said)
-    assert 'is no ONNX model' in hall.known.said['r1'] and hall.all_use('own')
+    assert 'not a runnable ONNX model' in hall.known.said['r1'] and hall.all_use('own')
     good = lane_model(tmp_path / 'good.onnx', 0.1)
     hall.push(good, digest='0' * 64)
     hall.until(lambda: 'not the file that was signed' in str(

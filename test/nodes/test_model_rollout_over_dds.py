@@ -104,7 +104,7 @@ def test_a_good_model_gets_everywhere_and_a_bad_one_is_undone(tmp_path):
         floor.swarm('push', bad, *trial)
         floor.until(lambda: floor.said.get('r001') and 'uses good' in floor.does['r001'],
                     'the bad one is undone')
-        assert 'differs from the old one' in floor.said['r001']
+        assert 'differs from the old model' in floor.said['r001']
         assert floor.does['r002'].startswith('uses good')
         floor.fleet.end('edge')
         good.unlink()  # robots have kept it
