@@ -59,7 +59,7 @@ def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
         prog='swarm', description='Run, operate and monitor fleets of mobile robots on ROS 2.',
         epilog='`swarm COMMAND --help` shows the options of a command. In a checkout, ./swarm '
         'also has: setup (build what is missing), env (print the environment for other tools), '
-        'test [PYTEST ARGUMENTS] (run the tests).')
+        'test [PYTEST ARGUMENTS] (run the tests), docs (build the manual).')
     root.add_argument('--version', action=_Version, nargs=0, help=_VERSION_HELP)
     verbs = root.add_subparsers(metavar='COMMAND', required=True,
                                 parser_class=argparse.ArgumentParser)

@@ -58,7 +58,7 @@ def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(
 def test_clean_seeds_are_summed_in_the_ledger_and_the_next_run_goes_on_after_them(options):
     said = []
     assert run_bench(options, said.append) == 0
-    assert 'nothing in this ledger yet' in said[0] and said[-1].endswith('all clean')
+    assert 'is empty' in said[0] and said[-1].endswith('all passed')
     first = read_ledger(options.ledger)
     assert [(entry.seed, entry.robot_seconds, entry.contacts) for entry in first] == [
         (1, 240.0, 0), (2, 240.0, 0)]
@@ -74,7 +74,7 @@ def test_clean_seeds_are_summed_in_the_ledger_and_the_next_run_goes_on_after_the
 
 def test_a_ledger_is_summed_by_commit_with_the_share_of_the_raft_group(tmp_path):
     path = tmp_path / 'ledger.jsonl'
-    assert 'nothing' in ledger_lines(path, read_ledger(path))[0]
+    assert 'is empty' in ledger_lines(path, read_ledger(path))[0]
     for more in ({}, {'seed': 2, 'coordinators': 3}, {'robot_seconds': 720.0},
                  {'commit': 'def', 'contacts': 2, 'violations': ['two', 'contacts', 'more']}):
         add_line(path, {**LINE, **more})
@@ -95,7 +95,7 @@ def test_a_ledger_with_a_line_that_is_none_is_refused_before_anything_runs(optio
     add_line(options.ledger, LINE)
     with open(options.ledger, 'a') as file:
         file.write(line + '\n')
-    with pytest.raises(ConfigError, match=r'ledger\.jsonl:2: this is no line of a ledger'):
+    with pytest.raises(ConfigError, match=r'ledger\.jsonl:2: not a ledger line'):
         run_bench(options, pytest.fail)
 
 

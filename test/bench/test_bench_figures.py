@@ -112,7 +112,7 @@ def test_the_report_shows_tables_histogram_and_verdict():
                           'groups': {'swarm': ours, 'etcd': theirs},
                           'compared': compare(ours, theirs)})
     text = '\n'.join(lines)
-    assert lines[0] == 'here' and lines[-1] == 'bounds: kept'
+    assert lines[0] == 'here' and lines[-1] == 'limits: met'
     assert text.count('ratio') == 4 and 'SIGKILL' in text
     alone = report_lines({'setting': [], 'at_once': 32, 'groups': {'swarm': ours},
                           'alone': 'etcd is not installed'})

@@ -49,8 +49,8 @@ def test_a_gateway_whose_clients_are_back_in_time_keeps_what_is_promised():
      'during a kill is 5.0 times'),
     (load_of(lambda due_s: 0.05 if due_s > 121.0 else 0.01), back_after(3.0, 3.0),
      'after a kill is 5.0 times'),
-    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, holes=1), '2 events were left out'),
-    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, gaps=0), '0 gaps'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, holes=1), '2 events were dropped'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, gaps=0), '0 gap notices'),
     (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, behind=500), '500 events behind'),
 ])
 def test_what_a_killed_gateway_did_not_keep_is_named(load, audience, said):
@@ -70,7 +70,7 @@ def test_a_load_or_an_audience_that_was_itself_late_is_no_measurement():
     with pytest.raises(BenchFailed, match='less busy'):
         kill_report(load_of(lambda due_s: 0.01, 0.2), late, [KILLED_S], KILL)
     late.late_s = [0.2] * 100
-    with pytest.raises(BenchFailed, match='clients was itself late by 200 ms'):
+    with pytest.raises(BenchFailed, match='client process itself ran 200 ms late'):
         kill_report(load_of(lambda due_s: 0.01), late, [KILLED_S], KILL)
 
 

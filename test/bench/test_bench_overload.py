@@ -44,14 +44,14 @@ def test_telemetry_that_gets_rarer_while_all_else_stays_is_what_should_be():
     assert figures['broken'] == []
     assert figures['slowed_over_calm'] == {'reports_per_robot_s': 0.5, 'driven_mps': 1.0}
     text = '\n'.join(overload_lines(figures))
-    assert '6.00 reports/s of each robot' in text and 'refused 30 orders/s' in text
+    assert '6.00 reports/s' in text and 'rejected 30 orders/s' in text
 
 
 @pytest.mark.parametrize('change, words', [
-    ({'reports': 1790}, 'telemetry was not thinned'),
-    ({'driven_m': 200.0}, 'robots drove 0.83 of the way'),
+    ({'reports': 1790}, 'telemetry was not throttled'),
+    ({'driven_m': 200.0}, 'robots drove 0.83'),
     ({'stop_s': (0.06, 0.4)}, 'emergency stop 0.310 s later'),
-    ({'lease_stops': 3}, 'robots stopped 9 times because their lease ran out, 0 times in calm'),
+    ({'lease_stops': 3}, 'robots stopped 9 times because their lease expired, 0 times in calm'),
 ])
 def test_what_is_given_up_but_should_not_be_is_named(change, words):
     bad = replace(SLOWED, **change)
@@ -67,7 +67,7 @@ def test_one_odd_round_of_three_does_not_decide_but_all_leases_that_ran_out_coun
 
 
 def test_a_fleet_that_stood_in_the_calm_spans_is_no_measure():
-    with pytest.raises(BenchFailed, match='nothing to compare with'):
+    with pytest.raises(BenchFailed, match='no baseline'):
         report(SLOWED, calm=replace(CALM, driven_m=0.0))
 
 
@@ -101,5 +101,5 @@ def test_a_slowed_process_gets_its_part_of_a_core_and_all_of_it_afterwards():
 
 
 def test_no_time_at_all_is_refused():
-    with pytest.raises(ConfigError, match='more than 0'):
+    with pytest.raises(ConfigError, match='above 0'):
         Slowed([1], 0.0)

@@ -114,7 +114,7 @@ def test_a_made_grid_is_whole_or_has_racks_between_aisles():
 @pytest.mark.parametrize('arguments, words', [
     (['--map', '1x3'], '4 to 250000'),
     (['--map', '64x9', '--robots', '9999'], 'too few for 9999 robots'),
-    (['--map', 'none.map', '--no-racks'], '--no-racks is of no use'),
+    (['--map', 'none.map', '--no-racks'], '--no-racks does not apply'),
     (['--map', 'none.map'], 'none.map')])
 def test_what_cannot_be_measured_is_refused_with_the_reason(arguments, words, capsys):
     assert main(['bench', 'route', *arguments]) == 2

@@ -29,4 +29,4 @@ def test_people_read_milliseconds_and_the_verdict():
     *_, calm, flooded, verdict = shard_bench._lines(report(0.1))
     assert calm.split() == ['calm', '10.00', '50.00', '50.00', '100', '20.0']
     assert flooded.split()[2] == '100.00'
-    assert verdict.endswith('p99 2.00 (at most 1.2): NOT KEPT')
+    assert verdict.endswith('p99 2.00 (at most 1.2): BROKEN')

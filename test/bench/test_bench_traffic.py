@@ -74,10 +74,10 @@ def test_a_scenario_says_where_robots_start_and_where_they_go_first(grid, tmp_pa
 
 @pytest.mark.parametrize('more, words', [
     (['--robots', '900'], 'there are starts for'),
-    (['--scen', '{walls}'], 'names n1_1, which is no free cell'),
+    (['--scen', '{walls}'], 'names n1_1, which is not a free cell'),
     (['--settle', '700'], 'must be less than --duration'),
     (['--map', '{missing}'], 'cannot read the map'),
-    (['--seeds', '1,1'], 'must be whole numbers with commas between, each once'),
+    (['--seeds', '1,1'], 'must be distinct whole numbers'),
     (['--peer', '{missing}'], 'none.map'),
     (['--plot', '{map}'], '--plot')])
 def test_what_cannot_be_measured_is_said(grid, tmp_path, capsys, more, words):
@@ -104,7 +104,7 @@ def test_json_is_for_programs_and_a_bound_that_breaks_ends_with_an_exit_status(g
     report = json.loads(capsys.readouterr().out)
     assert code == (1 if report['broken'] else 0)
     assert report['setting']['robots'] == 30 and report['robot_seconds'] == 1200.0
-    assert any('ghost ratio' in text for text in report['broken'])
+    assert any('ghost_ratio' in text for text in report['broken'])
     assert any('pypibt' in text for text in report['peers']['not_compared'])
 
 
@@ -126,7 +126,7 @@ def test_over_seeds_bounds_hold_for_medians_but_no_seed_may_touch_or_stick():
     assert (report['longest_wait_s'], report['robot_seconds']) == (9.0, 300.0)
     assert report['setting']['seeds'] == [1, 2, 4] and report['seeds'] == seeds
     assert report['broken'] == [] and broken_bounds(seeds[1]) == [
-        'ghost ratio 0.700 is less than 0.8']
+        'ghost_ratio 0.700 is less than 0.8']
     lines = report_lines(report)
     assert 'medians of seeds 1, 2, 4' in lines[0]
     assert next(line for line in lines if 'ratio' in line).split() == [
@@ -134,7 +134,7 @@ def test_over_seeds_bounds_hold_for_medians_but_no_seed_may_touch_or_stick():
     seeds[2] = of_seed(4, 0.9, contacts=1, violations=['r1 touched r2'], robots_stuck=1)
     assert over_seeds(seeds)['broken'] == [
         '1 violations, the first: seed 4: r1 touched r2',
-        '1 robots stood on their way for more than 60 s']
+        '1 robots waited en route for more than 60 s']
 
 
 def test_each_seed_is_a_job_of_its_own_and_the_first_is_drawn():

@@ -90,7 +90,7 @@ def test_a_peer_that_cannot_run_is_refused_before_anything_else(options, tmp_pat
     check_peer(options)
     with pytest.raises(ConfigError, match='--peer'):
         check_peer(replace(options, peer=str(tmp_path / 'no_python')))
-    with pytest.raises(ConfigError, match='of no use'):
+    with pytest.raises(ConfigError, match='does not apply'):
         check_peer(replace(options, map=str(SITE), peer=sys.executable))
 
 

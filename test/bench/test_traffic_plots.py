@@ -64,7 +64,7 @@ def test_a_file_that_is_no_report_is_named(tmp_path):
     (tmp_path / 'notes.json').write_text('of no concern')
     assert len(read_reports(tmp_path)) == 1
     (tmp_path / 'traffic-torn.json').write_text('{"setting": {}')
-    with pytest.raises(ConfigError, match='traffic-torn.json: this is no report'):
+    with pytest.raises(ConfigError, match='traffic-torn.json: not a report'):
         read_reports(tmp_path)
 
 

@@ -136,5 +136,5 @@ def test_a_machine_without_network_namespaces_is_told_in_one_line(tmp_path):
          str(tmp_path / 'out')], capture_output=True, text=True, check=False, timeout=60.0,
         env={**os.environ, 'PATH': f'{tmp_path}:{os.environ["PATH"]}'})
     assert done.returncode == 77
-    assert done.stderr.startswith('swarm: skipped: the scenario partition needs network')
+    assert done.stderr.startswith('swarm: skipped: scenario partition needs network')
     assert len(done.stderr.splitlines()) == 1

@@ -60,12 +60,12 @@ def test_a_frozen_leader_whose_words_are_refused_and_that_steps_down_does_no_har
 
 
 @pytest.mark.parametrize('change, word', [
-    ({'stepped_down_s': None}, 'did not say that it leads no more'),
-    ({'refused': {'lease_stale_term': 3, 'grant_old': 10}}, 'of 20 late words of kind lease'),
-    ({'refused': {'lease_old': 20, 'grant_old': 10}}, 'for its term'),
-    ({'words': said(answers=Counter())}, 'of 4 late words of kind command only 0'),
+    ({'stepped_down_s': None}, 'did not step down'),
+    ({'refused': {'lease_stale_term': 3, 'grant_old': 10}}, 'of 20 late messages of kind lease'),
+    ({'refused': {'lease_old': 20, 'grant_old': 10}}, 'stale term'),
+    ({'words': said(answers=Counter())}, '0 of 4 late messages of kind command'),
     ({'words': said(carried_out=['r001 accepted command 7 when it came late'])}, 'r001 accepted'),
-    ({'lease_s': None}, 'nobody led')])
+    ({'lease_s': None}, 'no leader')])
 def test_a_frozen_leader_that_does_harm_is_found(change, word):
     assert any(word in failure for failure in judged(frozen(**change)).failures)
 
@@ -93,7 +93,7 @@ def test_a_robot_that_moves_while_nobody_leads_is_found():
     assert figures.figures['safe_stop_s'] == pytest.approx(5.5)
     late = ((108.2, 'moves', {'robot': 'r001'}),)
     figures = judged(evidence, made.truth(*moves, *late))
-    assert any('under the old term' in failure or 'still moved' in failure
+    assert any('under the old term' in failure or 'still moving' in failure
                for failure in figures.failures)
 
 
@@ -104,7 +104,7 @@ def test_a_restarted_coordinator_has_to_end_well_and_to_catch_up():
     assert judged(evidence).figures['caught_up_s'] == pytest.approx(2.0)
     record.exit_status, record.caught_up_s = 4, None
     failures = '\n'.join(judged(evidence).failures)
-    assert 'ended with status 4' in failures
+    assert 'status 4' in failures
     assert 'never caught up to entry 90' in failures
 
 

@@ -28,7 +28,7 @@ def test_commands_are_carried_out_in_their_order():
 def test_a_command_that_fails_is_tried_again_and_then_told_with_its_words():
     operator = Operator([('juggle',), ('--help',)])
     assert attend(operator) == []
-    assert '`swarm juggle` ended with 2' in operator.failure
+    assert '`swarm juggle` exited with 2' in operator.failure
     assert 'invalid choice' in operator.failure
     assert not operator.is_done
 

@@ -40,7 +40,7 @@ def test_a_longer_run_repeats_the_pattern():
 
 
 def test_a_run_that_is_too_short_for_a_scenario_is_refused_with_its_own_duration():
-    with pytest.raises(ConfigError, match='no room for the scenario rolling.* 40 s'):
+    with pytest.raises(ConfigError, match='too short for scenario rolling.* 40 s'):
         scenario_faults('rolling', 22.0, THREE, 1)
 
 

@@ -29,8 +29,8 @@ def asked(*answers):
 def test_only_who_names_the_site_and_then_says_yes_goes_on():
     agreed, questions = asked('hall_2\n', 'yes\n')
     assert agreed and len(questions) == 2
-    assert '12 robots, 5 of them moving; c2 leads' in questions[0]
-    assert 'as many others as a majority takes' in questions[0]
+    assert '12 robots, 5 of them moving; the leader is c2' in questions[0]
+    assert 'a majority' in questions[0]
     for answers in ((), ('yes\n',), ('hall_1\n', 'yes\n'), ('hall_2\n',), ('hall_2\n', 'y\n')):
         assert not asked(*answers)[0]
 
@@ -45,7 +45,7 @@ def test_faults_go_to_the_leader_or_to_who_is_named():
 
 
 def test_a_scenario_that_empties_disks_is_for_fleets_of_its_own():
-    with pytest.raises(ConfigError, match=f'on a running one there are {", ".join(STAGED)}'):
+    with pytest.raises(ConfigError, match=f'use one of {", ".join(STAGED)}'):
         staged_faults('replace', VOTERS, 1)
 
 
@@ -81,7 +81,7 @@ def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(tmp_path):
         assert fleet.processes['coordinator_c1'].pid == first
         killed = chaos('majority-loss', 'ring\nyes\n')
         assert killed.returncode == 0, killed
-        assert 'majority c1; c1 led after' in killed.stdout
+        assert 'majority c1; c1 was leader after' in killed.stdout
         assert fleet.processes['coordinator_c1'].pid != first
     finally:
         done.set()

@@ -52,13 +52,13 @@ def test_an_aisle_is_closed_by_blocking_the_ways_into_it_and_who_is_inside_is_to
     told = ask(port, 'close', area='aisle_07')
     assert port.acts == [Blockage((), ways_in(SITE, part_named('aisle_07', SITE).nodes), True,
                                   'ann')]
-    assert told.text == 'aisle_07 is closed: 8 places; r1 drives out; r2 stands there'
+    assert told.text == 'aisle_07 is closed: 8 places; r1 is driving out; r2 is stopped inside'
     assert told.robots == ('r1', 'r2') and len(told.places) == 8
 
 
 def test_a_robot_that_is_silent_is_where_it_was_last():
     last = LastPlace('r2', SITE.node_named('storage_07_1_02'), 0.0, 0.0)
-    assert ask(Port(silent=(last,)), 'close', area='aisle_07').text.endswith('; r2 stands there')
+    assert ask(Port(silent=(last,)), 'close', area='aisle_07').text.endswith('; r2 is stopped inside')
 
 
 def test_an_open_aisle_tells_what_is_still_blocked_inside_and_closed_around():
@@ -83,9 +83,9 @@ def test_a_pause_of_a_part_is_one_act_by_its_name_and_so_is_its_end():
     port = Port([('r1', 'storage_07_1_01', ''), ('r2', 'storage_07_1_02', '')],
                 paused=('aisle_07', 'aisle_07_1', 'dock', 'r2'))
     told = ask(port, 'pause', area='aisle_07').text
-    assert told == 'aisle_07 is paused: r1 and r2 come to rest in it, and nobody enters'
+    assert told == 'aisle_07 is paused: r1 and r2 are pausing in it, and no robot enters'
     told = ask(port, 'resume', area='aisle_07').text
-    assert told == 'aisle_07 goes on; aisle_07_1 and r2 are still paused'
+    assert told == 'aisle_07 is resumed; aisle_07_1 and r2 are still paused'
     assert port.acts == [Pause('', 'aisle_07', True, 'ann'), Pause('', 'aisle_07', False, 'ann')]
 
 
@@ -112,15 +112,15 @@ def test_only_those_that_are_drained_get_orders_again_and_if_there_are_none_noth
 
 def test_the_fleet_is_paused_as_the_fleet_and_robots_are_given_back_together():
     port = Port()
-    assert ask(port, 'pause', is_all=True).text == 'all 3 robots come to rest'
+    assert ask(port, 'pause', is_all=True).text == 'all 3 robots are pausing'
     ask(port, 'automatic', robots=('r1', 'r2'))
     assert port.acts == [Pause('', '', True, 'ann'), Together((
         Takeover('r1', False, 'ann'), Takeover('r2', False, 'ann')))]
 
 
 @pytest.mark.parametrize('whom, text', [
-    ({'is_all': True}, 'all 3 robots go on; dock and r2 are still paused'),
-    ({'robots': ('r1',)}, 'r1 goes on; the fleet is still paused')])
+    ({'is_all': True}, 'all 3 robots resume; dock and r2 are still paused'),
+    ({'robots': ('r1',)}, 'r1 resumes; the fleet is still paused')])
 def test_who_lets_robots_go_on_is_told_which_other_pause_holds_them(whom, text):
     assert ask(Port(paused=('*', 'dock', 'r2')), 'resume', **whom).text == text
 
@@ -163,7 +163,7 @@ def test_what_makes_no_sense_is_refused_before_anybody_is_asked(verb, whom, wher
 def test_without_a_site_file_the_leader_knows_where_to_pause_and_nobody_what_to_close():
     port = Port()
     told = ask(port, 'pause', site=None, area='dock').text
-    assert told == 'dock is paused: who is in it comes to rest, and nobody enters'
+    assert told == 'dock is paused: robots inside stop, and no robot enters'
     with pytest.raises(Misnamed, match='--site-file'):
         ask(port, 'close', site=None, area='dock')
 

@@ -132,7 +132,7 @@ def test_more_processes_than_one_host_can_hold_are_refused():
     robots = tuple(f'r{i}' for i in range(130))
     plan = FleetPlan(site_file='s', data_dir='/d', robots=robots, robots_per_process=1,
                      simulate=True)
-    with pytest.raises(ConfigError, match='host more robots in each'):
+    with pytest.raises(ConfigError, match='host more robots'):
         processes(plan)
 
 

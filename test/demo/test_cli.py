@@ -17,13 +17,13 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.main import reserved_folder, Taken
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [path for path in (ROOT / 'README.md', *sorted((ROOT / 'docs').glob('*.md')))
+PAGES = [path for path in (ROOT / 'README.md', *sorted((ROOT / 'docs').rglob('*.md')))
          if path.is_file()]
 # A command of ours in a block of code: what follows `swarm` up to a comment, file or two spaces.
 COMMAND = re.compile(
     r'^(?:\./|.*robot_swarm_orch |\$ )?swarm ([a-z].*?)(?:  .*|\s[#>].*)?$',
     re.MULTILINE)
-SCRIPT_VERBS = ('setup', 'env', 'test')
+SCRIPT_VERBS = ('setup', 'env', 'test', 'docs')
 
 VERBS = ('demo', 'chaos', 'order', 'orders', 'robots', 'leader', 'estop', 'why', 'doctor', 'top',
          'coordinators', 'enrol', 'bench')
@@ -101,6 +101,24 @@ def test_help_lists_each_command_once_in_the_group_of_its_folder(monkeypatch, ca
         for name, (place, _) in COMMANDS.items())
 
 
+def arguments_of(command):
+    """Yield (command, name, help) for the options and subcommands of a parser, recursively."""
+    for action in command._actions:
+        if isinstance(action, argparse._SubParsersAction):
+            helps = {choice.dest: choice.help for choice in action._choices_actions}
+            for name, subcommand in action.choices.items():
+                yield command.prog, name, helps.get(name)
+                yield from arguments_of(subcommand)
+        else:
+            yield command.prog, action.dest, action.help
+
+
+def test_every_option_and_subcommand_has_a_help_text():
+    found = list(arguments_of(parser()))
+    assert len(found) > len(COMMANDS)
+    assert [one for one in found if not one[2] or one[2].startswith('(default')] == []
+
+
 def test_the_version_is_that_of_the_package(capsys):
     with pytest.raises(SystemExit) as end:
         main(['--version'])
@@ -146,7 +164,7 @@ def test_a_folder_that_cannot_be_made_is_refused_by_name(tmp_path):
 def test_a_domain_that_is_none_is_refused_by_name(monkeypatch, capsys):
     monkeypatch.setenv('SWARM_DOMAIN_ID', 'abc')
     assert main(['demo']) == 2
-    assert "SWARM_DOMAIN_ID: 'abc' must be a whole number of 0 to 101" in capsys.readouterr().err
+    assert "SWARM_DOMAIN_ID: 'abc' must be a whole number from 0 to 101" in capsys.readouterr().err
 
 
 def test_a_demo_with_physics_that_are_not_installed_says_what_to_install(

@@ -77,7 +77,7 @@ def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_
         text, _ = process.communicate(timeout=PATIENCE_S)
     finally:
         process.kill()
-    assert 'the demo starts again' in text and process.returncode == 0, text
+    assert 'the demo restarts' in text and process.returncode == 0, text
     report = json.loads((tmp_path / 'report.json').read_text())
     assert report['tick_overrun_ratio'] == 0.0 and report['orders_in_history'] >= 10
     assert fleet_processes(tmp_path) == []

@@ -13,6 +13,7 @@ from robot_swarm_orch.domain.operator_commands import (
     Amendment, Cancellation, Clearance, GroupAmendment, GroupCancellation, Settlement, SlotWord,
     Stranding, Unloading)
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.site import load_site
 
 
 def act_of(*words):
@@ -30,6 +31,7 @@ def act_of(*words):
     ('amend o1 --no-deadline', Amendment('o1', -1, 0.0)),
     ('clear r1 --confirm r1 --confirm r1', Clearance('r1')),
     ('clear r1 --occupied 3,4 --confirm r1 --confirm r1', Clearance('r1', (3, 4))),
+    ('clear r1 --occupied dock,4 --confirm r1 --confirm r1', Clearance('r1', ('dock', 4))),
     ('settle r1 happened', Settlement('r1', True)), ('settle r1 not', Settlement('r1', False)),
     ('strand r1 shelf_3', Stranding('r1', 'shelf_3')),
     ('unload r1 shelf_3', Unloading('r1', 'shelf_3')),
@@ -63,7 +65,7 @@ def test_verbs_on_parts_and_robots_ask_for_them_in_the_same_words(words, asked):
     'pause --robot r1 --area dock', 'drain', 'drain r1 --all', 'open', 'close dock --between a b'])
 def test_what_names_nothing_or_two_things_is_refused(words, capsys):
     assert main(words.split()) == 2
-    assert 'Name one of these' in capsys.readouterr().err
+    assert 'exactly one of' in capsys.readouterr().err
 
 
 @pytest.mark.parametrize('words, said', [
@@ -86,10 +88,10 @@ def test_a_deadline_counts_from_now():
 
 @pytest.mark.parametrize('words, says', [
     ('cancel', 'or --group'), ('cancel o1 --group W1', 'or --group'),
-    ('amend o1', 'nothing to amend'), ('amend o1 --priority 256', 'must lie in 0 to 255'),
+    ('amend o1', 'nothing to amend'), ('amend o1 --priority 256', '0 and 255'),
     ('amend o1 --deadline 5 --no-deadline', 'not both'),
-    ('clear r1 --confirm r1', 'asks twice'), ('clear r1 --confirm r1 --confirm r2', 'not confirm'),
-    ('clear r1', 'asks twice'),
+    ('clear r1 --confirm r1', '--confirm'), ('clear r1 --confirm r1 --confirm r2', 'not confirm'),
+    ('clear r1', '--confirm'),
 ])
 def test_what_makes_no_sense_is_refused_before_anybody_is_asked(words, says, monkeypatch):
     monkeypatch.setattr('sys.stdin.isatty', lambda: False, raising=False)
@@ -116,7 +118,20 @@ def test_whoever_is_to_clear_a_robot_is_told_where_it_was_last(monkeypatch):
     monkeypatch.setattr('sys.stdin.isatty', lambda: True, raising=False)
     options = parser().parse_args(('clear', 'r1'))
     assert options.act_of(options, 'node 7 (desk), x 14.0 y 0.0 m') == Clearance('r1')
-    assert asked[0].startswith('It was last at node 7 (desk), x 14.0 y 0.0 m. Is r1 switched off')
+    assert 'node 7 (desk), x 14.0 y 0.0 m. Is r1 switched off' in asked[0]
+
+
+def test_the_nodes_that_a_cleared_robot_occupies_may_be_given_by_name():
+    pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+    from robot_swarm_orch.cli.verbs.coordinator_verbs import node_numbers
+    site = load_site({'name': 'line', 'nodes': {'west': [0, 0], 'east': [4, 0]},
+                      'edges': [['west', 'east']], 'places': {'dock': ['station', 'east']}})
+    west, east = site.node_named('west'), site.node_named('east')
+    assert node_numbers(('dock', 'west', 7), site) == (east, west, 7)
+    with pytest.raises(ConfigError, match="'dok'.*dock"):
+        node_numbers(('dok',), site)
+    with pytest.raises(ConfigError, match='--site-file'):
+        node_numbers(('dock',), None)
 
 
 def test_a_shell_gets_what_it_needs_to_complete_every_verb(capsys):

@@ -70,7 +70,7 @@ def test_in_real_time_a_slow_machine_is_told_how_many_robots_fit(monkeypatch, ca
                         lambda: 42)
     options = chosen(monkeypatch, 'demo', '--real-time')
     assert (options.robots, options.simulation_time) == (100, False)
-    assert 'runs about 42 robots in real time' in capsys.readouterr().out
+    assert 'about 42 robots in real time' in capsys.readouterr().out
 
 
 def test_a_small_site_gets_as_many_robots_as_it_can_park(monkeypatch):

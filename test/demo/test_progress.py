@@ -32,7 +32,7 @@ def test_off_a_terminal_lines_are_whole_and_rare(evidence):
     assert len(lines) == 1 + int(24 // OFF_TERMINAL_S)
     assert '\r' not in stream.getvalue()
     assert 'moving 0/2' in lines[0]
-    assert 'worst decision 1.0 ms' in lines[0]
+    assert 'decision 1.0 ms' in lines[0]
     assert 'late ticks 0.0 %' in lines[0]
 
 

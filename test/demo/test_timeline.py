@@ -45,8 +45,8 @@ def test_a_fault_before_the_warm_up_ends_leaves_no_steady_state():
 
 @pytest.mark.parametrize('text, word', [
     ('leader', 'is not KIND'), ('teapot@10', 'leader, majority, edge'),
-    ('leader@-3', 'is not KIND'), ('leader@95', 'not over'),
-    ('leader@10+20,majority@15', 'before the one ahead')])
+    ('leader@-3', 'is not KIND'), ('leader@95', 'does not end'),
+    ('leader@10+20,majority@15', 'before the previous')])
 def test_a_wrong_fault_is_refused_with_a_reason(text, word):
     with pytest.raises(ConfigError, match=word):
         timeline(100.0, text)

@@ -261,7 +261,7 @@ def test_a_robot_that_stops_in_a_failover_fails_the_run():
 def test_nobody_leading_after_a_fault_fails_the_run():
     evidence = made.evidence('leader@300')
     made.killed(evidence)
-    assert any('nobody led' in failure for failure in verdict(evidence)['failures'])
+    assert any('no leader' in failure for failure in verdict(evidence)['failures'])
 
 
 def majority(stop_s, lease_s=8.5, resume_s=9.0):
@@ -308,7 +308,7 @@ def test_a_stop_beyond_the_bound_fails_the_run():
 
 def test_a_robot_that_never_comes_to_rest_fails_the_run():
     report = verdict(*majority(stop_s=8.6))
-    assert any('still moved' in failure for failure in report['failures'])
+    assert any('still moving' in failure for failure in report['failures'])
 
 
 def test_a_robot_that_resumes_late_or_never_fails_the_run():
@@ -360,7 +360,7 @@ def test_late_ticks_on_a_busy_host_are_said_to_be_its_doing_and_still_fail():
     evidence.stolen_ratio = 0.069
     report = verdict(evidence)
     assert not report['passed'] and report['stolen_ratio'] == 0.069
-    assert 'the host of this virtual machine took 6.9 % of its cores' in report_text(report)
+    assert 'the host of this virtual machine took 6.9 %' in report_text(report)
 
 
 def late_fleet():

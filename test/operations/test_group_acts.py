@@ -52,7 +52,7 @@ def others(group):
 def test_the_lead_is_handed_to_the_named_coordinator_without_an_election_timeout(group):
     heir, began_s = others(group)[1], group.now_s
     done, text = act(group, GroupVerb.TRANSFER, heir)
-    assert done and text.startswith(f'{heir} leads in term ')
+    assert done and text.startswith(f'{heir} is the leader in term ')
     group.run(until=lambda: group.leader == heir, limit_s=0.2)
     assert group.now_s - began_s < 0.15
 
@@ -66,9 +66,9 @@ def test_without_a_name_the_lead_goes_to_somebody_else(group):
 def test_what_is_so_already_is_done_for_a_question_may_be_asked_twice(group):
     leader = group.leader
     done, text = act(group, GroupVerb.TRANSFER, leader)
-    assert done and text.startswith(f'{leader} leads in term ')
+    assert done and text.startswith(f'{leader} is the leader in term ')
     assert act(group, GroupVerb.ADD, leader) == (
-        True, f'{leader} belongs to the group already, as a voter')
+        True, f'{leader} is already in the group, as a voter')
     assert group.leader == leader
 
 
@@ -81,7 +81,7 @@ def test_who_asks_again_while_a_change_is_under_way_waits_for_it_and_after_it_he
     assert {answer[:2] for answer in group.answers} == {('first', True), ('again', True)}
     left = ', '.join(sorted(set(group.voters) - {gone}))
     assert act(group, GroupVerb.REMOVE, gone) == (
-        True, f'{gone} does not belong to the group: {left}')
+        True, f'{gone} is not in the group: {left}')
 
 
 def test_the_lead_is_not_handed_to_a_stranger_or_the_dead(group):
@@ -90,7 +90,7 @@ def test_the_lead_is_not_handed_to_a_stranger_or_the_dead(group):
     group.kill(dead)
     group.run(seconds=0.5)
     done, text = act(group, GroupVerb.TRANSFER, dead)
-    assert not done and 'does not answer' in text
+    assert not done and 'not responding' in text
     assert group.leader == leader
 
 
@@ -102,7 +102,7 @@ def test_an_added_coordinator_copies_the_log_and_becomes_a_voter_by_itself(group
     assert done and 'learner' in text
     group.run(until=lambda: 'c4' in leader_of(words(group))['voters'], limit_s=5.0)
     assert act(group, GroupVerb.ADD, 'c4') == (
-        True, 'c4 belongs to the group already, as a voter')
+        True, 'c4 is already in the group, as a voter')
 
 
 def test_a_dead_coordinator_is_replaced_by_a_new_one(group):
@@ -121,7 +121,7 @@ def test_a_removal_that_would_lose_the_majority_is_refused(group):
     group.kill(dead)
     group.run(seconds=0.5)
     done, text = act(group, GroupVerb.REMOVE, alive)
-    assert not done and 'answer' in text
+    assert not done and 'quorum' in text
     assert act(group, GroupVerb.REMOVE, dead)[0]
 
 
@@ -184,8 +184,8 @@ def test_the_table_shows_the_silent_the_lagging_and_who_is_outside(group):
     assert rows['c9']['part'] == 'outside' and rows[group.leader]['lag'] == 0
     assert not is_complete(told)
     lines = group_lines(told)
-    assert lines[0] == (f'{group.leader} leads in term {rows[group.leader]["term"]}; 2 of 3 '
-                        'voters answer, 2 are needed: none may fail')
+    assert lines[0] == (f'{group.leader} is the leader in term {rows[group.leader]["term"]}; 2 of 3 '
+                        'voters respond, 2 are needed: none may fail')
     assert len(lines) == 2 + 4
 
 
@@ -195,7 +195,7 @@ def test_without_a_leader_the_table_says_so():
             'peers': {}}
     assert leader_of({'c1': word}) is None
     assert group_lines({'c1': word})[0] == (
-        'NOBODY LEADS; 1 of 3 voters answer, 2 are needed: consensus is lost')
+        'NO LEADER; 1 of 3 voters respond, 2 are needed: no quorum')
 
 
 @pytest.mark.parametrize('text', ['', '7', '{}', '{"node_id": "c1"}', '[1]'])

@@ -78,7 +78,7 @@ def test_the_lead_is_handed_over_by_command_and_before_a_process_ends(fleet):
     leader = leader_of(fleet)
     heir = next(name for name in IDS if name != leader)
     status, said = swarm(fleet, 'coordinators', 'transfer', heir)
-    assert status == 0 and said.startswith(f'{heir} leads in term '), said
+    assert status == 0 and said.startswith(f'{heir} is the leader in term '), said
     old = leader_of(fleet)
     code, ended_s = fleet.end(f'coordinator_{old}', signal.SIGTERM)
     assert code == 0 and ended_s < 5.0
@@ -107,7 +107,7 @@ def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     """The leader answers once it is in the log, and refuses what is no street."""
     assert swarm(fleet, 'block', '2', '0-1', '--one-way') == (0, 'done\n')
     status, said = swarm(fleet, 'block', '0-3', '--one-way')
-    assert status == 1 and 'no street leads from node 0 to node 3' in said
+    assert status == 1 and 'no lane' in said and 'node 0' not in said
     assert swarm(fleet, 'unblock', '2', '0-1', '--one-way') == (0, 'done\n')
 
 
@@ -123,13 +123,13 @@ def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path):
     until(lambda: table(fleet), lambda told: told['coordinators'].get(
         'c4', {}).get('part') == 'voter')
     until(lambda: swarm(fleet, 'coordinators', 'remove', dead),
-          lambda answer: answer[0] == 0 or 'does not belong' in answer[1])
+          lambda answer: answer[0] == 0 or 'is not in the group' in answer[1])
     told = until(lambda: table(fleet),
                  lambda told: told['leader'] and dead not in told['coordinators'])
     assert {name for name, row in told['coordinators'].items() if row['part'] == 'voter'} == {
         *IDS, 'c4'} - {dead}
     status, said = swarm(fleet, 'coordinators', 'remove', dead)
-    assert status == 0 and f'{dead} does not belong to the group' in said  # asked once more
+    assert status == 0 and f'{dead} is not in the group' in said  # asked once more
 
 
 @pytest.mark.slow
@@ -160,6 +160,6 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
             answer = until(lambda robot=robot: swarm(
                 fleet, 'enrol', robot, '--site-file', str(tmp_path / 'ring.yaml')),
                 lambda answer: answer[0] == 0)
-            assert 'at node' in answer[1]
+            assert f'{robot} at ' in answer[1] and 'at node' not in answer[1]
         status, said = swarm(fleet, 'order', 'desk', '--pick', 'shelf', '--id', 'after')
         assert status == 0 and 'after done' in said, said

@@ -115,7 +115,7 @@ def test_the_command_writes_a_data_directory_and_leaves_the_backup_as_it_was(
                    ('c1', 'c2', 'c3')) == 0
     assert {path.name: path.read_bytes() for path in backup.iterdir()} == before
     said = capsys.readouterr().out
-    assert 'robots to enrol where they stand: r0, r1' in said and 'open-' in said
+    assert '(`swarm enrol`): r0, r1' in said and 'open-' in said
     store = FileStore(tmp_path / 'c1', 'ring/anew/c1')
     hard_state, snapshot, entries = store.load()
     store.close()
@@ -128,12 +128,12 @@ def test_nothing_is_written_over_and_a_wrong_folder_is_named(group, tmp_path):
     (tmp_path / 'used').mkdir()
     (tmp_path / 'used' / 'file').touch()
     for source, target, node, word in (
-            (tmp_path / 'none', tmp_path / 'new', 'c1', 'no copy of a data_dir'),
+            (tmp_path / 'none', tmp_path / 'new', 'c1', 'not a copy of a data_dir'),
             (backup, tmp_path / 'used', 'c1', 'not empty'),
             (backup, tmp_path / 'new', 'c7', 'not among')):
         with pytest.raises(ConfigError, match=word):
             restore(str(source), str(target), 'ring', 'anew', node, ('c1', 'c2', 'c3'))
     empty = FileStore(tmp_path / 'empty', 'ring/demo/c2')
     empty.close()
-    with pytest.raises(ConfigError, match='holds no fleet'):
+    with pytest.raises(ConfigError, match='no fleet'):
         restore(str(tmp_path / 'empty'), str(tmp_path / 'new'), 'ring', 'anew', 'c1', ('c1',))
