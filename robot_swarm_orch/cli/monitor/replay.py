@@ -104,7 +104,8 @@ def lines_of(facts: dict) -> list:
              'orders retained']
     blocked = facts['blocked']
     told = list(blocked['nodes'])
-    told += [f'lane {"-".join(edge)}' for edge in blocked['streets']]
+    told += ['lane ' + '-'.join(end.removeprefix('node ') for end in edge)
+             for edge in blocked['streets']]
     told += [f'{node} occupied by {robot}' for node, robot in blocked['bodies']]
     lines += ['', 'blocked: ' + ('; '.join(told) or 'nothing')]
     paused = facts['paused']

@@ -37,8 +37,7 @@ def broken_bounds(figures: dict) -> List[str]:
                       f'{WAIT_S_MAX:g} s')
     least = next((bound for most, bound in GHOST_RATIOS_MIN if robots <= most), 0.0)
     if figures['ghost_ratio'] < least:
-        broken.append('ghost_ratio '
-                      f'{figures["ghost_ratio"]:.3f} is less than {least:g}')
+        broken.append(f'ghost_ratio {figures["ghost_ratio"]:.3f} is less than {least:g}')
     stops, share = figures['safe_stops_per_robot_hour'], figures['leader_traffic_share']
     if stops > NUISANCE_STOPS_MAX:
         broken.append(f'{stops:.1f} safe stops per robot-hour, more than {NUISANCE_STOPS_MAX:g}')
