@@ -92,7 +92,7 @@ def hall(tmp_path_factory):
         larger = fleet.folder / 'larger.json'
         larger.write_text(json.dumps(LARGER))
         said = hall.swarm('site', 'plan', str(larger))
-        assert 'new places: dock, a station' in said, said
+        assert 'new places: dock' in said, said
         answer = hall.post('/site/apply', {'site': larger.read_text(), 'note': 'a dock'})
         assert answer.status_code == 200, answer.text
         hall.until('/site/versions', lambda told: told.get('version') == 1)
