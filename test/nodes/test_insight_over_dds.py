@@ -198,14 +198,6 @@ def test_a_clock_that_is_ten_seconds_off_is_found(ask, fleet, watcher):
         until_said(ask, watcher, 'joining, but it is not enrolled', 'why', 'r009')
 
 
-def test_two_robots_of_one_name_are_found(ask, fleet, watcher):
-    watcher.until(lambda: 'r002' in watcher.reports, 'r002 reports')
-    twin = replace(watcher.reports['r002'], boot_id=99, mode=Mode.JOINING, held=(), wanted=())
-    with chatter(watcher, twin):
-        until_found(ask, fleet, 'one_name', 'under the same name: r002')
-        until_said(ask, watcher, 'two processes report under this name', 'why', 'r002')
-
-
 def test_a_base_that_falls_silent_is_told_from_a_dead_robot(ask, fleet, watcher):
     fleet.processes['sim'].send_signal(signal.SIGSTOP)
     try:
@@ -230,6 +222,15 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
     fleet.start('coordinator_c1', 'coordinator_c2')
     watcher.until(lambda: all(report.safety != Reason.LEASE
                               for report in watcher.reports.values()), 'the robots go on')
+
+
+def test_two_robots_of_one_name_are_found(ask, fleet, watcher):
+    """Late, since the twin may be admitted in place of the real r002, which then stays fenced."""
+    watcher.until(lambda: 'r002' in watcher.reports, 'r002 reports')
+    twin = replace(watcher.reports['r002'], boot_id=99, mode=Mode.JOINING, held=(), wanted=())
+    with chatter(watcher, twin):
+        until_found(ask, fleet, 'one_name', 'under the same name: r002')
+        until_said(ask, watcher, 'two processes report under this name', 'why', 'r002')
 
 
 def test_dead_robots_are_told_with_how_long(ask, fleet, watcher):
