@@ -14,8 +14,10 @@ import time
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
+from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionTrigger
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
@@ -30,6 +32,7 @@ class EdgeNode(RosBases, RobotHost):
     """The lifecycle host of one or several robots whose bases speak ROS."""
 
     uses_frames = follows_simulation = True
+    _stop_trigger = None
 
     def __init__(self, arguments=()):
         """Declare and check parameters; raises ConfigError. `arguments`: the process's own."""
@@ -48,6 +51,35 @@ class EdgeNode(RosBases, RobotHost):
         self._check_size()
         driver_maker(self._options.driver)
         self._drivers = {}  # robot -> its motion driver: outlives a cleanup
+
+    def build(self) -> None:
+        """Make the robots; where a timer ticks them, an emergency stop does not wait for it."""
+        super().build()
+        if self._timer is not None and self.shared.executor != 'events':
+            self._stop_trigger = SubscriptionTrigger(
+                self, self._ears.stop_link.handles(self._hosted), self._stop_between_ticks)
+            self.add_waitable(self._stop_trigger)
+
+    def dismantle(self) -> None:
+        """Take the robots down."""
+        if self._stop_trigger is not None:
+            self.remove_waitable(self._stop_trigger)
+            self._stop_trigger = None
+        super().dismantle()
+
+    def _tick(self) -> None:
+        """Run one control period of all robots."""
+        super()._tick()
+        if self._stop_trigger is not None:
+            # Once per period at most: a stopped fleet publishes many states.
+            self._stop_trigger.is_armed = not all(
+                robot.agent.latch.stops for robot in self._hosted)
+
+    def _stop_between_ticks(self) -> None:
+        """Obey and relay an emergency stop that has just arrived."""
+        if self._stop_trigger is not None:
+            self.wire.set_time(self.clock.ros_ns())
+            self._ears.stop_link.stop_between_ticks(self.clock.now_s(), self._hosted)
 
     def _await_phase(self) -> None:
         """Wait for this process's part of the period: processes shall not tick all at once."""
@@ -77,6 +109,8 @@ def main(args=None) -> None:
     """Run the node."""
     sys.exit(run(lambda: EdgeNode(sys.argv if args is None else args), args))
 
+
+__getattr__ = old_names(__name__)
 
 if __name__ == '__main__':
     main()

@@ -26,6 +26,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_form, check_policies
 from robot_swarm_orch.nodes.process.qos import POLICIES
+from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.telemetry.event_log import FORMATS
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.yaml_files import read_yaml
@@ -210,7 +211,7 @@ def take_own(node, kind: str) -> None:
 
     So one file can serve a whole fleet, and mean one kind of its nodes.
     """
-    given = node._parameter_overrides
+    given = parameter_overrides(node)
     for name in list(given):
         plain = plain_name(kind, name)
         if plain != name:
@@ -225,9 +226,9 @@ def check_given(node, site_id: str) -> None:
     ROS ignores what a node does not declare, so a misspelt name would leave the default in force.
     A parameter of another node of this package passes: one file may serve a whole fleet.
     """
-    check_names([name for name in node._parameter_overrides if not node.has_parameter(name)],
+    check_names([name for name in parameter_overrides(node) if not node.has_parameter(name)],
                 site_id, node.get_parameters_by_prefix(''))
-    check_policies({name: given.value for name, given in node._parameter_overrides.items()})
+    check_policies({name: given.value for name, given in parameter_overrides(node).items()})
 
 
 def check_names(given, site_id: str, also=()) -> None:

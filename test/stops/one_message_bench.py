@@ -44,6 +44,8 @@ def trial(fleet, watcher, states):
     except AssertionError:
         print(f'only {len(first_ns)} robots stopped')
         return float('inf'), matched
+    print(' '.join(f'{1e-6 * (ns - sent_ns):.0f}' for ns in sorted(first_ns.values())), 'ms',
+          file=sys.stderr)
     return 1e-9 * (max(first_ns.values()) - sent_ns), matched
 
 

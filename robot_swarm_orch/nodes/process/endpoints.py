@@ -20,6 +20,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import (  # noqa: F401: SAM
 from robot_swarm_orch.nodes.process.qos import overridden_qos, profile
 from robot_swarm_orch.nodes.process.quiet_node import (  # noqa: F401: released
     quiet_node, remappings)
+from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
 
@@ -43,7 +44,7 @@ class Endpoints:
         self._site = site
         self._profiles: Dict[Tuple[str, str, str], QoSProfile] = {}
         # Topics that parameters call by their full names, as `qos_overrides./r001/odom.`.
-        self._given = {f'{name.rsplit(".", 2)[0]}.' for name in host._parameter_overrides
+        self._given = {f'{name.rsplit(".", 2)[0]}.' for name in parameter_overrides(host)
                        if name.startswith('qos_overrides./')}
         self._made: List[Tuple[Node, Any]] = []
 

@@ -13,9 +13,9 @@ import time
 from typing import Any, List
 
 from rclpy.executors import Executor
-from rclpy.impl.implementation_singleton import rclpy_implementation as _rclpy
 from rclpy.node import Node
 from robot_swarm_orch.nodes.process.polled_endpoints import POLLED
+from robot_swarm_orch.nodes.process.rclpy_internals import Handle, Poller
 
 # Callbacks that are served in one call, so that a flood of them cannot hold up the pulse.
 _CALLBACKS_MAX = 8
@@ -39,8 +39,7 @@ class ExecutorGate:
             _handles, (node.services, node.subscriptions, node.clients))
         self._has_waitables = any(one.callback_group is not POLLED for one in node.waitables
                                   if not hasattr(one, 'event_type'))
-        self._wait_set = _rclpy.WaitSet(len(self._subscriptions), 0, 0, len(self._clients),
-                                        len(self._services), 0, node.context.handle)
+        self._poller = Poller(node.context, self._subscriptions, self._services, self._clients)
 
     def serve(self) -> None:
         """Run the callbacks that are ready."""
@@ -55,26 +54,16 @@ class ExecutorGate:
             self._survey()
 
     def _has_messages(self) -> bool:
-        now_s, wait_set = time.monotonic(), self._wait_set
+        now_s = time.monotonic()
         if not (self._subscriptions or self._clients or now_s - self._called_s < _BUSY_S
                 or now_s - self._looked_s >= _IDLE_PERIOD_S):
             return False
         self._looked_s = now_s
-        wait_set.clear_entities()
-        try:
-            for add, handles in ((wait_set.add_service, self._services),
-                                 (wait_set.add_subscription, self._subscriptions),
-                                 (wait_set.add_client, self._clients)):
-                for handle in handles:
-                    add(handle)
-        except (RuntimeError, _rclpy.InvalidHandle):  # one of them was destroyed since
-            return True
-        wait_set.wait(0)
-        if not any(map(wait_set.get_ready_entities, ('service', 'subscription', 'client'))):
+        if not self._poller.has_work():
             return False
         self._called_s = now_s
         return True
 
 
-def _handles(entities: Any) -> List[Any]:
-    return [entity.handle for entity in entities if entity.callback_group is not POLLED]
+def _handles(entities: Any) -> List[Handle]:
+    return [Handle(entity) for entity in entities if entity.callback_group is not POLLED]

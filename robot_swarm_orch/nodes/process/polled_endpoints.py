@@ -19,6 +19,7 @@ from rclpy.node import Node
 from rclpy.qos import QoSProfile
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.nodes.messages.earlier_release import GROWN, message_of
+from robot_swarm_orch.nodes.process.rclpy_internals import PublisherHandle, SubscriptionHandle
 from robot_swarm_orch.util.metrics import Metrics
 
 SAMPLE_MASK = 63
@@ -86,8 +87,7 @@ class Outlet:
         self._publisher = node.create_publisher(
             message, name, qos, callback_group=POLLED,
             event_callbacks=PublisherEventCallbacks(use_default_callbacks=False))
-        self._handle = self._publisher.handle
-        self._handle.__enter__()
+        self._handle = PublisherHandle(self._publisher)
         self._publish, self._publish_raw = self._handle.publish, self._handle.publish_raw
         self._traffic = traffic
         self._size = self._count = 0
@@ -110,7 +110,7 @@ class Outlet:
     @property
     def name(self) -> str:
         """Return the full name of the topic."""
-        return self._handle.get_topic_name()
+        return self._handle.topic_name()
 
     @property
     def listeners(self) -> int:
@@ -119,7 +119,7 @@ class Outlet:
 
     def close(self, node: Node) -> None:
         """Destroy the publisher."""
-        self._handle.__exit__(None, None, None)
+        self._handle.release()
         node.destroy_publisher(self._publisher)
         self._traffic.opened(-1)
 
@@ -138,14 +138,12 @@ class Inbox:
                  traffic: Traffic):
         """Open it on a node that no executor serves."""
         self.message = message
-        self.has_news = True  # whether to look at all; a `glance.Glance` knows better
+        self.has_news = True  # whether to look at all; `ReadySubscriptions` knows better
         self._subscription = node.create_subscription(
             message, name, _nobody, qos, callback_group=POLLED,
             event_callbacks=SubscriptionEventCallbacks(use_default_callbacks=False))
-        self._handle = self._subscription.handle
-        self._handle.__enter__()
-        self._take = (self._take_grown if message.__name__ in GROWN
-                      else self._handle.take_message)
+        self._handle = SubscriptionHandle(self._subscription)
+        self._take = self._take_grown if message.__name__ in GROWN else self._handle.take
         self._traffic = traffic
         self._size = self._count = 0
         # A flood must not hold a tick up: no more than the queue held when reading began, twice.
@@ -154,7 +152,7 @@ class Inbox:
 
     def _take_grown(self, message: type, raw: bool) -> Optional[Tuple[Any, Any]]:
         """Take a message as rcl does, also one of an earlier release."""
-        taken = self._handle.take_message(message, True)
+        taken = self._handle.take(message, True)
         if raw or taken is None:
             return taken
         try:
@@ -163,14 +161,14 @@ class Inbox:
             return None
 
     @property
-    def handle(self) -> Any:
+    def handle(self) -> SubscriptionHandle:
         """Return rcl's subscription, to wait for."""
         return self._handle
 
     @property
     def name(self) -> str:
         """Return the full name of the topic."""
-        return self._handle.get_topic_name()
+        return self._handle.topic_name()
 
     def verified(self, data: bytes) -> Optional[bytes]:
         """Return a message that came by another path, None if this subscription rejects it."""
@@ -273,6 +271,6 @@ class Inbox:
 
     def close(self, node: Node) -> None:
         """Destroy the subscription."""
-        self._handle.__exit__(None, None, None)
+        self._handle.release()
         node.destroy_subscription(self._subscription)
         self._traffic.opened(-1)

@@ -9,6 +9,7 @@ from rclpy.exceptions import ParameterException
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, HistoryPolicy, QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.topics import Topic
 
 POLICIES = ('history', 'depth', 'reliability', 'durability')
@@ -43,7 +44,7 @@ def overridden_qos(host: Node, topic: Topic, direction: str, site: str,
         common, own = (f'qos_overrides.{name}.{direction}.{policy}'
                        for name in (topic.shown_name(site), full_name))
         _set_policy(host, result, policy, common)
-        if own in host._parameter_overrides:
+        if own in parameter_overrides(host):
             _set_policy(host, result, policy, own)
     return result
 

@@ -10,8 +10,8 @@ come: most are empty most of the time. One question to the middleware about all 
 from typing import Dict, Iterable, List
 
 from rclpy.context import Context
-from rclpy.impl.implementation_singleton import rclpy_implementation as _rclpy
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
+from robot_swarm_orch.nodes.process.rclpy_internals import Poller
 
 
 class ReadySubscriptions:
@@ -20,22 +20,16 @@ class ReadySubscriptions:
     def __init__(self, context: Context, inboxes: Iterable[Inbox]):
         """Begin with all of them thought to have news."""
         inboxes = [part for inbox in inboxes for part in inbox.parts]
-        self._handles = [inbox.handle for inbox in inboxes]
-        self._by_pointer: Dict[int, Inbox] = {inbox.handle.pointer: inbox for inbox in inboxes}
+        self._by_key: Dict[int, Inbox] = {inbox.handle.key: inbox for inbox in inboxes}
         self._ready: List[Inbox] = inboxes
-        self._wait_set = _rclpy.WaitSet(len(inboxes), 0, 0, 0, 0, 0, context.handle)
+        self._poller = Poller(context, (inbox.handle for inbox in inboxes))
 
     def look(self) -> None:
         """Find out which have something new now; what is not read stays new."""
         for inbox in self._ready:
             inbox.has_news = False
-        wait_set = self._wait_set
-        wait_set.clear_entities()
-        add = wait_set.add_subscription
-        for handle in self._handles:
-            add(handle)
-        wait_set.wait(0)
-        known = self._by_pointer
-        self._ready = [known[pointer] for pointer in wait_set.get_ready_entities('subscription')]
+        self._poller.wait(0.0)
+        known = self._by_key
+        self._ready = [known[key] for key in self._poller.ready('subscription')]
         for inbox in self._ready:
             inbox.has_news = True

@@ -8,6 +8,7 @@ from typing import Any, List, Tuple
 from rclpy.node import Node
 from rclpy.qos import QoSProfile
 from robot_swarm_orch.nodes.process.polled_endpoints import POLLED, Traffic
+from robot_swarm_orch.nodes.process.rclpy_internals import ClientHandle, ServiceHandle
 
 
 class CallInbox:
@@ -22,13 +23,12 @@ class CallInbox:
         self.is_quiet = False  # whoever waited for calls has seen none: spares the next look
         self._service = node.create_service(service_type, name, _no_answer, qos_profile=qos,
                                             callback_group=POLLED)
-        self._handle = self._service.handle
-        self._handle.__enter__()
+        self._handle = ServiceHandle(self._service)
         self._traffic = traffic
         traffic.opened(2)
 
     @property
-    def handle(self) -> Any:
+    def handle(self) -> ServiceHandle:
         """Return rcl's service, to wait for."""
         return self._handle
 
@@ -38,7 +38,7 @@ class CallInbox:
             self.is_quiet = False
             return []
         result: List[Tuple[Any, Any]] = []
-        take = self._handle.service_take_request
+        take = self._handle.take
         while len(result) < most:
             request, ticket = take(self._type.Request)
             if request is None:
@@ -54,7 +54,7 @@ class CallInbox:
 
     def close(self, node: Node) -> None:
         """Destroy the service."""
-        self._handle.__exit__(None, None, None)
+        self._handle.release()
         node.destroy_service(self._service)
         self._traffic.opened(-2)
 
@@ -70,13 +70,12 @@ class Caller:
         self._type = service_type
         self._client = node.create_client(service_type, name, qos_profile=qos,
                                           callback_group=POLLED)
-        self._handle = self._client.handle
-        self._handle.__enter__()
+        self._handle = ClientHandle(self._client)
         self._traffic = traffic
         traffic.opened(2)
 
     @property
-    def handle(self) -> Any:
+    def handle(self) -> ClientHandle:
         """Return rcl's client, to wait for."""
         return self._handle
 
@@ -88,12 +87,12 @@ class Caller:
     def call(self, request: Any) -> int:
         """Send a request to all who serve it; return the number that its answers have."""
         self._traffic.sent += 1
-        return self._handle.send_request(request)
+        return self._handle.send(request)
 
     def answers(self) -> List[Tuple[int, Any]]:
         """Return (number, answer) of all that have come, oldest first."""
         result: List[Tuple[int, Any]] = []
-        take = self._handle.take_response
+        take = self._handle.take
         while True:
             header, answer = take(self._type.Response)
             if header is None:
@@ -103,7 +102,7 @@ class Caller:
 
     def close(self, node: Node) -> None:
         """Destroy the client."""
-        self._handle.__exit__(None, None, None)
+        self._handle.release()
         node.destroy_client(self._client)
         self._traffic.opened(-2)
 

@@ -157,7 +157,7 @@ class SignedInbox(Inbox):
         super().__init__(node, message, name, QoSProfile(
             history=qos.history, depth=max(DEPTH, qos.depth), reliability=qos.reliability,
             durability=qos.durability), traffic)
-        self._open, self._take_raw = open_, self._handle.take_message
+        self._open, self._take_raw = open_, self._handle.take
         self._take = self._take_sealed
 
     def verified(self, data: bytes) -> Optional[bytes]:

@@ -105,7 +105,7 @@ class _Watched:
     def _numbers(self, inbox: Inbox) -> Iterator[Optional[int]]:
         """Yield the publication numbers of what was heard; None where the middleware has none."""
         for _ in range(_QOS.depth):
-            taken = inbox.handle.take_message(self._message, True)
+            taken = inbox.handle.take(self._message, True)
             if taken is None:
                 return
             yield taken[1]['publication_sequence_number']

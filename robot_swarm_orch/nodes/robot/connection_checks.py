@@ -57,7 +57,7 @@ class Line:
 
     def partners(self) -> int:
         """Return how many publishers it hears, or how many subscriptions hear it."""
-        return self._end.handle.get_publisher_count() if self.listens else self._end.listeners
+        return self._end.handle.publisher_count() if self.listens else self._end.listeners
 
     def lack(self, now_s: float) -> str:
         """Return what is missing, '' while somebody is there, or may be soon."""

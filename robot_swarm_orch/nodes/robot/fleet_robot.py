@@ -247,6 +247,17 @@ class FleetRobot:
         if not self.program.is_hushed(now_s):
             self._move(motion)
 
+    @property
+    def stop_inboxes(self) -> Tuple[Inbox, ...]:
+        """Return the subscriptions to the stops of this robot alone."""
+        return self._stops_in.parts
+
+    def receive_own_stops(self) -> Tuple[EmergencyStop, ...]:
+        """Return this robot's new stops and releases between two ticks."""
+        for inbox in self.stop_inboxes:
+            inbox.has_news = True
+        return received_stops(self._stops_in, self._wire, False)
+
     def stand(self) -> None:
         """Command standstill now; the base's own watchdog does the rest."""
         now_s = self._times()[0]

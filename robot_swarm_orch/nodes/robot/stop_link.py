@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The fleet's emergency stops for the robots of one process: received, relayed and reported."""
 
-from typing import Any, Iterable, Tuple
+from itertools import chain
+from typing import Any, Iterable, List, Sequence, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.rclpy_internals import Handle
 from robot_swarm_orch.nodes.process.stop_topics import received_stops, StopStates
 from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.types import EmergencyStop
@@ -23,6 +25,24 @@ class StopLink:
         self._states = StopStates(node, endpoints, wire)
         self.inbox = endpoints.inbox(node, topics.EMERGENCY_STOP)
         self._announcer = StopAnnouncer()
+
+    def handles(self, robots: Iterable[Any]) -> List[Handle]:
+        """Return the subscriptions on which a stop for one of the robots can arrive."""
+        shared = [part for inbox in (self.inbox, *self._states.inboxes) for part in inbox.parts]
+        return [inbox.handle for inbox in chain(shared, *(one.stop_inboxes for one in robots))]
+
+    def stop_between_ticks(self, now_s: float, robots: Sequence[Any]) -> None:
+        """Stop robots and relay their stops now; a release takes effect in a later tick."""
+        free = [robot for robot in robots if not robot.agent.latch.stops]
+        of_fleet = self.receive()
+        for robot in robots:
+            for act in of_fleet + robot.receive_own_stops():
+                robot.agent.latch.hear(act)
+        stopped = [robot for robot in free if robot.agent.latch.stops]
+        for robot in stopped:
+            robot.stand()
+        if stopped:
+            self.publish(now_s, robots)
 
     def receive(self) -> Tuple[EmergencyStop, ...]:
         """Return the fleet's stops and releases that arrived since the last tick."""
