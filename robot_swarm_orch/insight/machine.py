@@ -10,8 +10,6 @@ import tempfile
 from time import perf_counter
 from typing import Any, Callable, Dict, Iterable, Mapping, Optional, Tuple
 
-import psutil
-
 # RTPS's well-known ports (OMG DDSI-RTPS 2.5, section 9.6.1.1).
 PORT_BASE, DOMAIN_GAIN, PARTICIPANT_GAIN, OWN_OFFSET = 7400, 250, 2, 10
 DOMAINS = 101
@@ -71,6 +69,7 @@ def read_machine(domain: int, data_dir: str, echo: bool = True) -> Machine:
     except OSError as problem:
         times, error = (), problem.strerror or str(problem)
     shm = Path('/dev/shm')
+    import psutil  # late: robots import this module, too
     free = psutil.disk_usage(str(shm)).free if shm.is_dir() else None
     return Machine(
         domain, environment, participants_by_domain(udp_ports()), interfaces(echo), free,
@@ -109,6 +108,7 @@ def participants_by_domain(ports: Iterable[int]) -> Dict[int, int]:
 
 def interfaces(echo: bool = True) -> Tuple[Interface, ...]:
     """Return the network interfaces; with `echo`, multicast is tried on each but the loopback."""
+    import psutil
     addresses, result = psutil.net_if_addrs(), []
     for name, stats in sorted(psutil.net_if_stats().items()):
         flags = getattr(stats, 'flags', '').split(',')

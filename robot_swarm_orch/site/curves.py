@@ -33,7 +33,8 @@ _VIA_MAX = 2000
 
 def is_curved(edge: Any) -> bool:
     """Return whether a row of `edges` ends with a curve."""
-    return isinstance(edge, (list, tuple)) and len(edge) > 2 and isinstance(edge[-1], Mapping)
+    return (isinstance(edge, (list, tuple)) and len(edge) > 2 and not isinstance(edge[-1], str)
+            and isinstance(edge[-1], Mapping))
 
 
 def line_of(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float]) -> np.ndarray:

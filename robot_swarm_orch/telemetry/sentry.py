@@ -13,7 +13,6 @@ from pathlib import Path
 import re
 from typing import Any, Dict, List, NamedTuple
 from urllib.parse import urlsplit
-from urllib.request import Request, urlopen
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.telemetry.crashes import note_sent, unsent
@@ -73,6 +72,7 @@ def send_new(folder: Path, service: Service) -> int:
     """Send the reports that were not sent yet; return how many were. Raises OSError."""
     count = 0
     for path, report in unsent(folder):
+        from urllib.request import Request, urlopen  # late: it loads HTTP and TLS
         request = Request(service.url, envelope_of(report), {
             'Content-Type': 'application/x-sentry-envelope',
             'X-Sentry-Auth': f'Sentry sentry_version=7, sentry_client=robot_swarm_orch/1, '

@@ -20,7 +20,7 @@ _RETRY_S = 0.01
 
 def end_quietly() -> None:
     """If this process is a node or `swarm`, let Ctrl-C end it until it sets a handler itself."""
-    program = _program()
+    program = running_program()
     if not program:
         return
     if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
@@ -30,7 +30,7 @@ def end_quietly() -> None:
 
 def hold_back() -> None:
     """Keep Ctrl-C pending across an `exec` of this same program, while Python starts."""
-    if _program():
+    if running_program():
         signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
 
 
@@ -40,7 +40,7 @@ def raise_from_now_on() -> None:
         signal.signal(signal.SIGINT, _raise_outside_imports)
 
 
-def _program() -> str:
+def running_program() -> str:
     """Return 'swarm' or the name of the node that this process runs, '' for other programs."""
     arguments = getattr(sys, 'argv', None) or ['']
     if arguments[0] == '-m':

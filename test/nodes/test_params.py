@@ -153,7 +153,18 @@ def test_a_robot_and_a_coordinator_carry_no_simulator_and_no_gateway(kind):
             'print(*(name for name in sys.modules if name.startswith("robot_swarm_orch.")))')
     done = subprocess.run([sys.executable, '-c', code], check=True, capture_output=True, text=True)
     parts = {name.split('.')[1] for name in done.stdout.split()}
-    assert 'edge' in parts and not parts & {'sim', 'gateway', 'demo', 'bench'}
+    assert 'edge' in parts and not parts & {'sim', 'gateway', 'evaluation'}
+
+
+def test_a_robot_without_a_camera_loads_no_vision_consensus_web_server_or_plotting():
+    code = ('import sys, rclpy\nfrom robot_swarm_orch.nodes.edge_node import EdgeNode\n'
+            'rclpy.init(args=["--ros-args", "-r", "__ns:=/r001", "-p", "pose_source:=pose"])\n'
+            'node = EdgeNode()\nnode.trigger_configure()\nnode.trigger_activate()\n'
+            'assert node.active\nprint(*sys.modules)\nnode.trigger_shutdown()')
+    loaded = set(subprocess.check_output([sys.executable, '-c', code], text=True).split())
+    assert 'robot_swarm_orch.edge.agent' in loaded
+    assert not loaded & {'cv2', 'onnxruntime', 'fastapi', 'http.server', 'matplotlib',
+                         'robot_swarm_orch.raft', 'robot_swarm_orch.coordinator'}
 
 
 def test_every_kind_of_process_has_its_executable():

@@ -38,7 +38,6 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG, member, MODES,
     or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name, seconds_of, short_text,
     time_msg, told, within, YAW_RAD)
-from robot_swarm_orch.raft import decode, encode, MalformedMessage
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
@@ -359,6 +358,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     def write_raft(self, message, cluster_id: str, group_id: int = 0) -> RaftMessage:
         """Return the envelope of a consensus message; group_id: of the sender's log."""
+        from robot_swarm_orch.raft import encode  # late: robots load no consensus
         return RaftMessage(site_id=self.site_id, cluster_id=cluster_id, sender=message.sender,
                            to=message.to, version=RaftMessage.VERSION, payload=encode(message),
                            group_id=group_id)
@@ -392,6 +392,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     def read_raft(self, msg: RaftMessage, cluster_id: str):
         """Return the consensus message in an envelope."""
+        from robot_swarm_orch.raft import decode, MalformedMessage
         self.check_envelope(msg, cluster_id)
         if len(msg.payload) > PAYLOAD_MAX:
             refuse(msg, 'payload', f'{len(msg.payload)} bytes; at most {PAYLOAD_MAX} are allowed')

@@ -39,7 +39,6 @@ from robot_swarm_orch.nodes.process.running import (  # noqa: F401: released as 
 from robot_swarm_orch.nodes.process.signed_endpoints import guarded
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.telemetry.event_log import EventLog
-from robot_swarm_orch.telemetry.exporter import Collector, Exporter
 from robot_swarm_orch.telemetry.health import HealthParams, judge_process, Window, worst
 from robot_swarm_orch.telemetry.probes import Standing
 from robot_swarm_orch.util.clock_skew import NO_CLOCK, NO_SIMULATOR
@@ -228,7 +227,8 @@ class Host(LifecycleNode):
             self.create_timer(HEALTH_PERIOD_S, self.tell_health, clock=self.steady)
         self.traffic.settled = True
         # Collections that search everything take longer than a control or consensus tick.
-        gc.collect()
+        if gc.get_freeze_count():  # configured before; a first start leaves little garbage
+            gc.collect()
         gc.freeze()
         gc.set_threshold(50_000, 50, 100)
         return SUCCESS
@@ -236,6 +236,7 @@ class Host(LifecycleNode):
     def _open_endpoint(self) -> None:
         """Serve metrics from now on, if a port is given; raises ConfigError."""
         if self.shared.metrics_port and self._exporter is None:
+            from robot_swarm_orch.telemetry.exporter import Collector, Exporter  # a web server
             self._exporter = Exporter(
                 Collector(self.metrics, self.site_id, self.samples), self.shared.metrics_port,
                 self.shared.metrics_address, self._standing)
@@ -371,7 +372,7 @@ class Host(LifecycleNode):
         """Take new values of the parameters that may change while the node runs, all or none."""
         values = {item.name: item.value for item in changes if item.name in LIVE_PARAMETERS}
         try:
-            shared = replace(self.shared, **values)
+            shared = replace(self.shared, **values) if values else self.shared
             self.change({item.name: item.value for item in changes if item.name not in values})
         except ConfigError as error:
             return SetParametersResult(successful=False, reason=str(error))

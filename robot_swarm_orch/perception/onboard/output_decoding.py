@@ -10,7 +10,6 @@ whatever is ahead, so they are checked when the model is loaded and again for ev
 from types import MappingProxyType
 from typing import Any, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
-import cv2
 import numpy as np
 
 from robot_swarm_orch.config import check
@@ -134,6 +133,7 @@ class OutputDecoder:
 def _without_doubles(boxes: List[List[float]], scores: List[float], classes: List[int],
                      sure: float, overlap: float) -> List[Found]:
     """Return things by centre and size, but for boxes that a surer one of their class covers."""
+    import cv2  # late: robots without a camera import this module for its option names
     corners = [(x - 0.5 * wide, y - 0.5 * high, wide, high) for x, y, wide, high in boxes]
     apart = [(x + _APART_PX * number, y, wide, high)
              for (x, y, wide, high), number in zip(corners, classes)]
