@@ -12,7 +12,7 @@ from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
 import sys
 from types import CodeType, MappingProxyType, ModuleType
-from typing import Dict, Iterator, Mapping, Optional, Sequence, Tuple
+from typing import Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple
 import warnings
 
 PACKAGE = 'robot_swarm_orch'
@@ -97,11 +97,11 @@ _MODULES = {
     ('edge', 'edge.monitors'): 'beams=laser_faults pose_gate still_odometry=frozen_odometry',
     ('edge', 'edge.reservation'):
         'authority doorways following=moving_block holding=reserved_nodes lease '
-        'vows=clearance_guarantees',
+        'vows=clearance_guarantees whereabouts=roadmap_position',
     ('edge', 'edge.routes'): 'advice way_finder',
     ('edge', 'edge.track'):
         'base=track_geometry corners levels locating=nearest_node roadmap '
-        'round_track=rounded_track whereabouts=roadmap_position',
+        'round_track=rounded_track',
     ('edge', 'perception.onboard'): 'perception',
     ('edge', 'routing'): 'bends=corner_curves floor_news=obstacle_reports planning route_search',
     ('edge', 'stops'): 'stop_latch',
@@ -124,7 +124,7 @@ _MODULES = {
     ('gateway.routes', 'gateway.routes'):
         'at_once=bulk_commands demo=fault_injection drafts=site_editor groups=order_groups '
         'page=web_ui',
-    ('gateway.webhooks', 'gateway.sinks'): 'amqp_sink mqtt_sink nats_sink otlp_sink',
+    ('gateway.webhooks', 'gateway.webhooks.sinks'): 'amqp_sink mqtt_sink nats_sink otlp_sink',
     ('gateway.webhooks', 'gateway.webhooks'):
         'couriers=delivery letters=event_messages place_file=position_file reporter=telemetry '
         'sender=http_client',
@@ -243,7 +243,7 @@ _CLASSES = {
     'edge.reservation.moving_block': 'Following=MovingBlock',
     'edge.reservation.reserved_nodes': 'Holding=ReservedNodes',
     'edge.site_versions': 'Chart=SiteVersion Charts=VersionCache Atlas=SiteVersions',
-    'edge.track.roadmap_position': 'Whereabouts=RoadmapPosition',
+    'edge.reservation.roadmap_position': 'Whereabouts=RoadmapPosition',
     'evaluation.bench.services.webhook_receivers': 'Letterbox=WebhookReceivers',
     'gateway.editor_server': 'DrawingBoard=EditorServer',
     'gateway.frame_producer': 'Film=FrameProducer',
@@ -297,6 +297,34 @@ _CLASSES = {
     'vda5050.state_tracker': 'Ears=StateTracker',
     'vda5050.vehicle_agent': 'ObeyingAgent=VehicleAgent',
 }
+# Names that have left a module, by its new path: (where they are now, the names).
+_NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
+    'cli.simulate.bench': (('cli.simulate.bench_driving', 'some_seeds'),),
+    'coordinator.replica': (('coordinator.context', 'Parts=Context'),),
+    'coordinator.right_of_way.traffic': (('coordinator.right_of_way.claims', 'NOBODY'),),
+    'coordinator.state.fleet_state': (('coordinator.state.order_forms', 'order_placed'),),
+    'coordinator.state.legs': (('coordinator.state.order_forms', 'order_asked'),),
+    'coordinator.state.order_acts': (('coordinator.state.robot_events', 'pause drain'),),
+    'gateway.routes.orders': (('gateway.problems', 'RETRY_QUEUE_S'),),
+    'gateway.schemas.given': (
+        ('gateway.schemas.order_requests', 'KINDS LEG_KINDS GivenLeg GivenOrder'),),
+    'gateway.schemas.told': (
+        ('gateway.schemas.order_responses', 'ToldLeg ToldOrder ToldHappening ToldOrderPage '
+         'ToldOrders tell_status tell_order tell_page'),),
+    'gateway.webhooks.sinks': (('gateway.webhooks.sinks.http_sink', 'HttpSink post'),),
+    'insight.causes': (('config', 'STILL_MPS'),),
+    'maps.drawing': (('site.writing', 'site_text'),),
+    'nodes.edge_node': (('nodes.robot.robot_host', 'TimedPlanner'),),
+    'nodes.messages.robot_wire': (('nodes.messages.laser', 'BEAMS_MAX LaserMount'),),
+    'nodes.messages.wire_checks': (('site.format', 'FAR_M'),),
+    'nodes.process.pulse': (('nodes.process.wait_set', 'Bell=Wakeup Ears=WaitSet'),),
+    'nodes.robot.hosted_robot': (
+        ('config', 'STILL_MPS'), ('nodes.robot.fleet_subscriptions', 'Shared'),
+        ('edge.program', 'REST_PERIOD_S MOVING_PERIOD_S SILENT_S AHEAD_S')),
+    'sim.hardware.mujoco_bodies': (('sim.hardware.wheels', 'PATCH_RADIUS_M'),),
+    'sim.processes': (('sim.processes', 'Desk=SimFrontDesk'),),
+    'vda5050.message_writer': (('devices.mqtt', 'Letter=MqttMessage'),),
+}
 
 
 def _pairs(names: str) -> Iterator[Tuple[str, str]]:
@@ -325,6 +353,20 @@ def keep_old_class_names(namespace: Dict[str, object]) -> None:
                 namespace.setdefault(old, namespace[new])
 
 
+def old_names(module: str) -> Callable[[str], object]:
+    """Return a module's `__getattr__`, which finds the names and submodules that have left it."""
+    def find(name: str) -> object:
+        for place, names in _NAMES.get(module.removeprefix(f'{PACKAGE}.'), ()):
+            for old, new in _pairs(names):
+                if old == name:
+                    return getattr(import_module(_path(place)), new)
+        for old, new in _PACKAGES.items():
+            if _path(new) == module and _path(old, name) in MOVED:
+                return import_module(_path(old, name))
+        raise AttributeError(f'module {module!r} has no attribute {name!r}')
+    return find
+
+
 class Forwarder:
     """
     Finds and loads the modules of MOVED by their old paths.
@@ -346,6 +388,7 @@ class Forwarder:
         warnings.warn(f'{spec.name} is now {name}', DeprecationWarning, stacklevel=2)
         module = import_module(name)
         keep_old_class_names(vars(module))
+        vars(module).setdefault('__getattr__', old_names(name))
         spec.loader_state = module.__spec__
         return module
 
@@ -353,26 +396,12 @@ class Forwarder:
         """Give the module back its own spec, in whose place the import system put ours."""
         spec = module.__spec__
         module.__spec__ = spec.loader_state if spec is not None else None
-        if hasattr(module, '__path__') and spec is not None:
-            _forward_attributes(module)
 
     def get_code(self, fullname: str) -> Optional[CodeType]:
         """Return a module's code, for `python -m`."""
         spec = find_spec(MOVED[fullname])
         get_code = getattr(spec and spec.loader, 'get_code', None)
         return get_code(MOVED[fullname]) if get_code is not None else None
-
-
-def _forward_attributes(package: ModuleType) -> None:
-    """Make `from old_package import old_module` work: Python asks the new package for it."""
-    old_packages = [old for old in MOVED if MOVED[old] == package.__name__]
-
-    def old_module(name: str) -> ModuleType:
-        for old in old_packages:
-            if f'{old}.{name}' in MOVED:
-                return import_module(f'{old}.{name}')
-        raise AttributeError(f'module {package.__name__!r} has no attribute {name!r}')
-    vars(package)['__getattr__'] = old_module
 
 
 def forward() -> None:

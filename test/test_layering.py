@@ -1,18 +1,20 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Who may import whom, read from the source without running it.
+The layout of the package, read from the source without running it. Imports in functions count.
 
-ROS stays in `nodes/` and `launch/`. Inside the package the direction is types <- edge, raft <-
-coordinator <- sim, nodes, and client <- sim, gateway, nodes; never back. Rooms of one part lean on
+Each unit at the top imports only units of lower layers, and subpackages of one package depend on
 each other in one direction, too.
 """
 
 import ast
+from collections import Counter
 from graphlib import TopologicalSorter
 from pathlib import Path
+import re
 
 import pytest
+from robot_swarm_orch.moved import MOVED
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGE = 'robot_swarm_orch'
@@ -24,68 +26,59 @@ ROS_PACKAGES = {
     'tf2_ros', 'tf2_msgs', 'launch', 'launch_ros', 'launch_testing', 'ament_index_python',
     'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv'}
 
-# What each part may import, besides itself and the plain modules that `PLAIN` names.
+ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/')
+
+# Anybody may import these, and each of them those before it.
+BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'site', 'simtime',
+        'stops')
+# What each other unit may import, besides those.
 ALLOWED = {
-    'edge': set(),
-    'perception': {'edge'},
-    'raft': set(),
-    'coordinator': {'edge', 'raft'},
-    'vda5050': {'edge'},
-    'sim': {'edge', 'raft', 'coordinator', 'client', 'viz', 'vda5050'},
-    'viz': set(),
-    'telemetry': set(),
-    'insight': set(),
-    'doors': set(),
-    'bringup': set(),
-    'studio': {'maps', 'sim'},
-    'bench': {'edge', 'raft', 'coordinator', 'maps', 'sim', 'bringup', 'client',
-              'gateway', 'insight', 'trust'},
-    'maps': set(),
-    'client': set(),
-    'sheets': set(),
-    'trust': set(),
-    'gateway': {'client'},
-    'nodes': {'edge', 'raft', 'coordinator', 'sim', 'client', 'telemetry', 'demo', 'viz',
-              'insight', 'bench', 'gateway', 'bringup', 'sheets', 'vda5050', 'doors', 'trust',
-              'perception'},
-    'demo': {'edge', 'raft', 'coordinator', 'sim', 'client', 'bringup', 'trust'},
-    'cli': {'coordinator', 'sim', 'maps', 'gateway', 'bench', 'client', 'demo', 'nodes', 'bringup',
-            'sheets', 'trust'},
+    **dict.fromkeys(('bringup', 'client', 'devices', 'insight', 'maps', 'raft', 'routing',
+                     'security', 'sheets', 'telemetry', 'viz'), set()),
+    'edge': {'routing'},
+    'perception': {'routing'},
+    'coordinator': {'raft', 'routing'},
+    'gateway': {'bringup', 'client', 'security'},
+    'vda5050': {'devices', 'edge'},
+    'sim': {'client', 'coordinator', 'edge', 'perception', 'raft', 'routing', 'vda5050', 'viz'},
+    'site_editor': {'maps', 'sim'},
+    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
+              'perception', 'raft', 'routing', 'security', 'sim', 'telemetry', 'vda5050', 'viz'},
+    'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
+                   'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
+    'cli': {'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight', 'maps',
+            'nodes', 'perception', 'raft', 'security', 'sheets', 'sim', 'telemetry'},
 }
-# Which rooms of its own part a room may import; what lies beside the rooms may import them all.
-ROOMS = {
-    'coordinator/state': set(),
-    'coordinator/right_of_way': {'state'},
-    'coordinator/assignment': {'state'},
-    'coordinator/event_log': {'state'},
-    'edge/free_zones': set(),
-    'edge/routes': set(),
-    'edge/sight': set(),
-    'gateway/door': set(),
-    'gateway/routes': {'door', 'webhooks'},
-    'gateway/webhooks': set(),
-    'nodes/messages': set(),
-    'nodes/process': {'messages'},
-    'nodes/doors': {'vda5050'},
-    'nodes/robot': {'messages', 'process'},
-    'nodes/coordinator': {'messages', 'process'},
-    'nodes/client': {'messages', 'process'},
-    'nodes/simulation': {'messages', 'process'},
-    'nodes/trials': {'messages', 'process', 'robot', 'client'},
-    'nodes/vda5050': {'messages', 'process', 'robot'},
-    'sim/gazebo': set(),
-    'sim/hardware': {'gazebo'},
-    'sim/judges': set(),
+# Which subpackages of its own package a subpackage may import.
+SIBLINGS = {
+    'cli.administer': {'verbs'},
+    'cli.monitor': {'verbs'},
+    'cli.operate': {'verbs'},
+    'cli.simulate': {'verbs'},
+    'cli.sites': {'verbs'},
+    'coordinator.assignment': {'state'},
+    'coordinator.event_log': {'state'},
+    'coordinator.replication': {'state'},
+    'coordinator.right_of_way': {'state'},
+    'edge.control': {'track'},
+    'edge.reservation': {'control', 'track'},
+    'edge.routes': {'track'},
+    'evaluation.trials': {'bench', 'demo'},
+    'gateway.routes': {'middleware', 'schemas', 'webhooks'},
+    'gateway.webhooks': {'schemas'},
+    'nodes.client': {'messages', 'process'},
+    'nodes.coordinator': {'messages', 'process'},
+    'nodes.process': {'messages'},
+    'nodes.robot': {'messages', 'process'},
+    'nodes.simulation': {'messages', 'process'},
+    'nodes.vda5050': {'messages', 'process', 'robot'},
+    'perception.offload': {'onboard'},
+    'sim.hardware': {'gazebo'},
+    'sim.verification': {'checkers'},
 }
-# Modules at the top that the pure parts may import; they import nothing above themselves.
-PLAIN = {'types', 'acts', 'bids', 'orders', 'breaker', 'config', 'errors', 'codec', 'site',
-         'metrics', 'spelling', 'text_files', 'yaml_files', 'plotting', 'compiled', 'clocks',
-         'installing', 'about', 'wishes', 'work', 'refusals', 'kinds', 'figures', 'loads',
-         'repeats', 'workshop', 'rollout', 'cluster', 'values', 'simtime', 'whole_files',
-         'secret_files', 'alarm_text', 'stops'}
+ROOT_MODULES_MAX, FOLDER_MODULES_MAX = 8, 27
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}
-PURE = ('edge', 'raft', 'coordinator', 'sim', 'viz', 'maps', 'sheets', 'vda5050', 'stops')
 
 
 def imports(path):
@@ -118,81 +111,81 @@ def part_of(module):
     return words[1] if words[0] == PACKAGE and len(words) > 1 else ''
 
 
-def test_ros_is_imported_in_nodes_and_launch_only():
+def name_of(path):
+    """Return the module name of a file."""
+    return '.'.join(path.relative_to(ROOT).with_suffix('').parts).removesuffix('.__init__')
+
+
+def test_ros_is_imported_in_the_shell_only():
     """The cores run, and are tested, without ROS."""
-    wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for path in sources() if path.relative_to(ROOT / PACKAGE).parts[0] != 'nodes'
+    wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}' for path in sources()
+             if not str(path.relative_to(ROOT / PACKAGE)).startswith(ROS_FOLDERS)
              for line, module in imports(path) if is_ros(module)]
     assert not wrong, '\n'.join(wrong)
 
 
-@pytest.mark.parametrize('part', sorted(ALLOWED))
-def test_a_part_imports_only_what_lies_below_it(part):
-    """No import leads back."""
-    parts = set(ALLOWED)
+def test_private_parts_of_rclpy_are_used_in_one_module():
+    private = re.compile(r'rclpy\.impl|\b_rclpy\.|\._parameter_overrides|\._rcl\b|take_message'
+                         r'|(context|publisher|subscription|service|client|node)\.handle\b')
+    assert [path.name for path in sources() if private.search(path.read_text('utf-8'))] == [
+        'rclpy_internals.py']
+
+
+def test_each_unit_imports_only_what_lies_below_it():
+    """No import leads back, and a new unit has to be entered in the tables."""
+    allowed = {**{unit: set(BASE[:index]) for index, unit in enumerate(BASE)},
+               **{unit: {*BASE, *more} for unit, more in ALLOWED.items()}}
+    tuple(TopologicalSorter(allowed).static_order())
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for path in sources(part) for line, module in imports(path)
-             if part_of(module) in parts - ALLOWED[part] - {part}]
+             for path in sources() if (unit := part_of(name_of(path)))
+             for line, module in imports(path) if not is_ros(module)
+             and part_of(module) not in {'', unit, *allowed[unit]}]
     assert not wrong, '\n'.join(wrong)
 
 
-def test_every_room_is_in_the_table():
-    """A new one says what it leans on."""
-    found = {str(path.parent.relative_to(ROOT / PACKAGE)) for part in ALLOWED
-             for path in (ROOT / PACKAGE / part).glob('*/__init__.py')}
-    assert found == set(ROOMS)
-
-
-@pytest.mark.parametrize('room', sorted(ROOMS))
-def test_a_room_imports_only_rooms_below_it(room):
-    """No import leads back from one room of a part to another."""
-    part, name = room.split('/')
-    others = {other.split('/')[1] for other in ROOMS if other.startswith(part + '/')}
-    above = tuple(f'{PACKAGE}.{part}.{other}.' for other in others - ROOMS[room] - {name})
+def test_a_subpackage_imports_only_the_siblings_below_it():
+    """No import leads back from one subpackage of a package to another."""
+    found = {name_of(path).removeprefix(f'{PACKAGE}.')
+             for path in (ROOT / PACKAGE).glob('*/*/__init__.py')}
+    below = {name: {f'{name.split(".")[0]}.{other}' for other in SIBLINGS.get(name, ())}
+             for name in found}
+    tuple(TopologicalSorter(below).static_order())
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for path in sources(room) for line, module in imports(path)
-             if f'{module}.'.startswith(above)]
+             for name in sorted(found) for path in sources(name.replace('.', '/'))
+             for line, module in imports(path) if part_of(module) == name.split('.')[0]
+             and '.'.join(module.split('.')[1:3]) in found - below[name] - {name}]
     assert not wrong, '\n'.join(wrong)
 
 
-def test_no_modules_import_each_other_in_a_circle():
+def test_no_modules_import_each_other_in_a_cycle():
     """Each can be read, tested and imported after those that it names."""
-    names = {'.'.join(path.relative_to(ROOT).with_suffix('').parts).removesuffix('.__init__')
-             for path in sources()}
-    graph = {name: set() for name in names}
-    for path in sources():
-        name = '.'.join(path.relative_to(ROOT).with_suffix('').parts).removesuffix('.__init__')
-        tree = ast.parse(path.read_text(encoding='utf-8'))
-        graph[name] = {
-            full if full in names else node.module
-            for node in tree.body if isinstance(node, ast.ImportFrom)
-            for full in (f'{node.module}.{item.name}' for item in node.names)} & names - {name}
+    names = set(map(name_of, sources()))
+
+    def imported(path):
+        for node in ast.walk(ast.parse(path.read_text(encoding='utf-8'))):
+            if isinstance(node, ast.Import):
+                yield from (item.name for item in node.names)
+            elif isinstance(node, ast.ImportFrom):
+                yield from (full if full in names else node.module
+                            for full in (f'{node.module}.{item.name}' for item in node.names))
+    graph = {name_of(path): set(imported(path)) & names - {name_of(path)} for path in sources()}
     tuple(TopologicalSorter(graph).static_order())  # raises CycleError, which names them
 
 
-@pytest.mark.parametrize('part', PURE)
-def test_the_pure_parts_import_no_module_above_them(part):
-    """Bring-up, supervision and the command line are none of their business."""
-    known = PLAIN | set(ALLOWED)
-    top = {path.stem for path in (ROOT / PACKAGE).glob('*.py')} - {'__init__'}
-    wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for path in sources(part) for line, module in imports(path)
-             if part_of(module) in top - known]
-    assert not wrong, '\n'.join(wrong)
+def test_no_folder_is_too_long_to_scan():
+    counts = Counter(path.parent for path in sources())
+    assert counts.pop(ROOT / PACKAGE) <= ROOT_MODULES_MAX
+    assert not {folder: count for folder, count in counts.items() if count > FOLDER_MODULES_MAX}
 
 
-def test_the_plain_modules_import_no_part():
-    """They are the ground that everything stands on."""
-    wrong = [f'{name}.py:{line} imports {module}'
-             for name in sorted(PLAIN)
-             for path in [ROOT / PACKAGE / f'{name}.py', *sources(name)] if path.is_file()
-             for line, module in imports(path)
-             if part_of(module) and part_of(module) not in PLAIN]
-    assert not wrong, '\n'.join(wrong)
+def test_the_package_names_none_of_its_old_paths():
+    """They would import with a warning."""
+    assert not [f'{path.relative_to(ROOT)}:{line}' for path in sources()
+                for line, module in imports(path) if module in MOVED]
 
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
-                                  'trust'))
+                                  'security', 'routing', 'stops'))
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
@@ -201,7 +194,7 @@ def test_the_cores_know_no_clock_thread_or_log(part):
     assert not wrong, '\n'.join(wrong)
 
 
-def test_the_judge_finds_a_late_import_of_ros(tmp_path):
+def test_the_check_finds_a_late_import_of_ros(tmp_path):
     """A check that cannot fail is none: an import inside a function is found too."""
     bad = tmp_path / 'bad.py'
     bad.write_text('def f():\n    from robot_swarm_orch.msg import RobotState\n'

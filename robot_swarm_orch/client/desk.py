@@ -53,6 +53,7 @@ _UNKNOWN = '; the outcome is unknown, and it is safe to retry'
 NEWS_S, ACT_KNOWN_S = 0.5, 1.0
 # Acts that a second call would refuse although the first was carried out.
 ONCE = (Clearance, Settlement, Stranding, Unloading, AuditNote)
+STOP_HEARING_S = 1.0  # unused; kept for programs written against release 0.1
 
 
 @dataclass(frozen=True)

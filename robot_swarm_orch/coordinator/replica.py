@@ -36,6 +36,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.renaming import renaming
 from robot_swarm_orch.coordinator.words import silent, waits
 from robot_swarm_orch.errors import NotLeader
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import (
     DiskRefused, may_precede_save, NORMAL, Raft, RaftLog, Role)
 from robot_swarm_orch.site import Site
@@ -578,3 +579,6 @@ class Replica:
     def status(self):
         """Return a dict about this replica for people and metrics."""
         return status_of(self.raft.status(), self.state, self._leader, self._disk)
+
+
+__getattr__ = old_names(__name__)

@@ -33,6 +33,7 @@ from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
 from robot_swarm_orch.edge.reservation.reserved_nodes import ReservedNodes
+from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
@@ -40,7 +41,6 @@ from robot_swarm_orch.edge.site_versions import VersionCache
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
 from robot_swarm_orch.edge.track.nearest_node import locate  # noqa: F401: released
 from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of  # noqa: F401: released
-from robot_swarm_orch.edge.track.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.track.track_geometry import (  # noqa: F401: released
     Base, Track, until_return)
 from robot_swarm_orch.edge.words import errors_of, explained

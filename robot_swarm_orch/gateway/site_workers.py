@@ -17,15 +17,16 @@ import time
 from typing import Any, AsyncIterator, Dict, Optional
 
 import psutil
+from robot_swarm_orch.bringup.site_worker_protocol import command, environment, line_of, refusal_in
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.site.worker_protocol import command, environment, line_of, refusal_in
 
 TRY_S = 1200.0
 WAITING_MAX = 16
 _POLL_S = 0.05
 
 Told = Dict[str, Any]
+ANSWER_S = GatewayConfig.worker_s  # kept for programs written against release 0.1
 
 
 class Refused(Problem):

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Optional, Sequence
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.insight.picture import Picture, some, Wait
+from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import Report, Safety
 
 CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'

@@ -17,6 +17,7 @@ from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, rel
     no_lease, no_place, ODOM_REMEDY, OWN_RULES, WIRING_REMEDY)
 from robot_swarm_orch.insight.route_causes import authority, drive, not_ready, ride
 from robot_swarm_orch.insight.vehicle_causes import vehicle_cause
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode, Reason, Report
 
@@ -207,3 +208,6 @@ def _is_paused(picture: Picture, report: Report) -> bool:
     parts = [] if picture.site is None else [part_named(name, picture.site) for name in paused]
     return not {'*', report.robot}.isdisjoint(paused) or any(
         part is not None and not part.nodes.isdisjoint(report.held[:1]) for part in parts)
+
+
+__getattr__ = old_names(__name__)

@@ -8,9 +8,9 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
-from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.stops.overview import HeldStop
 from robot_swarm_orch.types import (
     BARS, FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety)

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Builds the commands that `swarm why` suggests to unblock, resume or activate a robot."""
 
-from robot_swarm_orch.domain.node_names import lane_name, node_name
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.site.named_areas import closed_parts
+from robot_swarm_orch.site.node_names import lane_name, node_name
 
 
 def closed_part(picture: Picture, node: int) -> str:

@@ -9,6 +9,7 @@ from typing import Dict, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.site.curves import to_line_m
 from scipy.sparse import csr_matrix
@@ -196,3 +197,6 @@ def need(holds: bool, text: str) -> None:
     """Raise SiteError with `text` unless something holds."""
     if not holds:
         raise SiteError(text)
+
+
+__getattr__ = old_names(__name__)

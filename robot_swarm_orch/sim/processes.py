@@ -12,6 +12,7 @@ from typing import Optional
 
 from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
 from robot_swarm_orch.edge.program import RobotProgram
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.sim.disk import SimDisk
 
@@ -227,3 +228,6 @@ class OverheardDriver:
         asked, gear = self._inner.drive(body, base, speed_limit_mps), self._robot.agent.gear
         self._robot.asked = asked if gear is None else gear.out(asked)
         return asked
+
+
+__getattr__ = old_names(__name__)

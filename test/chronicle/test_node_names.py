@@ -11,10 +11,10 @@ from robot_swarm_orch.cli import main
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site, SITE_COPY
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.operating import event_of
-from robot_swarm_orch.domain.node_names import lane_name, node_label, node_name
 from robot_swarm_orch.nodes.coordinator import stored_site
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import unpacked
+from robot_swarm_orch.site.node_names import lane_name, node_label, node_name
 from robot_swarm_orch.site.versions import first_drawing, next_drawing
 from robot_swarm_orch.types import Blockage
 

@@ -4,13 +4,15 @@
 
 from importlib import import_module
 from importlib.util import find_spec
+from pathlib import Path
 import subprocess
 import sys
 
 import pytest
+import robot_swarm_orch
 from robot_swarm_orch.moved import MOVED
 
-PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old}
+PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}
 
 
 @pytest.mark.parametrize('old', sorted(MOVED))
@@ -31,6 +33,28 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
         [sys.executable, '-m', 'robot_swarm_orch.coordinator.saga_diagram', 'none.md'],
         cwd=tmp_path, capture_output=True, text=True, check=False, timeout=60.0)
     assert "No such file or directory: 'none.md'" in done.stderr
+
+
+@pytest.mark.parametrize('module, name, now', [
+    ('edge.allegiance', 'Allegiance', 'edge.cluster_binding:ClusterBinding'),
+    ('edge.agent', 'Gear', 'edge.control.driving_direction:DrivingDirection'),
+    ('coordinator.replica', 'Parts', 'coordinator.context:Context'),
+    ('coordinator.legs', 'order_asked', 'coordinator.state.order_forms:order_asked'),
+    ('trust', 'ring', 'security.keyring:'), ('trust', 'keys', 'security.keys:'),
+    ('bench', 'route', 'evaluation.bench.driving.route:'), ('', 'codec', 'util.codec:')])
+def test_a_name_that_moved_is_imported_from_its_old_module(module, name, now):
+    """In a new process, where nothing else has imported either module."""
+    place, _, new = now.partition(':')
+    code = (f'from {"robot_swarm_orch." + module if module else "robot_swarm_orch"} import {name}'
+            f'\nimport robot_swarm_orch.{place} as now\nassert {name} is now{new and "."}{new}')
+    subprocess.run([sys.executable, '-c', code], check=True, timeout=120.0)
+
+
+def test_no_module_hides_an_old_path():
+    root = Path(robot_swarm_orch.__file__).parent.parent
+    paths = [root.joinpath(*old.split('.')) for old in MOVED]
+    assert not [path for path in paths
+                if path.with_suffix('.py').exists() or (path / '__init__.py').exists()]
 
 
 def test_other_modules_are_missing_as_ever():

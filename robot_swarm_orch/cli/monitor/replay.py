@@ -13,10 +13,10 @@ from robot_swarm_orch.coordinator.event_log.replay import state_at
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
-from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.domain.orders import OrderKind, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import CommandKind
 
 

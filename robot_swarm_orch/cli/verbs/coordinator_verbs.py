@@ -8,7 +8,6 @@ from typing import Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.group import (
     group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
@@ -18,6 +17,7 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, op
 from robot_swarm_orch.nodes.client.fleet_site import known_site, site_with
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import Enrolment, GroupAct, GroupVerb
 from robot_swarm_orch.util.spelling import did_you_mean
 

@@ -15,6 +15,7 @@ from robot_swarm_orch.types import Mode
 
 # Robots that are not enrolled have reported within this time [s].
 STRANGERS_S = 0.5
+STOP_HEARING_S = 1.0  # unused; kept for programs written against release 0.1
 
 
 def show_leader(client: FleetClient, options) -> int:

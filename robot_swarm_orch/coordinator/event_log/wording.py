@@ -11,11 +11,11 @@ import json
 from typing import Dict
 
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.domain.node_names import lane_name, node_label, node_labels, with_node_names
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.raft import CONFIG, NORMAL
 from robot_swarm_orch.raft.members import unpack_members
+from robot_swarm_orch.site.node_names import lane_name, node_label, node_labels, with_node_names
 from robot_swarm_orch.types import CommandKind, Outcome
 from robot_swarm_orch.util.codec import unpack
 

@@ -5,8 +5,8 @@
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.order_acts import unknown_words
-from robot_swarm_orch.domain.node_names import node_label
 from robot_swarm_orch.site.named_areas import part_named, part_names
+from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import (
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
     Pause, Settlement, SlotWord, Stranding, Takeover)

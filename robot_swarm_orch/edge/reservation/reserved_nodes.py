@@ -15,7 +15,7 @@ from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.doorways import shut_ahead
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
-from robot_swarm_orch.edge.track.roadmap_position import RoadmapPosition
+from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.track.track_geometry import Base, Track, until_return
 from robot_swarm_orch.types import Odometry
 

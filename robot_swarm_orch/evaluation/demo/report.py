@@ -9,13 +9,13 @@ nothing measured, is None (null in JSON) and judged by nobody; it is never made 
 
 from typing import Dict, List, Optional, Tuple
 
-from robot_swarm_orch.domain.node_names import with_node_names
 from robot_swarm_orch.evaluation.demo.capacity import robots_in_time
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
 from robot_swarm_orch.evaluation.demo.fault_judges import fault_figures, FaultFigures, worst
 from robot_swarm_orch.evaluation.demo.observation import late_share, NUISANCE
 from robot_swarm_orch.evaluation.demo.timeline import FREEZE_EDGE, STEADY_LEAST_S
 from robot_swarm_orch.evaluation.demo.truth import Truth
+from robot_swarm_orch.site.node_names import with_node_names
 from robot_swarm_orch.util.metrics import Metrics, with_prefix
 
 RESUME_BOUND_S = 2.0

@@ -7,6 +7,7 @@ from typing import Callable, List, Optional
 from fastapi import FastAPI, Request
 from fastapi.responses import Response
 from pydantic import BaseModel, Field
+from robot_swarm_orch.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import invalid
@@ -17,7 +18,6 @@ from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
-from robot_swarm_orch.site.worker_protocol import plan_question
 from starlette.concurrency import run_in_threadpool
 
 

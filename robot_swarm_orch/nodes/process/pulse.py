@@ -10,6 +10,7 @@ for what it is told to hear or for the next step, and for nothing else.
 
 from typing import Callable, Optional
 
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 
@@ -59,3 +60,6 @@ class Pulse:
     def hurry(self, within_s: float) -> None:
         """Make the next step due within a time; with 0 from `hear`, in this very beat."""
         self.due_s = min(self.due_s, self._clock.now_s() + within_s)
+
+
+__getattr__ = old_names(__name__)

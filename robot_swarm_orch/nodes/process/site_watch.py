@@ -6,12 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
 from typing import Any, Optional
 
+from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
-from robot_swarm_orch.site.worker_protocol import why_not_change
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
 _PERIOD_S = 0.5

@@ -30,7 +30,6 @@ from itertools import compress
 
 import numpy as np
 
-from robot_swarm_orch.domain.node_names import node_labels
 from robot_swarm_orch.sim.checkers.load_checks import LoadJudge
 from robot_swarm_orch.sim.checkers.log_checks import (
     AckJudge, CommitJudge, LeaderJudge, LossJudge, OwnerJudge, PrefixJudge, VoteJudge)
@@ -39,6 +38,7 @@ from robot_swarm_orch.sim.checkers.word_checks import (
     CommandJudge, HushJudge, LeaseJudge, LimiterJudge, MandateJudge, RestJudge, SentReports)
 from robot_swarm_orch.sim.checkers.zone_checks import ZoneRule
 from robot_swarm_orch.site.lock_sets import point_segment_m
+from robot_swarm_orch.site.node_names import node_labels
 from scipy.spatial import cKDTree
 
 __all__ = [

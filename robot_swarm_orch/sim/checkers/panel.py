@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The judges of a simulated fleet in one place: what is shown to whom, and when."""
 
-from robot_swarm_orch.domain.node_names import with_node_names
 from robot_swarm_orch.sim.checkers.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
+from robot_swarm_orch.site.node_names import with_node_names
 from robot_swarm_orch.types import incarnation_of, STANDSTILL
 
 _INSIDE_EVERY = 5  # the inside judge looks at every so manieth report

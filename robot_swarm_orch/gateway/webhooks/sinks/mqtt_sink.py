@@ -6,11 +6,11 @@ import asyncio
 from typing import Any, Optional
 from urllib.parse import urlsplit
 
-from robot_swarm_orch.gateway.sinks.client_id import ClientId
-from robot_swarm_orch.gateway.sinks.interface import Message, Untaken
-from robot_swarm_orch.gateway.sinks.mqtt_connection import MqttConnection
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
+from robot_swarm_orch.gateway.webhooks.sinks.client_id import ClientId
+from robot_swarm_orch.gateway.webhooks.sinks.interface import Message, Untaken
+from robot_swarm_orch.gateway.webhooks.sinks.mqtt_connection import MqttConnection
 
 _NO_SUBSCRIBER = 16  # reason code
 

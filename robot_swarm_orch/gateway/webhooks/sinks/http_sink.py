@@ -4,11 +4,11 @@
 
 from typing import Callable, Collection, Mapping, Optional
 
-from robot_swarm_orch.gateway.sinks.interface import Undeliverable, Untaken
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.http_client import HttpClient
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.signing import signed
+from robot_swarm_orch.gateway.webhooks.sinks.interface import Undeliverable, Untaken
 
 
 class HttpSink:

@@ -12,10 +12,10 @@ from aio_pika.exceptions import (
     AMQPError, AuthenticationError, ChannelNotFoundEntity, DeliveryError,
     ProbableAuthenticationError, PublishError)
 from pamqp.exceptions import AMQPInternalError, PAMQPException
-from robot_swarm_orch.gateway.sinks.interface import Message, Untaken
 from robot_swarm_orch.gateway.supervision import clean_up
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
+from robot_swarm_orch.gateway.webhooks.sinks.interface import Message, Untaken
 
 _LOST = AMQPError, PAMQPException, OSError, asyncio.TimeoutError, RuntimeError
 _CHECK_S = 1.0  # how often an idle consumer checks that it is still one

@@ -6,9 +6,10 @@ from typing import Callable
 
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.sinks.interface import (  # noqa: F401
-    Message, Sink, Source, Undeliverable, Untaken)
 from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, Receiver
+from robot_swarm_orch.gateway.webhooks.sinks.interface import (  # noqa: F401
+    Message, Sink, Source, Undeliverable, Untaken)
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.util.missing_packages import pip_install
 
 _NEEDS = {'nats': 'nats-py', 'tls': 'nats-py', 'mqtt': 'paho-mqtt', 'mqtts': 'paho-mqtt',
@@ -21,19 +22,22 @@ def sink_of(receiver: Receiver, wall_clock: Callable[[], float], port: FleetPort
     package = _NEEDS.get(receiver.scheme, 'httpx')
     try:
         if package == 'nats-py':
-            from robot_swarm_orch.gateway.sinks.nats_sink import NatsSink
+            from robot_swarm_orch.gateway.webhooks.sinks.nats_sink import NatsSink
             return NatsSink(receiver)
         if package == 'paho-mqtt':
-            from robot_swarm_orch.gateway.sinks.mqtt_sink import MqttSink
+            from robot_swarm_orch.gateway.webhooks.sinks.mqtt_sink import MqttSink
             return MqttSink(receiver, folder)
         if package == 'aio-pika':
-            from robot_swarm_orch.gateway.sinks.amqp_sink import AmqpSink
+            from robot_swarm_orch.gateway.webhooks.sinks.amqp_sink import AmqpSink
             return AmqpSink(receiver)
         if receiver.scheme in COLLECTORS:
-            from robot_swarm_orch.gateway.sinks.otlp_sink import OtlpSink
+            from robot_swarm_orch.gateway.webhooks.sinks.otlp_sink import OtlpSink
             return OtlpSink(receiver, port)
-        from robot_swarm_orch.gateway.sinks.http_sink import HttpSink
+        from robot_swarm_orch.gateway.webhooks.sinks.http_sink import HttpSink
         return HttpSink(receiver, wall_clock)
     except ImportError as error:
         raise ConfigError(f'webhooks_file, {receiver.name}: {receiver.scheme} needs {package} '
                           f'({error}): {pip_install(package)}') from error
+
+
+__getattr__ = old_names(__name__)

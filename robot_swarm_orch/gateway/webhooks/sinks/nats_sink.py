@@ -9,10 +9,10 @@ from urllib.parse import urlsplit
 import nats
 from nats.errors import Error as NatsError, NoRespondersError
 from nats.js.errors import NoStreamResponseError, NotFoundError
-from robot_swarm_orch.gateway.sinks.interface import Message, Untaken
 from robot_swarm_orch.gateway.supervision import clean_up
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
+from robot_swarm_orch.gateway.webhooks.sinks.interface import Message, Untaken
 
 _LOST = NatsError, OSError, asyncio.TimeoutError
 
