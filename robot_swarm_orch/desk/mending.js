@@ -5,7 +5,7 @@ import { button } from './dom.js';
 
 /**
  * The buttons that mend what keeps a robot or an order: one entry for each kind of cause that
- * somebody at the desk can do something about (docs/why.md lists all kinds).
+ * somebody at the desk can do something about (docs/how_to/troubleshoot.md lists all kinds).
  *
  * @typedef {import('./card.js').Cause} Cause
  * @typedef {import('./desk.js').Desk} Desk

@@ -23,7 +23,7 @@ def take(folder: Path) -> None:
     with Browser() as browser, tempfile.TemporaryDirectory() as place:
         page = browser.new_page(viewport=_SIZE, reduced_motion='reduce')
         with Hand(page, Path(place) / 'my_hall.yaml') as hand:
-            hand.press('Begin')
+            hand.press('Create')
             for tool, start, end in tutorial():
                 if tool == 'Racks':
                     hand.take(tool)
@@ -36,9 +36,9 @@ def take(folder: Path) -> None:
                 else:
                     hand.draw(tool, start, end)
             page.keyboard.press('Escape')
-            hand.press('Try …')
+            hand.press('Simulate …')
             page.get_by_role('spinbutton', name='Robots', exact=True).fill('24')
-            hand.press('Try it')
+            hand.press('Start')
             expect(page.locator('#rate')).to_be_visible()
             page.screenshot(path=folder / 'editor.png')
 

@@ -6,10 +6,15 @@ from playwright.sync_api import expect
 from virtual_fleet import SITE
 
 
+def expect_leader(page):
+    """Wait until the page shows that the fleet has a leader."""
+    expect(page.locator('#leader')).to_have_attribute('data-state', 'good')
+
+
 def open_desk(page, served):
     """Open the page and wait until it shows the robots."""
     page.goto(served.url)
-    expect(page.locator('#leader')).to_contain_text('leads')
+    expect_leader(page)
     expect(page.locator('#counts')).to_contain_text(f'/ {len(served.fleet.cluster.robots)} moving')
 
 

@@ -3,6 +3,7 @@
 """The page of a demo has a button for each way to harm its fleet; no other page has one."""
 
 from live_fleet import ServedFleet
+from looks import expect_leader
 from playwright.sync_api import expect
 from robot_swarm_orch.domain.fault_requests import FaultRequests
 
@@ -11,7 +12,7 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
     wishes = FaultRequests(tmp_path)
     with ServedFleet(demo_dir=str(tmp_path)) as served:
         page.goto(served.url)
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)
         expect(page.locator('#faults')).to_be_hidden()
         wishes.offer({'leader': 'Kill the leader'})
         page.get_by_role('button', name='Kill the leader').click()
@@ -25,6 +26,6 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
 def test_the_page_of_another_fleet_has_no_such_buttons(page):
     with ServedFleet() as served:
         page.goto(served.url)
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)
         expect(page.locator('#faults')).to_have_count(0)
         assert page.complaints == []

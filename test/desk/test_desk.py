@@ -6,7 +6,7 @@ import re
 import time
 
 from live_fleet import ServedFleet
-from looks import click_place, find, open_desk
+from looks import click_place, expect_leader, find, open_desk
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
@@ -38,7 +38,7 @@ def test_an_order_from_one_place_to_another_is_placed_by_two_clicks_and_cancelle
     storage, station = SITE.storage[0], SITE.stations[0]
     click_place(page, storage)
     expect(page.locator('#card h2')).to_contain_text(storage)
-    page.get_by_role('button', name='Take the load to').click()
+    page.get_by_role('button', name='Move load to').click()
     click_place(page, station)
     served.until(lambda: [(one.pick, one.drop) for one in served.orders()]
                  == [(storage, station)])
@@ -70,7 +70,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     page.get_by_role('button', name='Stop all').click()
     expect(page.get_by_role('button', name='Release the stop').first).to_be_visible()
     find(page, name)
-    page.get_by_role('button', name='Stop it').click()
+    page.get_by_role('button', name='Stop robot').click()
     expect(page.locator('#note')).to_contain_text(f'emergency stop of {name}')
     page.locator('#stop').click()
     expect(page.get_by_role('dialog').get_by_role('list')).to_contain_text(
@@ -84,7 +84,7 @@ def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, ser
     name = served.fleet.cluster.world.robots[0]
     find(page, name.removeprefix('r').lstrip('0'))
     expect(page.locator('#card h2')).to_contain_text(name)
-    page.get_by_role('button', name='Stop it').click()
+    page.get_by_role('button', name='Stop robot').click()
     expect(page.locator('#card .why')).to_contain_text('emergency stop')
     page.locator('#card').get_by_role('button', name='Release the stop').click()
     page.get_by_role('dialog').get_by_role('button', name='Release the stop').click()
@@ -97,14 +97,14 @@ def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     page.get_by_role('button', name='Block', exact=True).click()
     click_place(page, first)
     click_place(page, last)
-    page.get_by_role('button', name='Block them').click()
+    page.get_by_role('button', name='Block selected').click()
 
     def blocked():
         cluster = served.fleet.cluster
         return set(cluster.replicas[cluster.leader()].state.keeper.shut_nodes)
     served.until(lambda: {SITE.places[first].node, SITE.places[last].node} <= blocked())
     find(page, first)
-    page.get_by_role('button', name='Open it').click()
+    page.get_by_role('button', name='Unblock').click()
     served.until(lambda: SITE.places[first].node not in blocked())
 
 
@@ -112,9 +112,9 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
     open_desk(page, served)
     fleet, port = served.fleet, served.port
     served.close()
-    expect(page.locator('#leader')).to_contain_text('gateway lost')
+    expect(page.locator('#leader')).to_contain_text('gateway offline')
     with ServedFleet(fleet=fleet, port=port) as again:
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)
         before = page.evaluate('desk.fleet.time')
         again.until(lambda: fleet.epoch_s + fleet.clock() > before + 3.0)
         assert page.evaluate('desk.fleet.time') > before
@@ -124,7 +124,7 @@ def test_a_new_leader_is_named(page, served):
     open_desk(page, served)
     leader = served.do(served.fleet.cluster.leader)
     served.do(lambda: served.fleet.cluster.kill_replica(leader))
-    expect(page.locator('#leader')).to_have_text(re.compile(f'^(?!{leader}).* leads'))
+    expect(page.locator('#leader')).to_have_text(re.compile(f'^leader: (?!{leader})'))
 
 
 def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
@@ -153,8 +153,8 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         page.goto(served.url)
         token = issue(key, 'eve', 'viewer', 'swarm', SITE.name, 600.0, time.time())
         page.get_by_label('Token').fill(token)
-        page.get_by_role('button', name='Go on').click()
-        expect(page.locator('#leader')).to_contain_text('leads')
+        page.get_by_role('button', name='Sign in').click()
+        expect_leader(page)
         expect(page.locator('#stop')).to_be_disabled()
         find(page, served.fleet.cluster.world.robots[0])
         expect(page.locator('#card dl')).to_be_visible()
@@ -171,8 +171,8 @@ def test_a_token_that_expires_is_asked_for_anew(page, tmp_path):
         def sign_in(life_s):
             page.get_by_label('Token').fill(issue(
                 key, 'kim', 'operator', 'swarm', SITE.name, life_s, now_s))
-            page.get_by_role('button', name='Go on').click()
+            page.get_by_role('button', name='Sign in').click()
         sign_in(2.0)
         expect(page.get_by_role('dialog')).to_contain_text('expired')
         sign_in(600.0)
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)

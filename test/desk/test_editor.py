@@ -35,17 +35,17 @@ def small(page, tmp_path):
 
 def test_the_tutorial_leads_from_an_empty_page_to_a_hall_with_twelve_stations(page, tmp_path):
     with Hand(page, tmp_path / 'my_hall.yaml') as hand:
-        hand.press('Begin')
-        assert [tool for tool, *_ in tutorial()] == ['Ring', 'Stations', 'Racks', 'Parking']
+        hand.press('Create')
+        assert [tool for tool, *_ in tutorial()] == ['Loop', 'Stations', 'Racks', 'Parking']
         for (tool, start, end), told in zip(tutorial(), (
                 '52 × 32 m', '12 stations', '120 storage places', '13 places')):
             hand.draw(tool, start, end, told)
         expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
-        hand.press('Try …')
+        hand.press('Simulate …')
         page.get_by_role('spinbutton', name='Robots', exact=True).fill('5')
-        hand.press('Try it')
+        hand.press('Start')
         expect(page.locator('#trial')).to_contain_text('of 10 min, simulated')
-        hand.press('End it')
+        hand.press('Stop')
         site = hand.saved()
     assert [len(site.names_of(kind)) for kind in PlaceKind] == [120, 12, 3, 10]
     x0, y0, x1, y1 = site.bounds
@@ -54,24 +54,24 @@ def test_the_tutorial_leads_from_an_empty_page_to_a_hall_with_twelve_stations(pa
 
 
 def test_a_new_hall_takes_the_place_of_the_old_one_only_when_it_is_begun(page, small):
-    small.draw('Street', (4, 4), (4, 8))
+    small.draw('Lane', (4, 4), (4, 8))
     small.press('New …')
     expect(page.locator('#dialog')).to_contain_text('will be lost')
     small.press('Back')
     assert page.evaluate('editor.drawing.nodes.size') == 6
     small.press('New …')
     page.keyboard.type('next')  # the name in the field is chosen: typing replaces it
-    small.press('Begin')
+    small.press('Create')
     expect(page.locator('#flaws')).to_have_text('Nothing is drawn yet')
     assert page.evaluate('editor.drawing.parts.facts.get("name")') == 'next'
 
 
 def test_lanes_run_from_street_to_street_and_leave_these_as_they_are(page, tmp_path):
     with Hand(page, tmp_path / 'hall.yaml') as hand:
-        hand.press('Begin')
-        hand.take('Ring')
+        hand.press('Create')
+        hand.take('Loop')
         page.get_by_label('Clockwise').check()
-        hand.draw('Ring', (4, 4), (56, 36))
+        hand.draw('Loop', (4, 4), (56, 36))
         hand.draw('Stations', (4, 6), (16, 34), '8 stations')
         # Neither the street of the stations nor the ring becomes an aisle.
         hand.draw('Racks', (16, 4), (56, 36), '135 storage places')
@@ -90,17 +90,17 @@ def test_a_node_is_moved_and_the_file_keeps_its_comment(page, small):
 
 
 def test_what_is_wrong_is_said_and_shown_and_undone(page, small):
-    small.draw('Street', (4, 4), (4, 6))
+    small.draw('Lane', (4, 4), (4, 6))
     page.keyboard.press('Escape')
     small.click(4, 6)
-    expect(page.locator('#card')).to_contain_text('Point n')
+    expect(page.locator('#card')).to_contain_text('Node n')
     page.get_by_label('y [m]').fill('5')
     page.get_by_label('y [m]').press('Enter')
     flaw = page.locator('#flaws .flaw').first
     expect(flaw).to_contain_text('nodes closer than 1.700 m')
     assert page.evaluate('[...editor.wrong].length') >= 2
     small.press('Undo')
-    expect(flaw).to_contain_text('could not drive both to and from the nodes n')
+    expect(flaw).to_contain_text('reach and leave the nodes n')
     small.press('Undo')
     expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
     assert small.saved().real_count == 4 and small.path.read_text() == SMALL
@@ -109,13 +109,13 @@ def test_what_is_wrong_is_said_and_shown_and_undone(page, small):
 def test_a_street_is_turned_and_a_point_becomes_a_station_with_a_name(page, small):
     small.click(2, 0)
     small.press('One-way')
-    small.press('Turn round')
+    small.press('Reverse')
     page.get_by_label('Speed limit [m/s], 0: none').fill('0.4')
     page.get_by_label('Speed limit [m/s], 0: none').press('Enter')
     small.click(0, 4)
-    page.get_by_label('What it is').select_option('station')
-    page.get_by_label('Its name').fill('Dock 7')
-    page.get_by_label('Its name').press('Enter')
+    page.get_by_label('Place kind').select_option('station')
+    page.get_by_label('Place name').fill('Dock 7')
+    page.get_by_label('Place name').press('Enter')
     expect(page.locator('#card h2')).to_have_text('Dock 7')
     site = small.saved()
     assert site.node_names[site.places['Dock 7'].node] == 'd'
@@ -123,8 +123,8 @@ def test_a_street_is_turned_and_a_point_becomes_a_station_with_a_name(page, smal
 
 
 def test_a_double_click_chooses_a_street_from_end_to_end(page, small):
-    small.draw('Street', (4, 0), (8, 0))
-    small.take('Choose')
+    small.draw('Lane', (4, 0), (8, 0))
+    small.take('Select')
     small.click(2, 0, click_count=2)
     page.get_by_label('Speed limit [m/s], 0: none').fill('0.4')
     page.get_by_label('Speed limit [m/s], 0: none').press('Enter')
@@ -135,9 +135,9 @@ def test_a_double_click_chooses_a_street_from_end_to_end(page, small):
 def test_what_is_chosen_is_repeated_in_a_row(page, small):
     page.keyboard.press('Control+a')
     small.press('Repeat …')
-    page.get_by_label('To the right by [m]').fill('4')
-    page.get_by_label('Times').fill('3')
-    small.press('Repeat it')
+    page.get_by_label('Offset x [m]').fill('4')
+    page.get_by_label('Copies').fill('3')
+    small.press('Repeat')
     expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
     assert small.saved().real_count == 10
 
@@ -148,7 +148,7 @@ def test_a_hall_is_drawn_without_a_pointer(page, tmp_path):
         page.keyboard.press('Enter')
         expect(page.locator('#dialog')).to_be_hidden()
         page.keyboard.press('o')
-        page.get_by_text('In figures').press('Enter')
+        page.get_by_text('Enter coordinates').press('Enter')
         for name, value in (('from x', 2), ('from y', 2), ('to x', 22), ('to y', 12)):
             page.get_by_label(f'{name} [m]').fill(str(value))
         page.keyboard.press('Enter')
@@ -169,10 +169,10 @@ def test_everybody_can_use_the_editor(page, small):
     for scheme in ('light', 'dark'):
         page.emulate_media(color_scheme=scheme)
         expect(page.locator('html')).to_have_attribute('data-theme', scheme)
-        for tool in ('Choose', 'Racks', 'Parking'):
+        for tool in ('Select', 'Racks', 'Parking'):
             small.take(tool)
             found += findings(page, f'{scheme}, {tool}')
-    small.take('Choose')
+    small.take('Select')
     small.click(0, 0)
     found += findings(page, 'card of a point')
     page.set_viewport_size({'width': 390, 'height': 780})

@@ -22,14 +22,14 @@ DXF = '\n'.join(map(str, (
 def hand(page, tmp_path):
     """Return a hand over an empty page of 60 by 40 m."""
     with Hand(page, tmp_path / 'hall.yaml') as made:
-        made.press('Begin')
+        made.press('Create')
         yield made
 
 
 def beneath(page, files):
     """Lay files beneath the drawing."""
     with page.expect_file_chooser() as chooser:
-        page.get_by_role('button', name='Plan beneath …').click()
+        page.get_by_role('button', name='Floor plan …').click()
     chooser.value.set_files(files)
 
 
@@ -43,9 +43,9 @@ def test_a_picture_gets_its_scale_by_two_points_whose_distance_is_known(page, ha
     picture = tmp_path / 'plan.png'
     cv2.imwrite(str(picture), np.full((200, 300, 3), 120, np.uint8))
     beneath(page, picture)
-    expect(page.locator('#card h2')).to_contain_text('Scale of the plan')
+    expect(page.locator('#card h2')).to_contain_text('Floor plan scale')
     hand.pull((10, 10), (30, 10))
-    page.get_by_label('Metres between the two points').fill('10')
+    page.get_by_label('Distance between the two points').fill('10')
     hand.press('Set the scale')
     page.wait_for_function('() => backdrop.plan.scale < 0.11')
     assert plan(page, 'scale', 'x')[0] == pytest.approx(0.1, rel=0.02)
@@ -64,12 +64,12 @@ def test_a_dxf_is_drawn_and_what_is_left_out_is_said(page, hand, tmp_path):
     beneath(page, tmp_path / 'hall.dxf')
     expect(page.locator('#note')).to_have_text('30 × 20 m; not drawn: 1 TEXT')
     (tmp_path / 'hall.dxf').write_text('no such thing\nat all\n')
-    hand.press('Plan beneath …')
-    page.get_by_label('And then').select_option('other')
+    hand.press('Floor plan …')
+    page.get_by_label('Action').select_option('other')
     with page.expect_file_chooser() as chooser:
-        hand.press('Change it')
+        hand.press('Apply')
     chooser.value.set_files(tmp_path / 'hall.dxf')
-    expect(page.locator('#note')).to_contain_text('This is no DXF: line 1 is no such thing')
+    expect(page.locator('#note')).to_contain_text('Not a DXF file: line 1 is no such thing')
 
 
 def test_the_site_of_a_fleet_is_drawn_on_and_handed_over(page):
@@ -77,15 +77,15 @@ def test_the_site_of_a_fleet_is_drawn_on_and_handed_over(page):
         page.goto(served.url)
         page.get_by_role('link', name='Edit').click()
         expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
-        page.get_by_role('button', name='To the fleet …').click()
-        expect(page.locator('#note')).to_contain_text('as before')
+        page.get_by_role('button', name='Apply to fleet …').click()
+        expect(page.locator('#note')).to_contain_text('Nothing to apply')
         page.evaluate("editor.choose({ nodes: new Set([editor.drawing.places.get('parking_001')"
                       '.node]), streets: new Set(), racks: new Set(), areas: new Set() })')
         page.get_by_role('button', name='Delete').click()
         expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
-        page.get_by_role('button', name='To the fleet …').click()
-        expect(page.locator('#dialog li')).to_contain_text(['nodes that go'])
-        page.get_by_label('Why, for the history').fill('a wall')
-        page.get_by_role('button', name='Let the fleet go over to it').click()
+        page.get_by_role('button', name='Apply to fleet …').click()
+        expect(page.locator('#dialog li')).to_contain_text(['removed nodes'])
+        page.get_by_label('Note for the history').fill('a wall')
+        page.get_by_role('button', name='Apply', exact=True).click()
         expect(page.locator('#handover')).to_be_visible()
     assert page.complaints == []

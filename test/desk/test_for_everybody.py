@@ -98,7 +98,7 @@ def test_a_robot_is_sent_and_an_aisle_blocked_without_a_mouse(page, served):
     expect(page.locator('#card h2')).to_be_focused()
     page.keyboard.press('Tab')
     expect(page.get_by_role('button', name='Close')).to_be_focused()
-    press(page, 'Send it …')
+    press(page, 'Send to …')
     expect(page.locator('#hint input')).to_be_focused()
     page.keyboard.type(station)
     page.keyboard.press('Enter')
@@ -109,7 +109,7 @@ def test_a_robot_is_sent_and_an_aisle_blocked_without_a_mouse(page, served):
     for name in (first, last):
         page.keyboard.type(name)
         page.keyboard.press('Enter')
-    press(page, 'Block them')
+    press(page, 'Block selected')
     served.until(lambda: {SITE.places[first].node, SITE.places[last].node}
                  <= served.state().keeper.shut_nodes)
 

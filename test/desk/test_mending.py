@@ -11,7 +11,7 @@ from dataclasses import replace
 from math import hypot
 
 from live_fleet import HALL, LiveFleet, ServedFleet
-from looks import choose, open_desk
+from looks import choose, expect_leader, open_desk
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.coordinator.state.saga import IN_DOUBT
@@ -104,10 +104,10 @@ def test_a_blocked_aisle_is_opened(desk, served):
     wanted = order(desk, kind='go', drop=shelf)
     choose(desk, wanted)
     reads(desk, 'waits for a place', 'blocked')
-    press(desk, 'Open what is blocked')
+    press(desk, 'Unblock')
     dialog = desk.get_by_role('dialog')
     expect(dialog.get_by_role('checkbox')).to_have_count(1)  # an aisle is one thing, not points
-    dialog.get_by_role('button', name='Open it').click()
+    dialog.get_by_role('button', name='Unblock').click()
     served.until(lambda: not served.state().keeper.shut_nodes)
 
 
@@ -116,7 +116,7 @@ def test_an_order_whose_drop_place_is_taken_gets_it_when_it_is_empty(desk, serve
     tell(desk, f'/places/{shelf}/slot', {'is_occupied': True})
     choose(desk, order(desk, kind='move', pick=HALL.stations[0], drop=shelf))
     reads(desk, f'{shelf} holds a load')
-    press(desk, f'{shelf} is empty')
+    press(desk, f'Mark {shelf} empty')
     served.until(lambda: shelf not in served.state().slots.loads)
 
 
@@ -128,16 +128,16 @@ def test_a_full_queue_says_so_and_what_holds_the_orders_back(desk, served):
     now(desk, 'Orders')
     desk.locator('#list').get_by_role('button', name=first).click()
     reads(desk, f'no robot can take it: {len(ROBOTS)} are paused')
-    press(desk, 'Let all go on')
+    press(desk, 'Resume all')
     served.until(lambda: not served.state().waiting)
 
 
 def test_a_pause_of_an_area_that_was_forgotten_is_found_and_ended(desk, served):
     tell(desk, '/areas/packing/pause')
     choose(desk, OTHER)
-    reads(desk, 'people have paused it, or the area')
+    reads(desk, 'paused it or its area')
     now(desk, 'packing')
-    press(desk, 'Let area packing go on')
+    press(desk, 'Resume area packing')
     served.until(lambda: not served.state().pauses.areas)
 
 
@@ -147,15 +147,15 @@ def test_an_aisle_is_closed_by_its_name_and_opened_where_an_order_waits_for_it(d
     press(desk, 'Show aisle_03')
     press(desk, 'Close aisle_03')
     served.until(lambda: served.state().keeper.shut_edges)
-    reads(desk, 'People have closed it')
+    reads(desk, 'Closed by an operator')
     now(desk, 'aisle_03')
     choose(desk, order(desk, kind='go', drop=shelf))
-    reads(desk, 'waits for a place', 'out of reach')
-    press(desk, 'Open what is blocked')
+    reads(desk, 'waits for a place', 'unreachable')
+    press(desk, 'Unblock')
     dialog = desk.get_by_role('dialog')
     expect(dialog.get_by_role('checkbox')).to_have_count(1)
     expect(dialog).to_contain_text('aisle_03')
-    dialog.get_by_role('button', name='Open it').click()
+    dialog.get_by_role('button', name='Unblock').click()
     served.until(lambda: not served.state().keeper.shut_edges)
 
 
@@ -163,7 +163,7 @@ def test_a_drained_robot_that_was_forgotten_is_found_and_gets_orders_again(desk,
     tell(desk, f'/robots/{OTHER}/drain')
     now(desk, OTHER)
     reads(desk, 'it is drained, so it gets no orders')
-    press(desk, f'Give {OTHER} orders again')
+    press(desk, f'Undrain {OTHER}')
     served.until(lambda: not served.state().pauses.drained)
 
 
@@ -172,7 +172,7 @@ def test_a_robot_that_was_driven_by_hand_and_forgotten_is_given_back(desk, serve
     tell(desk, f'/robots/{OTHER}/manual')
     choose(desk, OTHER)
     reads(desk, 'is in manual mode')
-    press(desk, f'Give {OTHER} back', 'Give it back')
+    press(desk, 'Automatic mode', 'Switch to automatic')
     served.until(lambda: robot(served, OTHER).report.mode == Mode.AUTOMATIC)
 
 
@@ -185,13 +185,13 @@ def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
         served.fleet.cluster.world.battery[index] = 0.04
     served.do(empty)
     choose(desk, EMPTY)
-    reads(desk, 'its battery is at 4 %', 'see that a charger is free')
-    press(desk, 'Open what is blocked')
+    reads(desk, 'its battery is at 4 %', 'check that a charger is free')
+    press(desk, 'Unblock')
     dialog = desk.get_by_role('dialog')
     for box in dialog.get_by_role('checkbox').all():
         box.check()
-    dialog.get_by_role('button', name='Open it').click()
-    reads(desk, 'drives to', 'charger_')
+    dialog.get_by_role('button', name='Unblock').click()
+    reads(desk, 'driving to', 'charger_')
 
 
 def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):
@@ -202,10 +202,10 @@ def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):
         device._carrying = True
     served.do(load)  # somebody put it there
     choose(desk, LADEN)
-    reads(desk, 'carries a load of no order')
-    press(desk, 'Let it bring its load away')
+    reads(desk, 'belongs to no order')
+    press(desk, 'Unload')
     desk.get_by_role('dialog').get_by_label('Place').fill(HALL.stations[1])
-    desk.get_by_role('dialog').get_by_role('button', name='Bring it there').click()
+    desk.get_by_role('dialog').get_by_role('button', name='Unload').click()
     served.until(lambda: [one.drop for one in served.orders()] == [HALL.stations[1]])
 
     def take_off():
@@ -230,11 +230,11 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     # The robot says it at once; the log has it when the leader has asked for its command again.
     served.until(lambda: any(one.state in IN_DOUBT for one in served.state().live.values()))
     choose(desk, DOUBTFUL)
-    reads(desk, 'nobody can tell whether')
-    press(desk, 'Say where the load is')
-    desk.get_by_role('dialog').get_by_label('It did').select_option('false')
-    desk.get_by_role('dialog').get_by_role('button', name='Settle it').click()
-    expect(desk.locator('#note')).to_have_text('Settled')  # its next pick is in doubt too
+    reads(desk, 'unknown whether')
+    press(desk, 'Confirm load location')
+    desk.get_by_role('dialog').get_by_label('The pick or drop').select_option('false')
+    desk.get_by_role('dialog').get_by_role('button', name='Confirm').click()
+    expect(desk.locator('#note')).to_have_text('Result recorded')  # its next pick is in doubt too
 
 
 def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, monkeypatch):
@@ -244,22 +244,22 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
     served.do(lambda: cluster.kill_robot(DEAD))
     served.until(lambda: served.state().robots[DEAD].lost)
     choose(desk, DEAD)
-    reads(desk, 'is silent for', 'last at')
+    reads(desk, 'offline for', 'last at')
     press(desk, f'Clear {DEAD}')
     dialog = desk.get_by_role('dialog')
-    expect(dialog).to_contain_text('It was last at')
+    expect(dialog).to_contain_text('Last position')
     for box in dialog.get_by_role('checkbox').all():
         box.check()
-    dialog.get_by_role('button', name='Clear it').click()
+    dialog.get_by_role('button', name='Clear robot').click()
     keeper = served.state().keeper
     served.until(lambda: not keeper.enrolled[keeper.numbers[DEAD]])
 
     served.do(lambda: cluster.restart_robot(DEAD))
     reads(desk, 'it is not enrolled')
-    press(desk, f'Enrol {DEAD}')
+    press(desk, f'Enroll {DEAD}')
     dialog.get_by_label('Place or node').fill(at)
-    dialog.get_by_role('button', name='Enrol it').click()
-    reads(desk, 'waits for its first order')
+    dialog.get_by_role('button', name='Enroll').click()
+    reads(desk, 'waiting for its first order')
     # The fleet runs on while the page is clicked, and the robot may soon wait behind another one.
     reported, stepped = set(), cluster.judges.stepped
 
@@ -268,7 +268,7 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
         report = robot(served, DEAD).report
         reported.add((report.mode, report.safety))
     monkeypatch.setattr(cluster.judges, 'stepped', note_report)
-    press(desk, f'Let {DEAD} drive')
+    press(desk, f'Resume {DEAD}')
     served.until(lambda: (Mode.AUTOMATIC, Reason.NONE) in reported)
 
 
@@ -288,11 +288,12 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(des
     served.do(lambda: [cluster.kill_replica(name) for name in dead])
     expect(desk.locator('#leader')).to_contain_text('no leader')
     choose(desk, OTHER)
-    reads(desk, 'no coordinator leads: of 3 only', f'start {", ".join(sorted(dead))}')
+    reads(desk, 'no leader: of 3 coordinators only', f'start {", ".join(sorted(dead))}')
     desk.get_by_role('button', name='Stop all').click()
-    expect(desk.locator('#note')).to_contain_text(f'{len(ROBOTS)} of {len(ROBOTS)} robots obey')
+    expect(desk.locator('#note')).to_contain_text(
+        f'{len(ROBOTS)} of {len(ROBOTS)} robots confirmed')
     desk.get_by_role('button', name='Release the stop').first.click()
     desk.get_by_role('dialog').get_by_role('button', name='Release the stop').click()
     expect(desk.locator('#note')).to_contain_text('release of the emergency stop')
     served.do(lambda: [cluster.start_replica(name) for name in dead])
-    expect(desk.locator('#leader')).to_contain_text('leads')
+    expect_leader(desk)

@@ -33,7 +33,9 @@ def test_a_shift_leader_reads_what_the_fleet_did_today_and_takes_it_along(page, 
         page.get_by_role('button', name='CSV').click()
     saved.value.save_as(tmp_path / 'report.csv')
     with open(tmp_path / 'report.csv', encoding='utf-8-sig', newline='') as file:
-        assert list(csv.reader(file))[1][:3] == ['station_01', '1', '0']
+        header, row = csv.reader(file)
+    assert header == ['station', 'Done', 'Late', 'Failed', 'Waited', 'Drove', 'Handled']
+    assert row[:3] == ['station_01', '1', '0']
     assert page.complaints == []
 
 
@@ -45,7 +47,7 @@ def test_the_table_is_by_whatever_is_chosen_and_escape_leads_back_to_the_map(pag
     expect(page.locator('#figures thead th').first).to_have_text('day')
     assert page.locator('#figures .bars').first.locator('> span').count() == 7
     page.locator('#group').select_option('robot')
-    expect(page.locator('#figures thead th')).to_contain_text(['robot', 'Done', 'At work'])
+    expect(page.locator('#figures thead th')).to_contain_text(['robot', 'Done', 'Working'])
     page.keyboard.press('Escape')
     expect(page.locator('#report')).to_be_hidden()
     expect(page.get_by_role('button', name='Report')).to_be_focused()

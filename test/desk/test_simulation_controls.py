@@ -6,6 +6,7 @@ from math import inf
 
 from fake_simulator import FakeSimulator
 from live_fleet import LiveFleet, ServedFleet
+from looks import expect_leader
 from playwright.sync_api import expect
 
 FRAMES_IN_FOUR_SECONDS = 20  # longer than the time-outs of leader and robots
@@ -20,7 +21,7 @@ def simulated_fleet(**options):
 def test_the_pause_button_stops_time_and_nothing_times_out_meanwhile(page):
     with simulated_fleet() as served:
         page.goto(served.url)
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)
         expect(page.locator('#simulation-factor')).to_have_text('1.0× real time')
         page.get_by_role('button', name='Pause simulation').click()
         expect(page.get_by_text('Simulation paused')).to_be_visible()
@@ -28,12 +29,12 @@ def test_the_pause_button_stops_time_and_nothing_times_out_meanwhile(page):
         page.wait_for_function('last => desk.present.frame > last',
                                arg=page.evaluate('desk.present.frame') + FRAMES_IN_FOUR_SECONDS)
         assert served.do(served.fleet.clock) == paused_s
-        assert 'leads' in page.locator('#leader').inner_text()
+        assert page.locator('#leader').get_attribute('data-state') == 'good'
         assert 'alarm' not in page.locator('#counts').inner_text()
 
         page.reload()
         expect(page.get_by_text('Simulation paused')).to_be_visible()
-        expect(page.locator('#leader')).to_contain_text('leads')
+        expect_leader(page)
         expect(page.locator('#counts')).to_contain_text('/ 3')
         page.get_by_role('button', name='Resume simulation').click()
         expect(page.get_by_text('Simulation paused')).to_be_hidden()

@@ -203,7 +203,7 @@ def test_an_emergency_stop_needs_no_leader_and_says_who_obeys(rig):
     rig.fleet.cluster.run(1.0)
     one = rig.call('POST', '/emergency-stop/release', 'admin', json={'robot': first})
     assert (one.json()['obey'], one.json()['missing']) == ([first], [])
-    assert 'Nothing was released. Still in force: stop of all robots' in one.json()['text']
+    assert 'Nothing was released. Still active: stop of all robots' in one.json()['text']
     everybody = rig.call('POST', '/emergency-stop/release', 'admin')
     assert (everybody.json()['obey'], everybody.json()['missing']) == ([first], [second])
     assert not rig.fleet.cluster.robots[first].report.emergency_stop

@@ -117,16 +117,16 @@ def test_what_the_leader_refuses_of_an_order_is_named_with_its_member(rig, conte
 
 def test_an_unknown_member_is_named_with_what_may_be_meant(rig):
     wrong = rig.order('wms-1', pririty=3)
-    assert "unknown member 'pririty': did you mean 'priority'?" in wrong.json()['detail']
+    assert "unknown field 'pririty': did you mean 'priority'?" in wrong.json()['detail']
     wrong = rig.order('wms-1', kind='sequence', drop='', legs=[{'kind': 'go', 'dorp': SHELF}])
-    assert "unknown member 'dorp': did you mean 'drop'?" in wrong.json()['detail']
+    assert "unknown field 'dorp': did you mean 'drop'?" in wrong.json()['detail']
 
 
 def test_a_key_that_is_too_long_is_answered_in_words(rig):
     for answer in (rig.order('a' * 57), rig.call('POST', '/orders', json={
             'kind': 'go', 'drop': SHELF, 'order_id': 'a' * 57})):
         assert answer.status_code == 422
-        assert '56 of A-Z a-z 0-9 _ . -' in answer.json()['detail']
+        assert '56 characters from A-Z a-z 0-9 _ . -' in answer.json()['detail']
         assert '[A-Za-z' not in answer.text
 
 
@@ -140,8 +140,8 @@ def test_a_look_that_nobody_answers_is_no_act_in_doubt(tmp_path):
     rig.fleet.kill_all()
     look, act = rig.call('GET', '/orders'), rig.call('POST', '/fleet/pause')
     assert look.status_code == act.status_code == 503
-    assert 'whether it was done' not in look.json()['detail']
-    assert 'whether it was done' in act.json()['detail']
+    assert 'outcome is unknown' not in look.json()['detail']
+    assert 'outcome is unknown' in act.json()['detail']
     rig.close()
 
 
@@ -225,7 +225,7 @@ def test_clearing_tells_what_a_person_needs_to_judge(rig):
     rig.call('GET', '/robots')
     heard = rig.call('POST', f'/robots/{robot}/clear', 'admin')
     assert (heard.status_code, problem_of(heard)) == (409, 'conflict')
-    assert 'heard' in heard.json()['detail'] and 'confirmation' not in heard.json()
+    assert 'still online' in heard.json()['detail'] and 'confirmation' not in heard.json()
     held = rig.fleet.cluster.robots[robot].report.held
     rig.fleet.cluster.kill_robot(robot)
     rig.fleet.cluster.run(20.0)

@@ -70,8 +70,8 @@ def test_robots_are_drained_together_and_all_get_orders_again(rig):
 @pytest.mark.parametrize('body, where, says', [
     ({'verb': 'close', 'area': 'aisle_3'}, 'body/area', "did you mean 'aisle_03'"),
     ({'verb': 'close', 'between': ['storage_03_1_01', 'x']}, 'body/between/1', 'no place'),
-    ({'verb': 'close', 'all': True}, 'body/all', 'is for an area'),
-    ({'verb': 'drain'}, 'body/area', 'Name one of these'),
+    ({'verb': 'close', 'all': True}, 'body/all', 'applies to an area'),
+    ({'verb': 'drain'}, 'body/area', 'exactly one of'),
     ({'verb': 'drain', 'robots': ['R1']}, 'body/robots/0', "unknown robot 'R1'"),
     ({'verb': 'juggle', 'all': True}, 'body/verb', 'close')])
 def test_what_names_nothing_is_refused_with_where_it_stands_and_nothing_is_done(

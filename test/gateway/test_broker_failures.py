@@ -127,7 +127,7 @@ def test_an_event_that_no_queue_receives_waits_until_one_is_bound(server, gatewa
 
 
 @pytest.mark.parametrize('kind, says', [
-    (Nats, 'no stream stores other.events'), (Mqtt, 'nobody has subscribed to other/events'),
+    (Nats, 'no stream stores other.events'), (Mqtt, 'no subscriber for other/events'),
     (Amqp, 'there is no exchange other')])
 def test_an_event_that_nobody_would_get_is_not_delivered(server, gateways, says):
     post = gateways.start(server, url=server.address.replace('/fleet', '/other'))

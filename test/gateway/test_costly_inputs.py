@@ -9,13 +9,13 @@ import threading
 import costly_inputs as costly
 from gateway_rig import GatewayRig, problem_of
 import pytest
+from robot_swarm_orch.bringup.site_worker_protocol import plan_question, why_not_change
 from robot_swarm_orch.coordinator.site_changes import proposal
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.gateway.middleware import large_bodies, shield
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
 from robot_swarm_orch.site import versions
-from robot_swarm_orch.site.worker_protocol import plan_question, why_not_change
 from virtual_fleet import SITE
 
 NOW = versions.first_drawing(SITE)
@@ -96,7 +96,7 @@ def test_errors_of_a_large_batch_are_named_as_those_of_a_small_one(rig):
 
 @pytest.mark.parametrize('value, words', [
     (costly.batch(200, legs=[{}] * 32), 'send a small part'),
-    ({f'k{key}': 0 for key in range(5000)}, '5000 members')], ids=['errors', 'members'])
+    ({f'k{key}': 0 for key in range(5000)}, '5000 fields')], ids=['errors', 'members'])
 def test_a_body_with_thousands_of_errors_gets_a_short_answer(rig, value, words):
     assert words in rig.call('POST', '/orders', json=value).json()['detail']
 
@@ -110,7 +110,7 @@ def test_a_long_circle_of_orders_is_not_written_out_for_each_of_them(rig):
 
 
 @pytest.mark.parametrize('body, words', [
-    (costly.repeated_key(90_000), 'twice'), (costly.open_string(500_000), 'Unterminated'),
+    (costly.repeated_key(90_000), 'duplicate key'), (costly.open_string(500_000), 'Unterminated'),
     (b'["\\\\",' + b'[' * 9, 'nested deeper')], ids=['key', 'string', 'backslash'])
 def test_json_that_took_quadratic_time_is_rejected(body, words):
     with pytest.raises(BadJson, match=words):

@@ -90,7 +90,7 @@ def test_the_example_of_a_receiver_takes_each_event_once_and_only_from_the_gatew
         post.until(lambda: len(list((tmp_path / 'places').glob('*.json'))) == 3)
         fleet.go('a')
         post.until(lambda: post.counts.get('gateway_webhook_letters') == 6
-                   and post.couriers.trouble == 'webhook other: it answers 401')
+                   and post.couriers.trouble == 'webhook other: the receiver returned HTTP 401')
         post.close()
         receiver.terminate()
         assert receiver.stdout.read().splitlines() == [

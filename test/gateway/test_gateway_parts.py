@@ -132,12 +132,13 @@ GOOD = public_part(make_key('k1', 'EdDSA'))
 
 
 @pytest.mark.parametrize('keys, words', [
-    ([], 'holds no keys'), ([{**GOOD, 'kid': ''}], 'no kid'), ([GOOD, GOOD], 'twice'),
+    ([], 'contains no keys'), ([{**GOOD, 'kid': ''}], 'needs a kid'),
+    ([GOOD, GOOD], 'duplicate kid'),
     ([{**GOOD, 'alg': 'none'}], 'not one of'), ([{**GOOD, 'alg': 'RS256'}], 'not one of'),
-    ([{**GOOD, 'alg': 'HS256'}], 'no key for HS256'), ([{**GOOD, 'x': '!'}], 'malformed'),
+    ([{**GOOD, 'alg': 'HS256'}], 'not a key for HS256'), ([{**GOOD, 'x': '!'}], 'malformed'),
     ([make_key('k1', 'EdDSA')], 'private'), ([make_key('k1', 'ES256')], 'private'),
     ([{'kty': 'oct', 'k': 'c2VjcmV0', 'alg': 'HS256', 'kid': 'k1'}], 'guessed'),
-    (['k1'], 'no kid')])
+    (['k1'], 'needs a kid')])
 def test_a_key_set_that_could_not_be_trusted_is_refused(tmp_path, keys, words):
     with pytest.raises(ConfigError, match=words):
         load_keys(key_set(tmp_path, *keys))

@@ -53,8 +53,8 @@ def test_private_parts_are_readable_by_their_owner_alone(folder):
 
 
 @pytest.mark.parametrize('arguments, words', [
-    (['key', 'k1'], 'there already'), (['key', 'a b'], 'no kid'),
-    (['issue', 'gateway_keys.json', '--for', 'x'], 'no key'),
+    (['key', 'k1'], 'already exists'), (['key', 'a b'], 'invalid kid'),
+    (['issue', 'gateway_keys.json', '--for', 'x'], 'not a key'),
     (['issue', 'nix.json', '--for', 'x'], 'No such file')])
 def test_a_mistake_is_named_and_changes_nothing(folder, capsys, arguments, words):
     main(['token', 'key', 'k1'])

@@ -55,7 +55,7 @@ def test_a_name_is_known_however_it_is_typed_and_others_are_answered_with_near_o
     assert rig.call('GET', f'/loads/{PALLET.lower()}').json()['load_id'] == PALLET
     unknown = rig.call('GET', '/loads/PAL-7778')
     assert (unknown.status_code, problem_of(unknown)) == (404, 'not-found')
-    assert 'no load' in rig.call('GET', '/loads/xyz').json()['detail']
+    assert 'unknown load' in rig.call('GET', '/loads/xyz').json()['detail']
 
 
 def test_a_stock_taking_is_one_request_and_seen_in_the_places_at_once(rig):

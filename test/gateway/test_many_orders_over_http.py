@@ -59,7 +59,7 @@ def test_circles_and_unknown_predecessors_are_refused_in_words(rig):
                              move('d-3', after=['d-4']), move('d-5'))
     assert statuses == [422, 422, 422, 201]
     assert 'd-1 comes after d-2 comes after d-1' in told['orders'][1]['problem']['detail']
-    assert "comes after order 'd-4', which is not known" in told['orders'][2]['problem']['detail']
+    assert "comes after order 'd-4', which is unknown" in told['orders'][2]['problem']['detail']
 
 
 def test_each_of_many_orders_needs_an_id_and_a_form(rig):

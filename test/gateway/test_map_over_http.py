@@ -110,7 +110,7 @@ def test_why_is_told_without_a_leader_too(rig):
     rig.fleet.kill_all()
     rig.fleet.cluster.run(5.0)
     told = rig.call('GET', '/robots/r001/why').json()
-    assert 'no coordinator leads' in told['text'] and told['person_needed']
+    assert 'no leader' in told['text'] and told['person_needed']
 
 
 class Clock:

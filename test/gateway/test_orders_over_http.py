@@ -203,7 +203,7 @@ def test_a_breaker_refuses_at_once_while_nobody_answers(tmp_path):
         assert rig.order(f'wms-{number}').status_code == 503
     said = len(rig.fleet.sent)
     refused = rig.order('wms-3')
-    assert refused.status_code == 503 and 'for a while' in refused.json()['detail']
+    assert refused.status_code == 503 and 'recent requests' in refused.json()['detail']
     assert len(rig.fleet.sent) == said
     assert int(refused.headers['Retry-After']) > 1
     rig.close()

@@ -54,9 +54,9 @@ def test_figures_are_averages_and_shares(rig, monkeypatch):
 
 
 @pytest.mark.parametrize('query, words', (
-    ('by=station&by=robot', 'name one of'), ('by=tea', 'station'), ('zone=Mars/Base', 'Berlin'),
-    ('since=yesterday', 'RFC 3339'), ('since=2030-01-01T00:00:00Z', 'before now'),
-    ('since=2000-01-01T00:00:00Z&by=hour', 'shorter time')))
+    ('by=station&by=robot', 'only one of'), ('by=tea', 'station'), ('zone=Mars/Base', 'Berlin'),
+    ('since=yesterday', 'RFC 3339'), ('since=2030-01-01T00:00:00Z', 'in the past'),
+    ('since=2000-01-01T00:00:00Z&by=hour', 'shorter range')))
 def test_what_means_nothing_is_refused_with_what_would(rig, query, words):
     refused = rig.call('GET', f'/reports?{query}', 'viewer')
     assert refused.status_code == 422 and words in refused.json()['detail']

@@ -145,8 +145,8 @@ def test_a_stop_made_without_a_leader_is_in_the_log_once_there_is_one(rig):
     rig.fleet.cluster.run(3.0)
     note = noted(rig)[0]
     assert note.operator_id == 'kim'
-    assert (note.what, note.result[:20]) == ('emergency stop of all robots: oil',
-                                             '2 of 2 robots obey, ')
+    assert (note.what, note.result[:25]) == ('emergency stop of all robots: oil',
+                                             '2 of 2 robots confirmed, ')
     assert 'gateway_notes_dropped' not in rig.counts
 
 
@@ -185,7 +185,7 @@ def test_releasing_the_fleet_leaves_a_robot_that_was_stopped_on_its_own_and_says
     rig.call('POST', '/emergency-stop', json={'robot': second, 'reason': 'repair'})
     rig.call('POST', '/emergency-stop')
     told = rig.call('POST', '/emergency-stop/release', 'admin').json()
-    assert stopped(rig) == [second] and f'Still in force: stop of {second}' in told['text']
+    assert stopped(rig) == [second] and f'Still active: stop of {second}' in told['text']
     assert [(one['scope'], one['robots'], one['reason']) for one in told['stops']] == [
         ('robot', [second], 'repair')]
     assert rig.call('GET', '/emergency-stop', 'viewer').json() == {'stops': told['stops']}

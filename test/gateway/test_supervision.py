@@ -90,7 +90,7 @@ def test_the_recorder_of_frames_is_restarted(tmp_path, monkeypatch):
             await until(lambda: film.frames.newest is not None)
         await film.task.stop()
     rig.run(record())
-    assert 'the recorder of frames failed' in rig.gateway.trouble and rig.counts[RESTARTS] == 1
+    assert 'frame recorder failed' in rig.gateway.trouble and rig.counts[RESTARTS] == 1
     rig.close()
 
 
@@ -105,5 +105,5 @@ def test_the_note_of_a_stop_is_written_after_a_failure(tmp_path, monkeypatch):
         await until(lambda: asked)
         await notes.close()
     rig.run(write())
-    assert counted == [RESTARTS] and 'audit notes failed' in notes.trouble
+    assert counted == [RESTARTS] and 'audit note writer failed' in notes.trouble
     rig.close()

@@ -81,7 +81,7 @@ def test_a_receiver_that_is_away_is_told_again_once_it_is_back(fleet, tmp_path, 
 
 @pytest.mark.parametrize(('given', 'words'), [
     ({'telemetry_s': 0}, 'telemetry_s 0 must be 0.1 to 3600'),
-    ({'url': 'otlp://127.0.0.1', 'secret': None, 'telemetry_s': 1}, 'is for receivers of events')])
+    ({'url': 'otlp://127.0.0.1', 'secret': None, 'telemetry_s': 1}, 'only to event receivers')])
 def test_a_rate_that_cannot_be_is_refused(tmp_path, given, words):
     with pytest.raises(ConfigError, match=words):
         load_receivers(webhooks_file(tmp_path, wms=given))

@@ -89,6 +89,6 @@ def test_only_a_retryable_status_holds_later_traces_up(
 
 
 def test_a_share_that_is_none_is_refused(tmp_path):
-    with pytest.raises(ConfigError, match='sample 2 must be a share'):
+    with pytest.raises(ConfigError, match='sample 2 must be between 0 and 1'):
         load_receivers(webhooks_file(tmp_path, traces={
             'url': 'otlp://127.0.0.1:4318', 'secret': None, 'sample': 2}))

@@ -103,7 +103,8 @@ def test_a_receiver_is_left_alone_for_as_long_as_it_asks(fleet, tmp_path, wms, a
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
     standing = post.standing()
-    assert 100.0 < standing.again_in_s <= 120.0 and standing.trouble == 'it answers 429'
+    assert 100.0 < standing.again_in_s <= 120.0
+    assert standing.trouble == 'the receiver returned HTTP 429'
     post.close()
 
 
@@ -115,7 +116,7 @@ def test_a_slow_receiver_holds_up_no_other(fleet, tmp_path, wms):
     post.until(lambda: len(list((tmp_path / 'places').glob('*.json'))) == 2)
     fleet.go('a')
     post.until(lambda: len(wms.taken) == 3 and post.counts.get('gateway_webhook_failures'))
-    assert post.couriers.trouble == 'webhook slow: no answer within 0.2 s'
+    assert post.couriers.trouble == 'webhook slow: no response within 0.2 s'
     let_go()
     post.until(lambda: {state for _, state in slow.told()} == set(WHOLE))
     post.close()
@@ -226,7 +227,7 @@ def test_proxies_of_the_environment_and_cookies_are_not_used(fleet, tmp_path, wm
 def test_a_gateway_that_was_killed_repeats_rather_than_leaves_out(
         fleet, tmp_path, wms, monkeypatch):
     post = begin(fleet, tmp_path, wms)
-    monkeypatch.setattr(delivery.PlaceFile, 'write', Mock())  # it is killed before the next write
+    monkeypatch.setattr(delivery.PositionFile, 'write', Mock())  # killed before the next write
     wms.answers.extend([(200,), (503, ('Retry-After', '300'))])
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
@@ -243,7 +244,7 @@ def test_a_disk_that_refuses_loses_no_event(fleet, tmp_path, wms, monkeypatch):
     """What a new receiver is told begins where it was first looked for, written down or not."""
     full = OSError(28, 'No space left on device')
     with monkeypatch.context() as disk:
-        disk.setattr(delivery.PlaceFile, 'write', Mock(side_effect=full))
+        disk.setattr(delivery.PositionFile, 'write', Mock(side_effect=full))
         post = Post(fleet, tmp_path, wms={'port': wms.port})
         post.until(lambda: 'No space left' in post.couriers.trouble)
         fleet.go('a')
@@ -336,7 +337,7 @@ def test_waits_grow_up_to_a_bound_and_end_with_success():
     backlog.add([EventMessage(7, 'x', b''), EventMessage(9, 'y', b'')], 12)
     waits = []
     for _ in range(40):
-        backlog.failed(1000.0, 'it answers 500')
+        backlog.failed(1000.0, 'HTTP 500')
         waits.append(backlog.due_s - 1000.0)
     assert max(waits[:3]) <= 4.0 * AGAIN_S < max(waits) <= AGAIN_MAX_S
     assert len(set(waits)) > 30, 'many gateways would come back at once'
@@ -386,7 +387,7 @@ def test_while_a_secret_is_replaced_both_sign(fleet, tmp_path, wms):
 def test_a_place_that_cannot_be_read_is_no_place(fleet, tmp_path):
     (tmp_path / 'places').mkdir()
     (tmp_path / 'places' / 'wms.json').write_text('')
-    with pytest.raises(ConfigError, match='wms.json is damaged'):
+    with pytest.raises(ConfigError, match='wms.json is corrupt'):
         Post(fleet, tmp_path, wms={})
-    with pytest.raises(ConfigError, match='belong together'):
+    with pytest.raises(ConfigError, match='set both'):
         GatewayConfig(webhooks_file='webhooks.yaml')

@@ -40,32 +40,32 @@ def test_stock_that_was_taken_comes_back_as_it_was(swarm, tmp_path):
     path, out = tmp_path / 'stock.csv', tmp_path / 'loads.csv'
     path.write_text('Lagerplatz;Palette\nshelf;0081\nshelfx;0082\n')
     status, said = swarm('occupy', '--file', str(path), '--yes')
-    assert "refused: row 3, shelfx: unknown place 'shelfx'" in said
-    assert status == 1 and said.endswith('1 of 2 places done\n')
+    assert "rejected: row 3, shelfx: unknown place 'shelfx'" in said
+    assert status == 1 and said.endswith('1 of 2 places updated\n')
     status, said = swarm('where', '--out', str(out))
     assert status == 0 and said == f'{out}: 1 rows\n', said
     status, said = swarm('occupy', '--file', str(out), '--yes')
-    assert status == 0 and '2    shelf  0081' in said and said.endswith('1 of 1 places done\n')
+    assert status == 0 and '2    shelf  0081' in said and said.endswith('1 of 1 places updated\n')
 
 
 def test_a_file_is_placed_once_and_comes_back_as_it_was(swarm, tmp_path):
     path = tmp_path / 'wave.csv'
     path.write_text(LIST)
     status, said = swarm('import', str(path), '--yes')
-    assert status == 0 and said.endswith('2 placed\n'), said
+    assert status == 0 and said.endswith('2 submitted\n'), said
     status, said = swarm('import', str(path), '--yes')
-    assert status == 0 and said.endswith('2 placed before, so not again\n'), said
+    assert status == 0 and said.endswith('2 already submitted\n'), said
     out = tmp_path / 'orders.csv'
     status, said = swarm('orders', '--out', str(out))
     assert status == 0 and '2 orders' in said, said
     assert 'wave-2,move,shelf,desk,200' in out.read_text('utf-8-sig')
     status, said = swarm('import', str(out), '--yes')
-    assert status == 0 and said.endswith('2 placed before, so not again\n'), said
+    assert status == 0 and said.endswith('2 already submitted\n'), said
 
 
 def test_what_the_fleet_refuses_is_told_with_its_row(swarm, tmp_path):
     path = tmp_path / 'typo.csv'
     path.write_text(LIST.replace('desk;\n', 'deskx;\n'))
     status, said = swarm('import', str(path), '--yes')
-    assert "refused: row 3, typo-3: unknown place 'deskx': did you mean 'desk'?" in said
-    assert status == 1 and said.endswith('1 placed, 1 refused\n')
+    assert "rejected: row 3, typo-3: unknown place 'deskx': did you mean 'desk'?" in said
+    assert status == 1 and said.endswith('1 submitted, 1 rejected\n')

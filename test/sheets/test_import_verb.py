@@ -27,8 +27,8 @@ def test_every_order_is_a_line_and_every_problem_names_its_cell(shown):
     assert said.splitlines() == [
         'row  order  kind  from   to    priority  deadline',
         '2    008    move  shelf  desk  200       2026-12-24 14:30',
-        'wrong: row 3, To: a move needs it, and the cell is empty',
-        'orders: 1; rows that are wrong: 1. Correct them in the file: nothing is done before']
+        'error: row 3, To: the cell is empty, but a move order requires it',
+        'orders: 1; rows with errors: 1. Nothing was done: correct the file and try again']
 
 
 def test_a_name_does_nothing_to_the_terminal(shown):
@@ -39,11 +39,11 @@ def test_a_name_does_nothing_to_the_terminal(shown):
 def test_nothing_is_placed_before_somebody_says_so(shown, monkeypatch):
     """The fleet is not even looked for."""
     status, _, errors = shown(RIGHT)
-    assert status == 2 and 'nothing was placed: in a script give --yes' in errors
+    assert status == 2 and 'nothing was submitted' in errors and '--yes' in errors
     monkeypatch.setattr('sys.stdin.isatty', lambda: True, raising=False)
     monkeypatch.setattr('builtins.input', lambda question: '')
     status, said, _ = shown(RIGHT)
-    assert status == 1 and said.endswith('nothing was placed\n')
+    assert status == 1 and said.endswith('nothing was submitted\n')
 
 
 def test_programs_get_json(shown):

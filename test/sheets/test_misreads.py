@@ -126,7 +126,7 @@ def test_an_sscc_that_a_spreadsheet_rounded_before_the_export_is_rejected(saved)
 @pytest.mark.parametrize('lines, words', [
     (['From,To', 'a,' + 'b' * 200_000], 'row 2'),
     (['From,To', ',' * 2_000_000], 'more than 1,000,000 characters'),
-    (['From,To', *['a,b'] * 30_000], '20000 are read at most')], ids=['cell', 'row', 'rows'])
+    (['From,To', *['a,b'] * 30_000], 'more than 20000 rows')], ids=['cell', 'row', 'rows'])
 def test_a_file_beyond_the_limits_is_rejected(saved, lines, words):
     with pytest.raises(ConfigError, match=words):
         read_orders(saved(*lines), NOW)

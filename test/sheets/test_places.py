@@ -27,7 +27,7 @@ def add(tmp_path, capsys):
 def test_a_place_is_at_the_nearest_node_or_at_the_one_that_is_named(add):
     status, lines, out = add('Name;Art;X [m];Y [m];Knoten\n010;Lager;2,2;0,3;\nA;Station;;;a3\n')
     assert status == 0 and lines[:3] == [
-        'row  name  kind     node  away [m]', '2    010   storage  a2    0.36',
+        'row  name  kind     node  distance [m]', '2    010   storage  a2    0.36',
         '3    A     station  a3    -']
     site = load_site(out)
     assert site.node_names[site.places['010'].node] == 'a2' and len(site.places) == 17
@@ -69,19 +69,19 @@ def test_a_site_made_of_measures_is_written_out(add):
 
 @pytest.mark.parametrize('row, words', [
     ('far,storage,40,0,', 'the nearest node a7 is 28.00 m away, more than 1.7 m'),
-    ('dock_2,station,12.1,2,', "at its node b7 there is 'dock_1' of the site"),
-    ('new,station,,,a2', "at its node a2 there is 'first' of row 2"),
-    ('first,station,,,a3', 'Name: first stands in row 2, too'),
-    ('dock_1,station,,,a3', 'Name: the site has dock_1 as station at node b7'),
+    ('dock_2,station,12.1,2,', "node b7 is already used by 'dock_1' of the site"),
+    ('new,station,,,a2', "node a2 is already used by 'first' of row 2"),
+    ('first,station,,,a3', 'Name: first is also in row 2'),
+    ('dock_1,station,,,a3', 'Name: the site already has dock_1 as station at node b7'),
     ('new,station,,,a99', "Node: the site has no node 'a99'"),
     ('new,station,9,9,a3', 'its node a3 is 10.30 m away'),
-    ('new,dock yard,,,a3', "Kind: 'dock yard' is none of storage, station, charger, parking"),
-    ('new,station,2,,', 'neither a node nor x and y say where it is'),
-    ('new,station,about 2,0,', "X: 'about 2' is no number"),
+    ('new,dock yard,,,a3', "Kind: 'dock yard' is not one of storage, station, charger, parking"),
+    ('new,station,2,,', 'the location is missing'),
+    ('new,station,about 2,0,', "X: 'about 2' is not a number"),
     (',station,,,a3', 'Name: the cell is empty')])
 def test_what_is_in_the_way_is_named_with_its_row_and_nothing_is_written(add, row, words):
     status, lines, out = add(f'Name,Kind,X,Y,Node\nfirst,storage,,,a2\n{row}\n')
-    wrong = [line for line in lines if line.startswith('wrong: row 3')]
+    wrong = [line for line in lines if line.startswith('error: row 3')]
     assert status == 1 and len(wrong) == 1 and words in wrong[0] and not out.exists()
 
 
@@ -108,4 +108,4 @@ def test_places_that_were_written_are_known_when_they_are_read(tmp_path, capsys,
     assert main(['map', 'places', str(HALL), '--out', table]) == 0
     assert main(['map', 'places', str(HALL), '--add', table]) == 0
     assert capsys.readouterr().out.splitlines()[-2:] == [
-        'note: on the site already, just so: 15', 'new places: 0']
+        'note: already on the site, unchanged: 15', 'new places: 0']

@@ -94,21 +94,21 @@ def test_merged_cells_are_one_column_or_a_question(tmp_path):
     assert [(order.pick, order.drop) for _, order in found.orders] == [
         ('shelf_1', 'dock_1'), ('shelf_2', 'dock_2')]
     assert [str(problem) for problem in found.problems] == [
-        "row 4, From: columns A ('A') and B ('7') stand below one name: give each a name of its "
-        'own']
+        "row 4, From: columns A ('A') and B ('7') share one header: give each column its own "
+        'name']
 
 
 @pytest.mark.parametrize('rows, words', [
     ('a;b;03/04/2026', ['row 2, Due: ', '--dates dmy or mdy']),
-    ('a;b;31.02.2026', ["'31.02.2026' is no date"]),
-    ('a;b;soon', ["'soon' is no moment: write it as 2026-12-21 06:00"]),
+    ('a;b;31.02.2026', ["'31.02.2026' is not a date"]),
+    ('a;b;soon', ["'soon' is not a date and time: write it as 2026-12-21 06:00"]),
     ('a;b;46380,6', ['format the column as dates']),
-    ('a;b;########', ['make the column wider']),
+    ('a;b;########', ['widen the column']),
     ('#N/A;b;', ['row 2, From: shows #N/A', 'formula']),
     ('3,40123E+17;b;', ['lost digits', 'as text']),
-    ('\x1b[32ma;b;', ['row 2, From: ', 'holds a sign that no name has']),
-    ('a;;', ['row 2, To: a move needs it, and the cell is empty']),
-    (';;1.1.2027', ['row 2: ', 'without a place to go to']),
+    ('\x1b[32ma;b;', ['row 2, From: ', 'invalid character']),
+    ('a;;', ['row 2, To: the cell is empty, but a move']),
+    (';;1.1.2027', ['row 2: ', 'no destination']),
 ], ids=lambda value: value if isinstance(value, str) else '')
 def test_a_cell_that_may_mean_something_else_is_named(tmp_path, rows, words):
     found = read(tmp_path, f'From;To;Due\n{rows}\n')
@@ -154,8 +154,9 @@ def test_ids_are_kept_or_made_of_name_and_row(tmp_path):
 def test_ids_that_can_not_be_meant_are_named(tmp_path):
     found = read(tmp_path, 'Order;From;To\n7;a;b\n7;a;c\n2026/12;a;d\n;a;e\n')
     assert [str(problem) for problem in found.problems] == [
-        'row 3, Order: 7 stands in row 2, too',
-        "row 4, Order: '2026/12' must be 1 to 56 of A-Z a-z 0-9 _ . -, such as 2026-12",
+        'row 3, Order: 7 is also in row 2',
+        "row 4, Order: '2026/12' must be 1 to 56 characters from A-Z a-z 0-9 _ . -, such as "
+        '2026-12',
         'row 5, Order: the cell is empty, though other orders have an id']
 
 
@@ -165,7 +166,7 @@ def test_every_kind_has_its_places(tmp_path):
     assert [(order.kind, order.drop, order.places) for _, order in found.orders] == [
         (OrderKind.GO, 'dock_1', ()), (OrderKind.INSPECT, '', ('a', 'b')),
         (OrderKind.CHARGE, '', ())]
-    assert 'a park takes none' in str(found.problems[0])
+    assert 'not allowed for a park' in str(found.problems[0])
 
 
 def test_a_wave_has_its_turn_and_its_times(tmp_path):
@@ -181,15 +182,15 @@ def test_a_wave_has_its_turn_and_its_times(tmp_path):
 
 
 @pytest.mark.parametrize('text, words', [
-    ('Item;Count\nscrews;7\n', ['no row names the columns', 'From, To', "A 'Item', B 'Count'"]),
-    ('Order;From;Too\n1;a;b\n', ["no column is called 'to'", "C 'Too'", "did you mean 'to'?"]),
+    ('Item;Count\nscrews;7\n', ['no header row', 'From, To', "A 'Item', B 'Count'"]),
+    ('Order;From;Too\n1;a;b\n', ["no column is named 'to'", "C 'Too'", "did you mean 'to'?"]),
     ('From;To;Weight (lb)\na;b;7\n', ["'Weight (lb)' is in lb", 'kg']),
-    ('From;To\n', ['names its columns in row 1, but holds no order']),
+    ('From;To\n', ['header in row 1, but contains no order']),
     ('', ['the table is empty']),
     ('From;To\n"a;b\n', ['row 2', 'quotation mark']),
     (b'\xd0\xcf\x11\xe0\xa1\xb1', ['old Excel file', 'save it as .xlsx']),
     (b'\x89PNG\r\n\x1a\n\x00', ['neither a text nor an XLSX file']),
-    (b'PK\x03\x04', ['damaged', 'save it as .xlsx']),
+    (b'PK\x03\x04', ['corrupt', 'save it as .xlsx']),
     ('Von;Nach\nB\u00e4r;Str\u00f6m\n'.encode('cp850'), ['--encoding', "'B\u00e4r' (cp850)"]),
     ('From;To\nza\u017c\u00f3\u0142\u0107;b\n'.encode('cp1250'), ['(cp1252)', '(cp1250)']),
 ])
@@ -200,7 +201,7 @@ def test_a_file_that_is_no_list_of_orders_is_refused_with_the_reason(tmp_path, t
 
 
 def test_limits_are_said_at_once(tmp_path):
-    with pytest.raises(ConfigError, match='20000 are read at most: split it'):
+    with pytest.raises(ConfigError, match='more than 20000 rows: split it'):
         read(tmp_path, 'From;To\n' + 'a;b\n' * 20_000)
     with pytest.raises(ConfigError, match='more than 32 MB'):
         read(tmp_path, b'a' * 32_000_001)

@@ -168,7 +168,7 @@ def test_unusual_workbooks_are_read(changed, changes):
       more_rows('<row><c t="s"><v>2</v></c></row>' * 100)], '32,000,000 characters'),
     ([('xl/workbook.xml', '<sheets>', '<a/>' * 600_000 + '<sheets>')], 'more than 2 MB'),
     ([('xl/sharedStrings.xml', '<sst ', f'<!--{" " * 2000}--><!DOCTYPE a [<!ENTITY b "c">]><sst ')
-      ], 'damaged')], ids=['nesting', 'shared text', 'workbook', 'late DTD'])
+      ], 'corrupt')], ids=['nesting', 'shared text', 'workbook', 'late DTD'])
 def test_workbooks_beyond_the_limits_are_rejected(changed, changes, words):
     with pytest.raises(ConfigError, match=words):
         read_orders(changed(changes), NOW)

@@ -31,8 +31,8 @@ def test_one_file_says_which_places_hold_a_load_and_which_hold_none(read):
     """A place that was found empty is never said to be full, nor the other way round."""
     found = read(LIST)
     assert places(found) == [(2, '010', '0081'), (5, '013', '0082')]
-    assert found.remarks == ("not used: 'Artikel'", 'left out: 2 places without a load, of which '
-                             'nothing is said; first row 3')
+    assert found.remarks == ("not used: 'Artikel'", 'skipped: 2 places without a load, which '
+                             'are not changed; first row 3')
     assert places(read(LIST, False)) == [(3, '011', ''), (4, '012', '')]
 
 
@@ -48,12 +48,12 @@ def test_a_state_counts_where_no_load_is_named(read):
 
 
 @pytest.mark.parametrize('rows, words', [
-    ('a;p1;\na;p2;', "row 3, Place: a is in row 2, too, with 'p1'"),
-    ('a;p1;\nb;P1;', 'row 3, Pallet: P1 stands at a by row 2'),
-    (';p1;', "row 2, Place: the cell is empty, though there is 'p1' beside it"),
-    ('a;p1;free', "row 2, State: 'free', though 'p1' is there"),
+    ('a;p1;\na;p2;', "row 3, Place: a is also in row 2, with 'p1'"),
+    ('a;p1;\nb;P1;', 'row 3, Pallet: P1 is already at a in row 2'),
+    (';p1;', "row 2, Place: the cell is empty, but the row has 'p1'"),
+    ('a;p1;free', "row 2, State: is 'free', but the row has the load 'p1'"),
     ('a;3,4E+17;', 'row 2, Pallet: shows 3,4E+17'),
-    ('a;"p1\np2";', "row 2, Pallet: 'p1\\np2' holds a sign that no name has")])
+    ('a;"p1\np2";', "row 2, Pallet: 'p1\\np2' contains an invalid character")])
 def test_what_can_not_be_is_named_with_its_cell(read, rows, words):
     found = read(f'Place;Pallet;State\n{rows}\n')
     assert len(found.problems) == 1 and str(found.problems[0]).startswith(words)
@@ -63,7 +63,7 @@ def test_a_quantity_counts_where_neither_load_nor_state_is_told(read):
     text = 'Lagerplatz;Menge\n010;1.250\n011;0\n012;10 Stk.\n013;0,00\n'
     assert places(read(text)) == [(2, '010', ''), (4, '012', '')]
     assert places(read(text, False)) == [(3, '011', ''), (5, '013', '')]
-    assert "'some' is no number" in str(read('Bin;Qty\na;some\n').problems[0])
+    assert "'some' is not a number" in str(read('Bin;Qty\na;some\n').problems[0])
 
 
 @pytest.mark.parametrize('header, page', [
@@ -88,9 +88,9 @@ def test_several_rows_of_one_pallet_are_one_load(read):
 
 
 def test_a_table_without_what_is_looked_for_is_refused(read):
-    with pytest.raises(ConfigError, match='holds no place without a load'):
+    with pytest.raises(ConfigError, match='contains no place without a load'):
         read('Place;Pallet\na;p1\n', False)
-    with pytest.raises(ConfigError, match="no column is called 'place'"):
+    with pytest.raises(ConfigError, match="no column is named 'place'"):
         read('Pallet;State\np1;full\n')
 
 

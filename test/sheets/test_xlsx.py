@@ -101,7 +101,7 @@ def test_a_formula_without_a_result_is_no_empty_cell(book):
     sheet, save = book
     for row in (['From', 'To', 'Priority'], ['a', 'b', '=100+100']):
         sheet.append(row)
-    assert 'mend its formula' in str(read_orders(save(), NOW).problems[0])
+    assert 'fix the formula' in str(read_orders(save(), NOW).problems[0])
     found = read_orders(save(lambda text: text.replace('<v></v>', '<v>200</v>').replace(
         '<v />', '<v>200</v>').replace('<v/>', '<v>200</v>')), NOW)
     assert found.orders[0].order.priority == 200
@@ -117,7 +117,7 @@ def test_the_sheet_with_orders_is_found_or_asked_for(book):
     more.sheet_state = 'hidden'
     assert read_orders(save(), NOW).orders[0].order.drop == 'Monday'
     more.sheet_state = 'visible'
-    with pytest.raises(ConfigError, match="choose one by --sheet, 'Monday' or 'Hidden'"):
+    with pytest.raises(ConfigError, match="choose one with --sheet, 'Monday' or 'Hidden'"):
         read_orders(save(), NOW)
     assert read_orders(save(), NOW, Settings(sheet='Hidden')).orders[0].order.drop == 'Hidden'
     with pytest.raises(ConfigError, match="no sheet 'monday': did you mean 'Monday'"):
@@ -128,11 +128,11 @@ def test_the_sheet_with_orders_is_found_or_asked_for(book):
     (lambda text: text.replace('</sheetData>', ' ' * 70_000_000 + '</sheetData>'),
      'unpacks to more than 64 MB'),
     (lambda text: '<!DOCTYPE a [<!ENTITY b "c">]>' + text[text.index('<worksheet'):],
-     'damaged'),
-    (lambda text: text[:-20], 'damaged'),
+     'corrupt'),
+    (lambda text: text[:-20], 'corrupt'),
     (lambda text: text.replace('</sheetData>', '</sheetData><mergeCells>'
                                + '<mergeCell ref="A1:XFD1048576"/>' * 3 + '</mergeCells>'),
-     'merged cells lie on each other')], ids=['big', 'entities', 'cut', 'merged'])
+     'merged cells overlap')], ids=['big', 'entities', 'cut', 'merged'])
 def test_what_would_do_harm_is_refused(book, change, words):
     sheet, save = book
     sheet.append(['From', 'To'])
@@ -188,7 +188,7 @@ def test_nothing_that_is_written_becomes_a_formula(tmp_path):
     rows = [[(cell.value, cell.data_type) for cell in row]
             for row in openpyxl.load_workbook(BytesIO(path.read_bytes())).active.iter_rows()]
     assert rows[1] == [('=HYPERLINK("x")', 's'), (NOW, 'd')] and rows[2][0] == ('#N/A', 's')
-    with pytest.raises(ConfigError, match='nothing is written over'):
+    with pytest.raises(ConfigError, match='already exists'):
         write_table(str(path), ['name'], [])
     with pytest.raises(ConfigError, match='must end in .xlsx or .csv'):
         write_table(str(tmp_path / 'orders.txt'), ['name'], [])
