@@ -146,4 +146,4 @@ def test_the_command_line_refuses_what_cannot_be(capsys):
     for wrong in (['--loss', '1.5'], ['--delay', '-1'], ['--robots', '0']):
         with pytest.raises(SystemExit):
             main(['bench', 'avoidance', *wrong])
-    assert 'share' in capsys.readouterr().err
+        assert f'argument {wrong[0]}:' in capsys.readouterr().err

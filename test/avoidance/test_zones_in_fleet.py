@@ -196,7 +196,7 @@ def test_the_judge_finds_bodies_that_ignore_the_fence(monkeypatch):
     assert not judge.feed(3.0, 'r1', 2.0, 5.2, (pad,))     # in a door that it does not hold
     assert judge.feed(4.0, 'r1', 2.0, 5.2, (pad, SITE.node_names.index('west')))
     assert not judge.feed(5.0, 'r1', 5.0, 9.0, (SITE.node_names.index('west'),))
-    assert len(judge.violations) == 1 and 'outside its nodes' in judge.violations[0]
+    assert len(judge.violations) == 1 and 'outside its reserved' in judge.violations[0]
 
 
 def test_a_fleet_without_fence_is_found_out(monkeypatch):
@@ -206,7 +206,7 @@ def test_a_fleet_without_fence_is_found_out(monkeypatch):
                         lambda self, track, base, body: (0.0, -0.5))
     cluster = fleet(1, seed=1, at=('pad_1',))
     cluster.run(30.0, until=lambda: bool(cluster.judges.violations()))
-    assert any('outside its nodes' in text for text in cluster.judges.violations())
+    assert any('outside its reserved' in text for text in cluster.judges.violations())
 
 
 def test_a_robot_that_only_wants_out_is_kept_in_by_the_fence(monkeypatch):

@@ -161,7 +161,7 @@ def test_one_change_at_a_time():
     # Thesis, section 4.1.
     raft = settled()
     raft.change_members('add', 'c4')
-    with pytest.raises(MembershipRefused, match='under way'):
+    with pytest.raises(MembershipRefused, match='in progress'):
         raft.change_members('add', 'c5')
     drain(raft)
     accept(raft, 'c2', 2, sent_tick=raft.tick_count)

@@ -366,7 +366,7 @@ def test_a_store_that_failed_to_open_leaves_no_lock_behind(tmp_path):
 
 def test_another_replicas_directory_is_refused(tmp_path):
     FileStore(tmp_path, identity='north/c1').close()
-    with pytest.raises(StorageError, match="memory of 'north/c1', not of 'north/c2'"):
+    with pytest.raises(StorageError, match="log of 'north/c1', not of 'north/c2'"):
         FileStore(tmp_path, identity='north/c2')
     open_store(tmp_path, identity='north/c1')
     open_store(tmp_path)

@@ -127,4 +127,4 @@ def ignoring(**fields):
     ids=['scope', 'history', 'time', 'names'])
 def test_the_checker_finds_a_release_that_ignores_a_rule(bug, monkeypatch):
     monkeypatch.setattr(stop_set.StopSet, 'apply', bug(stop_set.StopSet.apply))
-    assert any('no release was meant' in text for seed in range(200) for text in violations(seed))
+    assert any('without a release' in text for seed in range(200) for text in violations(seed))

@@ -52,7 +52,7 @@ def test_an_area_is_drawn_by_its_nodes_or_by_a_polygon():
     ({'robots_max': 2, 'nodes': ['0,9']}, 'unknown nodes: 0,9'),
     ({'robots_max': 2, 'polygon': [[0, 0], [1, 1]]}, 'three corners'),
     ({'robots_max': 2, 'polygon': 'all'}, r'list of \[x, y\]'),
-    ({'robots_max': 2, 'polygon': [[50, 50], [51, 50], [51, 51]]}, 'no node in it')])
+    ({'robots_max': 2, 'polygon': [[50, 50], [51, 50], [51, 51]]}, 'contains no nodes')])
 def test_a_malformed_area_is_refused_by_name(told, says):
     with pytest.raises(SiteError, match=f'area packing.*{says}'):
         floor(areas={'packing': told})

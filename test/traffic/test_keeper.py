@@ -147,7 +147,7 @@ def test_registering_the_same_boot_again_changes_nothing():
 
 def test_enrolment_on_a_held_node_is_refused_with_the_holders_name():
     keeper = joined(0)
-    assert 'held by r0' in keeper.enrol('r1', 0)
+    assert 'reserved by r0' in keeper.enrol('r1', 0)
     assert 'r1' not in keeper.numbers
 
 
@@ -195,7 +195,7 @@ def test_clearing_again_lets_blocked_nodes_go():
 def test_a_clearance_that_names_anothers_node_is_refused_whole():
     keeper = joined(0, 5)
     before = keeper.digest()
-    assert 'held by r1' in keeper.clear('r0', (0, 5))
+    assert 'reserved by r1' in keeper.clear('r0', (0, 5))
     assert keeper.digest() == before
 
 
