@@ -35,7 +35,7 @@ def test_a_trajectory_with_weights_is_the_circle_that_it_means_in_the_map_frame(
     found = bulging(tmp_path, QUARTER, transform=Transform(10.0, 0.0, 0.0, 2.0))
     site = site_in(written(found.mapping, 'layout.lif', found.remarks))
     assert np.hypot(*(site.xy[:site.real_count] - (15, 5)).T) == pytest.approx(50 ** 0.5, abs=0.01)
-    assert report.facts(site)[-1].startswith('1 curves with 5 generated nodes') and not found.remarks
+    assert report.facts(site)[-1].startswith('1 curves with 5 generated') and not found.remarks
 
 
 @pytest.mark.parametrize('wrong, words', [

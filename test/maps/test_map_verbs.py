@@ -179,7 +179,7 @@ STRANGERS = {
     'plant.json': ('{"name": "hall", "points": [], "paths": []}', 'openTCS'),
     'hall.building.yaml': ('name: hall\nlevels:\n  L1:\n    drawing: {filename: hall.png}\n'
                            '    vertices: [[10, 20, 0, ""]]\n    lanes: []\n',
-                           "Open-RMF traffic editor.*building_map_generator nav"),
+                           'Open-RMF traffic editor.*building_map_generator nav'),
     '0.yaml': ('building_name: hall\nlevels:\n  L1:\n    lanes: []\n'
                '    vertices: [[1.0, 2.0, {name: a}]]\n', 'Open-RMF navigation graph'),
     'hall.pgm': ('P2 1 1 255 0\n', 'pass the map.yaml')}

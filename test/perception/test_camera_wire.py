@@ -50,7 +50,8 @@ def test_padding_at_the_end_of_rows_is_left_out():
 
 
 @pytest.mark.parametrize('changes, word', [
-    ({'encoding': 'yuv422'}, "encoding: 'yuv422' is not one of rgb8"), ({'encoding': ''}, 'encoding'),
+    ({'encoding': 'yuv422'}, "encoding: 'yuv422' is not one of rgb8"),
+    ({'encoding': ''}, 'encoding'),
     ({'encoding': '16UC1'}, 'encoding'), ({'height': 0}, 'height'), ({'width': 0}, 'height'),
     ({'height': 100_000}, 'height'), ({'step': 20}, 'step'), ({'height': 6}, 'data: 105 bytes'),
     ({'step': 22}, 'data'), ({'data': b''}, 'data')])

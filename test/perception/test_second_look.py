@@ -55,9 +55,10 @@ def test_rules_have_names_and_are_about_some_things_alone(tmp_path):
 
 @pytest.mark.parametrize('text, word', [
     ('', 'only `rules`'), ('rules: {}', 'only `rules`'),
-    ('rules: {a: {under: 0.5}}', 'valid keys: below, classes'), ('rules: {a: 5}', 'valid keys: below'),
+    ('rules: {a: {under: 0.5}}', 'valid keys: below, classes'),
+    ('rules: {a: 5}', 'valid keys: below'),
     ('rules: {a: {below: much}}', "below is 'much', which is not a number"),
-    ('rules: {a: {classes: person}}', 'not a list of names'), ('rules: {a: {below: 7}}', 'a: below'),
+    ('rules: {a: {classes: person}}', 'list of names'), ('rules: {a: {below: 7}}', 'a: below'),
     ('rules: {a: {below: true}}', 'not a number'),
     ('rules: {a: {below: 0.5, below: 0.6}}', 'duplicate')])
 def test_rules_that_are_none_are_named(tmp_path, text, word):

@@ -407,7 +407,8 @@ def test_a_robot_that_runs_empty_two_at_a_charger_and_a_long_wait_are_found_once
     assert not judge.violations and judge.longest_s == 4.9
     judge.feed(5.1, [0.19, 0.5, 0.9], far, y)
     judge.feed(5.2, [0.19, 0.5, 0.9], far, y)
-    assert judge.violations == ['5.10 s: a has had a low battery since 0.00 s and is not at a charger']
+    assert judge.violations == [
+        '5.10 s: a has had a low battery since 0.00 s and is not at a charger']
     judge.feed(5.3, [0.19, 0.5, 0.9], [0.1, 12.0, 15.0], y)
     assert judge.charges.tolist() == [1, 0, 0]
     judge.feed(5.4, [0.2, 0.5, 0.9], [0.1, -0.1, 4.0], y)

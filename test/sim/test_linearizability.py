@@ -73,7 +73,8 @@ def test_the_search_stays_short_when_many_calls_are_never_answered(monkeypatch, 
 
 def test_two_answers_of_one_version_must_agree():
     calls = [submit(0, 3, ACCEPTED, 7), ask(1, 4, DONE, 7)]
-    assert order_violations(calls) == ['o1 is reported as both ACCEPTED and DONE after the same entry 7']
+    assert order_violations(calls) == [
+        'o1 is reported as both ACCEPTED and DONE after the same entry 7']
 
 
 def test_orders_are_judged_apart():

@@ -110,7 +110,7 @@ def test_options_of_faults_come_from_a_file(tmp_path):
     faults = read_faults(str(path), 'robots')
     assert (faults.phase_s, faults.drift_ratio, faults.profile) == ((5.0, 6.0), 0.01, 'robots')
     path.write_text('phase: 3\n')
-    with pytest.raises(ConfigError, match="'phase'.*known: .*phase_s"):
+    with pytest.raises(ConfigError, match="'phase'.*valid options: .*phase_s"):
         read_faults(str(path), '')
     path.write_text('phase_s: 3\n')
     with pytest.raises(ConfigError, match='two numbers'):

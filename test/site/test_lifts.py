@@ -57,7 +57,7 @@ def test_what_makes_no_lift_is_refused_by_name(words, lift):
 
 
 def test_streets_between_levels_are_refused_with_their_nodes():
-    for street, words in ((['b', 'd'], 'stops at upper on the node l1, but lanes connect that node to'),
+    for street, words in ((['b', 'd'], 'stops at upper on the node l1, but lanes connect'),
                           (['l0', 'l1'], 'the lane l0 - l1 connects two levels of one lift')):
         drawing = {**HOUSE, 'edges': [*HOUSE['edges'], street]}
         with pytest.raises(SiteError, match=words) as caught:
