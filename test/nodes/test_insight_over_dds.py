@@ -158,7 +158,7 @@ def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
 
 
 def test_the_table_shows_leader_work_and_robots(ask, watcher):
-    text = until_said(ask, watcher, ': leader ', 'top', '--once',
+    text = until_said(ask, watcher, '|  leader ', 'top', '--once',
                       also=(' cores in ', '\nr001', '\nr002'))
     lines = text.splitlines()
     assert 'orders: ' in lines[0] and ' cores in ' in lines[0]
@@ -201,7 +201,7 @@ def test_a_clock_that_is_ten_seconds_off_is_found(ask, fleet, watcher):
 def test_a_base_that_falls_silent_is_told_from_a_dead_robot(ask, fleet, watcher):
     fleet.processes['sim'].send_signal(signal.SIGSTOP)
     try:
-        text = until_said(ask, watcher, 'no fresh odometry since', 'why', 'r001')
+        text = until_said(ask, watcher, 'no fresh odometry for', 'why', 'r001')
         assert 'check its base driver' in text
     finally:
         fleet.processes['sim'].send_signal(signal.SIGCONT)
@@ -215,8 +215,8 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
     watcher.until(lambda: all(report.safety == Reason.LEASE
                               for report in watcher.reports.values()), 'all robots stand')
     text = until_said(ask, watcher, 'only c3 is online', 'why', 'r001',
-                      also=('r001 is stopped: safe stop, no lease since ',))
-    assert text.startswith('r001 is stopped: safe stop, no lease since ')
+                      also=('r001 is stopped: safe stop, no lease for ',))
+    assert text.startswith('r001 is stopped: safe stop, no lease for ')
     assert 'last leader c' in text and 'start c1, c2' in text
     until_found(ask, fleet, 'consensus', 'only c3 is online')
     fleet.start('coordinator_c1', 'coordinator_c2')

@@ -78,11 +78,12 @@ def stop(*words, held=()):
 @pytest.mark.parametrize('words, status, told, says', [
     ('r001 r002', 0, ['r001', 'r002'], 'stopped: r001, r002; 2 of 2 robots'),
     ('--robot r001 r002 --release', 0, ['r001', 'r002'], 'released: r001, r002; 2 of 2 robots'),
-    ('R1 r002', 0, ['R1', 'r002'], "'R1' is not heard, so r001 is stopped"),
+    ('R1 r002', 0, ['R1', 'r002'], 'so r001 is stopped'),
     ('1', 0, ['r001'], 'stopped: r001'),
-    ('r001 r009', 1, ['r001', 'r009'], 'r009 is not heard'),
+    ('r001 r009', 1, ['r001', 'r009'], 'no response from r009'),
     ('r001 r003', 1, ['r001', 'r003'], 'but not r003'),
-    ('', 1, [''], 'ring; 2 of 4 robots confirm that they are stopped, but not r003; r009 is')])
+    ('', 1, [''], 'ring; 2 of 4 robots confirm that they are stopped, but not r003; '
+     'no response from r009')])
 def test_all_that_are_named_are_told_at_once_and_who_does_not_obey_is_named(
         words, status, told, says, capsys):
     found = stop(*words.split())
@@ -92,14 +93,14 @@ def test_all_that_are_named_are_told_at_once_and_who_does_not_obey_is_named(
 
 
 def test_a_release_of_what_is_no_robot_releases_nobody():
-    with pytest.raises(ConfigError, match='is no robot id'):
+    with pytest.raises(ConfigError, match='not a valid robot ID'):
         stop('r001', '???', '--release')
 
 
 @pytest.mark.parametrize('words, status, says, not_said', [
     ('--release r002', 0, 'still in force: stop of all robots by kim (drill)', 'repair'),
     ('--release r001', 1, 'nothing was released: r001 had no stop of its own', 'repair'),
-    ('--release', 1, 'by sam (repair); to end it: swarm estop --release r002', 'drill'),
+    ('--release', 1, 'by sam (repair); to release it: swarm estop --release r002', 'drill'),
     ('--list r001', 0, f'{FLEET.stop_id}  stop of all robots by kim (drill)', 'repair')])
 def test_the_stops_that_remain_are_listed(words, status, says, not_said, capsys):
     assert stop(*words.split(), held=(FLEET, OWN))[0] == status

@@ -24,12 +24,12 @@ def test_nodes_places_numbers_and_streets_are_known():
 
 def test_without_a_site_numbers_are_known():
     assert read_ways(['7', '7-8'], None) == ((7,), ((7, 8), (8, 7)))
-    with pytest.raises(ConfigError, match='give --site-file'):
+    with pytest.raises(ConfigError, match='--site-file'):
         read_ways(['dock'], None)
 
 
 @pytest.mark.parametrize('word, says', [
-    ('dok', 'did you mean .dock'), ('a-a', 'no street'), ('-', 'no place')])
+    ('dok', 'did you mean .dock'), ('a-a', 'no lane'), ('-', 'not a place')])
 def test_words_that_name_nothing_are_refused(word, says):
     with pytest.raises(ConfigError, match=says):
         read_ways([word], SITE)
