@@ -58,7 +58,8 @@ def test_an_aisle_is_closed_by_blocking_the_ways_into_it_and_who_is_inside_is_to
 
 def test_a_robot_that_is_silent_is_where_it_was_last():
     last = LastPlace('r2', SITE.node_named('storage_07_1_02'), 0.0, 0.0)
-    assert ask(Port(silent=(last,)), 'close', area='aisle_07').text.endswith('; r2 is stopped inside')
+    assert ask(Port(silent=(last,)), 'close', area='aisle_07').text.endswith(
+        '; r2 is stopped inside')
 
 
 def test_an_open_aisle_tells_what_is_still_blocked_inside_and_closed_around():

@@ -184,8 +184,8 @@ def test_the_table_shows_the_silent_the_lagging_and_who_is_outside(group):
     assert rows['c9']['part'] == 'outside' and rows[group.leader]['lag'] == 0
     assert not is_complete(told)
     lines = group_lines(told)
-    assert lines[0] == (f'{group.leader} is the leader in term {rows[group.leader]["term"]}; 2 of 3 '
-                        'voters respond, 2 are needed: none may fail')
+    assert lines[0] == (f'{group.leader} is the leader in term {rows[group.leader]["term"]}; '
+                        '2 of 3 voters respond, 2 are needed: none may fail')
     assert len(lines) == 2 + 4
 
 
