@@ -107,9 +107,9 @@ def test_orders_are_taken_out_of_a_broker_once_and_refusals_are_told(server, tmp
 @pytest.mark.parametrize(('given', 'words'), [
     ({'url': 'nats://127.0.0.1:4222'}, 'fleet.events'),
     ({'url': 'nats://127.0.0.1/fleet', 'secret': 'whsec_'}, 'secret applies only to HTTP'),
-    ({'url': 'http://127.0.0.1/fleet', 'user': 'me'}, 'user is for message brokers'),
-    ({'url': 'nats://127.0.0.1/fleet', 'virtual_host': 'a'}, 'virtual_host is for AMQP'),
-    ({'url': 'mqtt://127.0.0.1/fleet', 'client_id': 'a'}, 'client_id is for orders from MQTT')])
+    ({'url': 'http://127.0.0.1/fleet', 'user': 'me'}, 'user applies only to message brokers'),
+    ({'url': 'nats://127.0.0.1/fleet', 'virtual_host': 'a'}, 'virtual_host applies only to AMQP'),
+    ({'url': 'mqtt://127.0.0.1/fleet', 'client_id': 'a'}, 'client_id applies only to orders')])
 def test_an_address_that_is_none_of_a_broker_is_refused(tmp_path, given, words):
     with pytest.raises(ConfigError, match=words):
         load_receivers(webhooks_file(tmp_path, wms={'secret': None, **given}))

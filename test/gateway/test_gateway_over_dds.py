@@ -262,5 +262,5 @@ def test_without_keys_a_gateway_does_not_serve_others_and_says_what_to_do(served
     said = said_within(fleet, 'gateway_4', ['keys_file', '127.0.0.1', 'swarm token key'])
     assert process.wait(20.0) == 2 and said.count('\n') == 1
     process = run_again(fleet, 'gateway', 'gateway_5', port=served[1][0])
-    said_within(fleet, 'gateway_5', ['port', str(served[1][0]), 'cannot be opened'])
+    said_within(fleet, 'gateway_5', ['port', str(served[1][0]), 'cannot open'])
     assert process.wait(20.0) == 2
