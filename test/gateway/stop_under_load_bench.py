@@ -79,7 +79,8 @@ def inputs(place, flood):
             costly.repeated_key(90_000), costly.open_string(500_000), body([0] * 500_000),
             body([[]] * 340_000), b'[' * 1_000_000, costly.workbook(), b' ' * 20_000_000)]
             for path in ('/orders', '/drafts/check', '/emergency-stop')],
-        'flood': [[('/drafts/check', body({'site': {'racks': [[]] * 340_000}}))]] * flood}
+        'flood': [[('/drafts/check', body({'site': {'racks': [[]] * 340_000}})),
+                   ('/drafts/check', body({'site': {'racks': [[0, 0, 10]] * 115_000}}))]] * flood}
     # Last, because it keeps the worker busy until its time limit.
     slow = as_files(costly.curves(10_000))
     phases['everything'] = [slow, phases['trials'][0], *phases['batches'], *phases['json'],

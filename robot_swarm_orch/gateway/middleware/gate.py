@@ -18,9 +18,11 @@ import time
 from typing import Annotated, Any, Callable, Optional
 
 from fastapi import Request
+from fastapi.exceptions import RequestValidationError
 from fastapi.routing import APIRoute
 from pydantic import TypeAdapter
-from robot_swarm_orch.gateway.middleware.large_bodies import json_of, Lane, LARGE_BYTES, validated
+from robot_swarm_orch.gateway.middleware.large_bodies import (
+    forget_locals, json_of, Lane, LARGE_BYTES, validated)
 from robot_swarm_orch.gateway.middleware.limits import Buckets, Slots
 from robot_swarm_orch.gateway.middleware.tokens import BadToken, Caller, OneTime, Verifier
 from robot_swarm_orch.gateway.notes import Notes
@@ -155,6 +157,9 @@ class Gate:
                 request.value = await validated(body, route.body_schema, is_site)
                 await route.check_body(request)
                 return await handler(request)
+            except (Problem, RequestValidationError) as error:
+                forget_locals(error)
+                raise
             finally:
                 request.value = None  # a traceback may keep the request alive
 

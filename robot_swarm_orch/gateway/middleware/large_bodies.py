@@ -11,6 +11,7 @@ short. A parsed body takes up to 30 times its size, so only a few exist at a tim
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
+from traceback import clear_frames
 from typing import Any, AsyncIterator, Optional
 
 from fastapi.exceptions import RequestValidationError
@@ -56,6 +57,13 @@ class Lane:
                 self._freed.clear()
                 await self._freed.wait()
             self._bytes += size
+
+
+def forget_locals(error: Optional[BaseException]) -> None:
+    """Free the body in the frames of a rejection, which are cyclic garbage that lives for long."""
+    while error is not None:
+        clear_frames(error.__traceback__)
+        error = error.__context__
 
 
 def json_of(body: bytes) -> Any:

@@ -12,6 +12,9 @@ from robot_swarm_orch.errors import SwarmError
 DEPTH_MAX = 8
 DIGITS_MAX = 19
 VALUES_MAX = 1_000_000
+# An array or object costs far more memory and time than its two bytes. Real bodies need at least
+# ten bytes for each.
+_FREE_CONTAINERS, _BYTES_PER_CONTAINER = 20_000, 10
 _EXACT_BELOW = 2.0 ** 53
 # Escapes are removed first. A string that does not end is matched too, or each of its characters
 # would be searched again.
@@ -36,10 +39,15 @@ def parse(data: bytes):
 
 
 def _check_depth(text):
-    depth = values = 0
+    depth = values = containers = 0
+    containers_max = _FREE_CONTAINERS + len(text) // _BYTES_PER_CONTAINER
     for mark in _MARKS.finditer(text.replace('\\\\', '').replace('\\"', '')):
         if mark[1]:
             depth += 1
+            containers += 1
+            if containers > containers_max:
+                raise BadJson(f'more than {containers_max} arrays and objects in a body of this '
+                              'size: leave out the empty ones')
             if depth > DEPTH_MAX:
                 raise BadJson(f'nested deeper than {DEPTH_MAX}')
         elif mark[2]:
