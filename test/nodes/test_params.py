@@ -59,7 +59,7 @@ def test_what_is_given_reaches_the_configuration(make_node):
 
 
 @pytest.mark.parametrize('given, named', [
-    ('speed_mps:=9.0', 'speed_mps'), ('speed_mps:=-1.0', '0.05 to 5.0'),
+    ('speed_mps:=9.0', 'speed_mps'), ('speed_mps:=-1.0', 'between 0.05 and 5.0'),
     ('speed_mps:=1', 'decimal point'), ('speed_mps:=fast', 'speed_mps'),
     ('horizon:=1000', 'horizon'), ('scan_required:=1', 'true or false'),
     ('tick_s:=0.3', 'watchdog_s'), ('speed_mps:=.nan', 'speed_mps')])
