@@ -28,9 +28,10 @@ def message_sizes(url: str) -> Iterator[int]:
     """Yield the size of each message [bytes] that a page of the gateway at `url` hears."""
     from websockets.exceptions import WebSocketException
     from websockets.sync.client import connect
+    from websockets.typing import Subprotocol
     address = url.replace('http', 'ws', 1) + '/ws?topics=orders,fleet,frames'
     with suppress(OSError, WebSocketException), connect(
-            address, subprotocols=['swarm.v1'], max_size=None) as socket:
+            address, subprotocols=[Subprotocol('swarm.v1')], max_size=None) as socket:
         for message in socket:
             yield len(message)
 

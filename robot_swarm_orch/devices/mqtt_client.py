@@ -158,7 +158,7 @@ class MqttClient:
     def _take(self, client: mqtt.Client, _: Any, message: mqtt.MQTTMessage) -> None:
         if message.retain and message.topic in self._live_only:
             return
-        payload = message.payload[:LARGEST_BYTES + 1]  # enough to be rejected as too long
+        payload = bytes(message.payload[:LARGEST_BYTES + 1])  # enough to be rejected as too long
         with self._lock:
             self._heard.append(Received(time.monotonic(), message.topic, payload))
             self._heard_bytes += len(payload)

@@ -48,4 +48,5 @@ def add_demo_routes(app: FastAPI, folder: str) -> None:
             raise Problem('conflict', f'{given.fault!r} is not available now; available faults: '
                           + (', '.join(known) or 'none, because no orders are in progress'))
         wishes.add(given.fault)
-        return answer(ToldAct(done=True, text=f'Requested: {known[given.fault]}'))
+        return answer(ToldAct(done=True, text=f'Requested: {known[given.fault]}',
+                              order_id=None, order=None))

@@ -56,4 +56,4 @@ async def _act(gate: Gate, request: Request, act: Any) -> ToldAct:
         gate.note(request.state.caller, what_of(request), f'refused: {reason}')
         await _known(gate, act.group)
         raise of_reason(reason, 'conflict')
-    return ToldAct(done=True, text=reason or 'done')
+    return ToldAct(done=True, text=reason or 'done', order_id=None, order=None)

@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone, tzinfo
 import re
-from typing import Annotated, Any, List, Literal, Optional, Sequence
+from typing import Annotated, Any, Dict, List, Literal, Optional, Sequence
 from zoneinfo import ZoneInfo
 
 from fastapi import FastAPI, Query
@@ -21,15 +21,17 @@ from robot_swarm_orch.gateway.schemas.told import answer
 _ZONE = r'^[A-Za-z][A-Za-z0-9_+/-]{0,63}$'
 
 
-def _escaped(value: Any) -> Any:
+def _escaped(value: object) -> object:
     """Return a moment with the plus that an address has as a blank unless it is escaped."""
     return re.sub(r' (?=\d\d:\d\d$)', '+', value) if isinstance(value, str) else value
 
 
 QueryMoment = Annotated[Moment, BeforeValidator(_escaped)]
+# The model is built at run time, so neither it nor its fields have a static type.
+_FIELDS: Dict[str, Any] = {
+    name: (Optional[float], Field(None, description=words)) for name, words in WORDS.items()}
 ToldFigures: Any = create_model(
-    'ToldFigures', __doc__='Fleet metrics; null where a metric does not apply.', **{
-        name: (Optional[float], Field(None, description=words)) for name, words in WORDS.items()})
+    'ToldFigures', __doc__='Fleet metrics; null where a metric does not apply.', **_FIELDS)
 
 
 class ToldRow(BaseModel):

@@ -118,4 +118,4 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
             gate.note(caller, what_of(request), f'refused: {reason}')
             raise of_reason(reason or 'rejected by the leader', 'conflict')
         return answer(ToldAct(done=True, text=reason or 'the fleet is switching to the new '
-                              'version'))
+                              'version', order_id=None, order=None))

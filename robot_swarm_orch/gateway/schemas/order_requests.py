@@ -3,7 +3,7 @@
 """Request models for orders."""
 
 import struct
-from typing import Annotated, Any, Dict, List, Literal, Optional, Union
+from typing import Annotated, Any, Dict, List, Literal, Optional, TYPE_CHECKING, Union
 
 from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainValidator, Tag
 from robot_swarm_orch.domain.action_parameters import (
@@ -34,6 +34,9 @@ Parameters = Annotated[Dict[Action, Annotated[Any, PlainValidator(
 
 class GivenWork(Given):
     """Action and device parameters of an order or leg."""
+
+    if TYPE_CHECKING:  # each subclass declares the field, at its own position in the schema
+        drop: str
 
     kind: str
     place: Annotated[Text, Field(description='act: the location; synonym of `drop`')] = ''

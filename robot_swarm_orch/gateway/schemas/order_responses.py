@@ -192,14 +192,14 @@ def tell_order(order: Order) -> ToldOrder:
     """Return an order."""
     return ToldOrder(
         order_id=order.order_id, kind=order.kind.name.lower(), pick=order.pick, drop=order.drop,
-        alternates=order.alternates, places=order.places, legs=[
+        alternates=list(order.alternates), places=list(order.places), legs=[
             ToldLeg(kind=leg.kind.name.lower(), pick=leg.pick, drop=leg.drop,
-                    alternates=leg.alternates, places=leg.places, load_id=leg.load_id,
+                    alternates=list(leg.alternates), places=list(leg.places), load_id=leg.load_id,
                     **_tell_work(leg.work))
             for leg in order.legs],
         robot=order.robot or None, load_id=order.load_id, load_mass_kg=order.load_mass_kg,
-        tools=order.tools, priority=order.priority, deadline=moment(order.deadline_s),
-        client=order.client, group=order.group or None, after=order.after,
+        tools=list(order.tools), priority=order.priority, deadline=moment(order.deadline_s),
+        client=order.client, group=order.group or None, after=list(order.after),
         not_before=moment(order.not_before_s), appointment=moment(order.appointment_s),
         repeat=order.repeat, **_tell_work(order.work))
 

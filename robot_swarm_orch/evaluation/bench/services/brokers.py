@@ -205,11 +205,14 @@ class Mqtt(Broker):
         listener.reconnect_delay_set(1, 1)
         listener.on_connect = lambda client, *_: client.subscribe('fleet/#', qos=1)
         listener.on_subscribe = lambda *_: self._note_subscription(True)
-        listener.on_message = lambda client, _, told: self.note(
-            dict(told.properties.UserProperty)['id'], told.topic.removeprefix('fleet/events/'),
-            told.payload)
+        listener.on_message = self._on_message
         listener.connect_async(HOST, self.port)
         listener.loop_start()
+
+    def _on_message(self, client: mqtt.Client, _: object, message: mqtt.MQTTMessage) -> None:
+        properties = dict(getattr(message.properties, 'UserProperty'))  # paho sets it dynamically
+        self.note(properties['id'], message.topic.removeprefix('fleet/events/'),
+                  bytes(message.payload))
 
     async def offer(self, *orders: bytes) -> None:
         """Publish orders."""
