@@ -40,8 +40,8 @@ ONE_HOST = 'one_host'
 # Arguments of all launch files: name -> (default, description).
 COMMON: Dict[str, Tuple[str, str]] = {
     'site': (default_site_file(), 'site file with the roadmap, stations and racks'),
-    'site_id': ('',
-                'site id in topic names, /fleet/<site_id>/...; empty: the name in the site file'),
+    'site_id': ('', 'site id in topic names, /fleet/<site_id>/...; empty: the name in the site '
+                'file'),
     'params_file': ('', 'parameter file for all launched nodes, one section per node; launch '
                     'arguments with non-default values override it; empty: none'),
     'use_sim_time': ('false', 'take ROS time from /clock; does not affect leases or consensus'),
