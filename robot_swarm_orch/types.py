@@ -15,7 +15,7 @@ compares incarnations first.
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import Any, NamedTuple, Optional, Tuple
+from typing import NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values like the others
@@ -25,6 +25,9 @@ from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values li
 from robot_swarm_orch.domain.orders import (  # noqa: F401: and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
 from robot_swarm_orch.util.fast_dataclass import quick
+
+if TYPE_CHECKING:
+    import numpy as np
 
 __all__ = [
     'Ack', 'Alarm', 'ALARM', 'AlarmEnd', 'Amendment', 'AuditNote', 'BARS', 'Blockage',
@@ -431,7 +434,7 @@ class Scan:
     laser says the same for ever.
     """
 
-    ranges_m: Any  # array-like of float, inf where nothing was seen, NaN where nothing is known
+    ranges_m: 'np.ndarray'  # of float, inf where nothing was seen, NaN where nothing is known
     angle_min_rad: float
     angle_step_rad: float
     range_max_m: float
@@ -444,7 +447,7 @@ class Scan:
 class Image:
     """A camera's image: pixels (rows, columns[, channels]) uint8, and its ROS encoding."""
 
-    pixels: object  # NumPy array
+    pixels: 'np.ndarray'
     encoding: str
     taken_s: float
 

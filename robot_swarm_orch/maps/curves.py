@@ -3,7 +3,7 @@
 """Converts curves of other formats (NURBS, line strings) into the via points of a lane."""
 
 from math import dist
-from typing import Any, Dict, List, Mapping, Sequence, Tuple
+from typing import Dict, List, Mapping, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -11,13 +11,14 @@ from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.site.curve_nodes import laid_out
 from robot_swarm_orch.site.curves import is_curved, WITHIN_M
 from robot_swarm_orch.site.format import FAR_M, some
+from robot_swarm_orch.util.documents import Document, Json
 
 _SPAN_PARTS = 64  # points between two knots
 _CONTROL_POINTS_MAX, _DEGREE_MAX = 2000, 25
 _ENDS_SHARE = 0.1  # of its length a line may end beside its nodes; the unit is not known yet
 
 
-def nurbs_line(trajectory: Mapping[str, Any]) -> np.ndarray:
+def nurbs_line(trajectory: Mapping[str, Json]) -> np.ndarray:
     """Return points (N, 2) of a trajectory as LIF and VDA 5050 have it; raises SiteError."""
     from scipy.interpolate import BSpline  # slow to import, and seldom needed
     try:
@@ -80,7 +81,7 @@ def _remark(streets: Sequence[str], words: str) -> List[str]:
     return [f'{len(streets)} lanes {words}: {some(streets)}'] if streets else []
 
 
-def allow_tight_curves(mapping: Dict[str, Any]) -> List[str]:
+def allow_tight_curves(mapping: Document) -> List[str]:
     """Write `within_m` at the curves of a site that robots can't keep to; return the remark."""
     try:
         curves = laid_out(mapping).curves

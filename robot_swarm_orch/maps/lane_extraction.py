@@ -66,7 +66,7 @@ def _runs(free: np.ndarray, shortest: int) -> Iterable[Tuple[int, int, int]]:
     width = free.shape[1] + 1
     flat = np.zeros(free.shape[0] * width + 1, dtype=np.int8)
     flat[1:].reshape(-1, width)[:, :-1] = free
-    turns = np.flatnonzero(flat[1:] != flat[:-1]).reshape(-1, 2)
+    turns: np.ndarray = np.flatnonzero(flat[1:] != flat[:-1]).reshape(-1, 2)
     turns = turns[turns[:, 1] - turns[:, 0] >= shortest]
     at = turns[:, 0] // width
     return zip(at.tolist(), (turns[:, 0] - at * width).tolist(),

@@ -10,12 +10,13 @@ which map savers mean unknown is never free, whatever the threshold.
 from dataclasses import dataclass, replace
 from math import cos, pi, sin
 from pathlib import Path, PureWindowsPath
-from typing import Any, Optional, Tuple, Union
+from typing import Optional, Tuple, TypeVar, Union
 import warnings
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need, Walls
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 from robot_swarm_orch.util.text_files import as_number
 from robot_swarm_orch.util.yaml_files import read_yaml
@@ -29,7 +30,7 @@ _SEEN_PIXELS = 2000  # walls are kept for pictures in so many columns and rows a
 _WALL, _GREY, _FLOOR = 0, 205, 255
 _YES, _NO = ('1', '1.0', 'true', 'yes', 'on'), ('0', '0.0', 'false', 'no', 'off')
 
-Values = Any
+Values = TypeVar('Values', float, np.ndarray)
 """A number, or an array of them."""
 
 
@@ -58,11 +59,11 @@ class Floor:
         import cv2
         # Outside of the picture nothing is known to be free.
         framed = np.pad(self.free, 1).view(np.uint8)
-        room = cv2.distanceTransform(framed, cv2.DIST_L2, cv2.DIST_MASK_PRECISE)
+        room: np.ndarray = cv2.distanceTransform(framed, cv2.DIST_L2, cv2.DIST_MASK_PRECISE)
         room *= self.resolution_m
         return room[1:-1, 1:-1]
 
-    def pixels(self, x: Values, y: Values) -> Tuple[Values, Values]:
+    def pixels(self, x: Values, y: Values) -> Tuple[np.ndarray, np.ndarray]:
         """Return row and column of the pixels at points of the floor's own frame."""
         row = len(self.free) - 1 - np.floor(np.asarray(y) / self.resolution_m).astype(int)
         return row, np.floor(np.asarray(x) / self.resolution_m).astype(int)
@@ -107,7 +108,7 @@ def read_floor(path: Union[str, Path]) -> Floor:
 
 
 def _number(path: Path, told: dict, key: str, default: Optional[float]) -> float:
-    value: Any = told.get(key, default)
+    value: Json = told.get(key, default)
     try:
         return as_number(value)
     except (TypeError, ValueError) as error:
@@ -184,11 +185,11 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     import cv2
     _check_size(path)
     try:
-        image = cv2.imread(str(path), cv2.IMREAD_UNCHANGED)
+        image: Optional[np.ndarray] = cv2.imread(str(path), cv2.IMREAD_UNCHANGED)
     except cv2.error as error:
         raise SiteError(f'{path}: OpenCV cannot read this image: {error}') from error
-    need(image is not None and image.dtype in (np.uint8, np.uint16),
-         f'{path}: this is not an image that OpenCV can read (PGM, PNG, BMP, ...)')
+    if image is None or image.dtype not in (np.uint8, np.uint16):
+        raise SiteError(f'{path}: this is not an image that OpenCV can read (PGM, PNG, BMP, ...)')
     if image.dtype == np.uint16:
         image = (image // 257).astype(np.uint8)
     if image.ndim == 2:

@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs one model on the images that robots have sent."""
 
-from typing import Any, List, NamedTuple, Optional, Sequence, Tuple
+from functools import partial
+from typing import List, NamedTuple, Optional, Sequence, Tuple
 
 import cv2
 import numpy as np
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.model_loading import load_model
+from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import BLOCKED, LaneModel
 from robot_swarm_orch.types import Image
@@ -29,8 +31,9 @@ class Inference:
 
     def __init__(self, path: str, options: DetectorOptions):
         """Load the model of a file, by default this package's."""
-        self._model: Any = load_model(path, options)
-        self._look = self._judge if isinstance(self._model, LaneModel) else self._find
+        self._model = model = load_model(path, options)
+        self._look = (partial(self._judge, model) if isinstance(model, LaneModel)
+                      else partial(self._find, model))
         self.name = str(self._model.name)
 
     def look(self, pictures: Sequence[bytes]) -> List[Optional[InferenceJob]]:
@@ -47,12 +50,12 @@ class Inference:
             return None
         return InferenceJob(seen, self._model.inference_s)
 
-    def _judge(self, image: Image) -> list:
+    def _judge(self, model: LaneModel, image: Image) -> list:
         """Return the lane as one thing if it is blocked."""
         high, wide = np.shape(image.pixels)[:2]
-        sure = self._model.blocked_probability(image)
+        sure = model.blocked_probability(image)
         return [(BLOCKED, sure, (0.0, 0.0, wide, high))] if sure >= _BLOCKED_AT else []
 
-    def _find(self, image: Image) -> list:
+    def _find(self, model: Detector, image: Image) -> list:
         """Return the things of a detector."""
-        return [(thing.label, thing.sure, thing.box) for thing in self._model.look(image)]
+        return [(thing.label, thing.sure, thing.box) for thing in model.look(image)]

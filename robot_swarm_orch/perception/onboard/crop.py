@@ -3,7 +3,7 @@
 """Crops detections out of an image as a small JPEG, and maps results back to the image."""
 
 from dataclasses import dataclass
-from typing import Any, Optional, Sequence, Tuple
+from typing import Optional, Sequence, Tuple
 
 import cv2
 
@@ -55,7 +55,7 @@ class Scissors:
 
     def cut(self, image: Image, things: Sequence[Thing]) -> Optional[Crop]:
         """Return the part of an image that shows all of some things; None: it stays too large."""
-        pixels: Any = image.pixels
+        pixels = image.pixels
         high, wide = pixels.shape[:2]
         left, right = _span([thing.box[0] for thing in things], [thing.box[2] for thing in things],
                             wide)

@@ -9,7 +9,8 @@ follows from its metadata, or from their shape and the number of classes (`outpu
 
 from dataclasses import dataclass
 from math import inf, isfinite
-from typing import Any, Callable, List, Mapping, Sequence, Tuple
+from pathlib import Path
+from typing import Any, Callable, List, Mapping, Optional, Sequence, Tuple, Union
 import zlib
 
 import numpy as np
@@ -48,7 +49,8 @@ class Thing:
 class Detector:
     """One model, warm and with its buffers; ConfigError if nobody knows what it says."""
 
-    def __init__(self, session: Any, clock: Callable[[], float], path: Any = 'the model',
+    def __init__(self, session: Any, clock: Callable[[], float],
+                 path: Union[str, Path] = 'the model',
                  options: DetectorOptions = DetectorOptions()):
         """Check a session of ONNX Runtime, or what acts like one; `clock` times inference [s]."""
         self._session, self._clock, self._path, self.options = session, clock, path, options
@@ -61,7 +63,7 @@ class Detector:
             session, path, options.camera_input_px or _side_in(about))
         self._letterbox = Letterbox(rows, columns)
         shape = (1, 3, rows, columns) if self._is_planar else (1, rows, columns, 3)
-        self._tensor = np.zeros(shape, kind)
+        self._tensor: np.ndarray = np.zeros(shape, kind)
         self._scale, self._shift = _scale_of(options.camera_scale, kind)
         self._feed = {self._input: self._tensor}
         self._head = head_of(self._run(), len(self.classes), options.camera_head, path, about,
@@ -132,7 +134,7 @@ class Detector:
 
     def print_of_input(self) -> int:
         """Return a checksum of what the model saw last."""
-        return zlib.crc32(self._letterbox.pixels)
+        return zlib.crc32(self._letterbox.pixels.data)
 
 
 def thing_in(mount: Mount, label: str, sure: float, box: Sequence[float], wide: int,
@@ -145,7 +147,7 @@ def thing_in(mount: Mount, label: str, sure: float, box: Sequence[float], wide: 
     return Thing(label, sure, (x0, y0, x1, y1), ahead_m, right_m, left_m)
 
 
-def _scale_of(scale: str, kind: Any) -> Tuple[Any, Any]:
+def _scale_of(scale: str, kind: type) -> Tuple[Optional[np.ndarray], Optional[np.ndarray]]:
     """Return what pixels are multiplied with, and what is taken off then; None: nothing is."""
     if kind is np.uint8 or scale == 'none':
         return None, None
@@ -162,7 +164,8 @@ def _side_in(about: Mapping[str, str]) -> int:
     return int(digits[0]) if digits else 0
 
 
-def _input_of(session: Any, path: Any, side_px: int) -> Tuple[str, int, int, bool, Any]:
+def _input_of(session: Any, path: Union[str, Path],
+              side_px: int) -> Tuple[str, int, int, bool, type]:
     """Return name, rows, columns, whether channels come first, and the type of a model's input."""
     inputs = session.get_inputs()
     said = f'{path} has the inputs {[(one.name, one.type, one.shape) for one in inputs]}'

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Detects frozen, blank and torn camera images, which must not count as a clear lane."""
 
-from typing import Any, Optional
+from typing import Optional
 
 import cv2
 import numpy as np
@@ -22,9 +22,9 @@ _MOVES_MPS, _TURNS_RADPS = 0.1, 0.1
 
 def why_blind(image: Image) -> str:
     """Return why an image shows nothing of the way, '' if it does."""
-    pixels: Any = image.pixels
+    pixels = image.pixels
     rows, columns = min(pixels.shape[0], _ROWS), min(pixels.shape[1], _COLUMNS)
-    some: Any = cv2.resize(pixels, (columns, rows), interpolation=cv2.INTER_NEAREST)
+    some: np.ndarray = cv2.resize(pixels, (columns, rows), interpolation=cv2.INTER_NEAREST)
     # Plain numbers and bytes: with caches as cold as between two images, each call of NumPy costs
     # more than these.
     means, spreads = (values.ravel().tolist()[:3] for values in cv2.meanStdDev(some))

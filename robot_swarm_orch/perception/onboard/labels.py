@@ -3,13 +3,15 @@
 """Reads a model's class names from a parameter, a file or its metadata."""
 
 import ast
-from typing import Any, Dict, Mapping, Sequence, Tuple
+from pathlib import Path
+from typing import Dict, Mapping, Sequence, Tuple, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.text_files import read_text
 
 
-def labels_of(told: Sequence[str], about: Mapping[str, str], path: Any) -> Tuple[str, ...]:
+def labels_of(told: Sequence[str], about: Mapping[str, str],
+              path: Union[str, Path]) -> Tuple[str, ...]:
     """
     Return the classes of a model in its order, () if nobody names them.
 
@@ -26,7 +28,7 @@ def labels_of(told: Sequence[str], about: Mapping[str, str], path: Any) -> Tuple
         return ()
     try:
         names = ast.literal_eval(about['names'])
-        found: Dict[int, Any] = dict(names if isinstance(names, dict) else enumerate(names))
+        found: Dict[int, object] = dict(names if isinstance(names, dict) else enumerate(names))
         return tuple(str(found[number]) for number in range(len(found)))
     except (KeyError, SyntaxError, TypeError, ValueError) as error:
         raise ConfigError(f'cannot parse the class names of {path}, {about["names"][:80]!r}: list '

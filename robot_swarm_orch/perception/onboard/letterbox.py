@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Letterboxes images of any size and encoding into a model's input."""
 
-from typing import Any, Optional, Sequence, Tuple
+from typing import Optional, Sequence, Tuple
 
 import cv2
 import numpy as np
@@ -23,15 +23,17 @@ class Letterbox:
     def __init__(self, rows: int, columns: int, pixels: Optional[np.ndarray] = None):
         """Make the buffer, or use one."""
         self.rows, self.columns = rows, columns
-        self.pixels = np.empty((rows, columns, 3), np.uint8) if pixels is None else pixels
+        self.pixels: np.ndarray = (
+            np.empty((rows, columns, 3), np.uint8) if pixels is None else pixels)
         self.pixels[:] = PADDING
         self.scale = 1.0                       # pixels of the model for one of the image
         self.top = self.left = 0               # where the image begins
-        self.inner: Any = self.pixels          # the part that holds the image
-        self._shape: Any = None
+        self.inner = self.pixels               # the part that holds the image
+        self._shape: Optional[Tuple[Tuple[int, ...], str]] = None
         self._image: Optional[Image] = None    # the one that is in the buffer
-        self._stage: Any = None
-        self._double: Any = None               # two pixels for each of the model's, if there are
+        self._stage: np.ndarray = self.pixels  # until `_prepare` allocates it
+        # Two pixels for each of the model's, if the image has that many.
+        self._double: Optional[np.ndarray] = None
 
     def fit(self, image: Image) -> Image:
         """Scale an image into the middle of the buffer, and turn it to RGB; return that part."""
@@ -42,7 +44,7 @@ class Letterbox:
 
     def _scale(self, image: Image) -> None:
         """Fill the buffer."""
-        pixels: Any = image.pixels
+        pixels = image.pixels
         shape = pixels.shape, image.encoding
         if shape != self._shape:
             self._prepare(*shape)

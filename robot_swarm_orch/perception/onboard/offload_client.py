@@ -10,7 +10,7 @@ circuit breaker a service that fails is asked more and more rarely.
 
 from dataclasses import dataclass, replace
 from math import inf
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
 import numpy as np
 
@@ -91,7 +91,7 @@ class OffloadClient:
         return True
 
 
-def doubts(watch: Any, sight: Sight, image: Image, options: DetectorOptions) -> List[Thing]:
+def doubts(watch: object, sight: Sight, image: Image, options: DetectorOptions) -> List[Thing]:
     """Return what a robot's own model said of an image, with how sure it was."""
     things = getattr(watch, 'things', None)
     if things is None:      # a lane model, which judges the whole image

@@ -11,11 +11,12 @@ Named rules for when a robot offloads inference; the first match applies.
 from dataclasses import dataclass, fields
 from math import inf
 from pathlib import Path
-from typing import Any, Dict, List, Sequence, Tuple
+from typing import List, Sequence, Tuple
 
 from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.onboard.detector import Thing
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 _ANYWHERE_M = 1e3
@@ -65,7 +66,7 @@ def read_rules(path: str) -> Tuple[Rule, ...]:
                  for name, told in rules.items())
 
 
-def _rule(where: str, name: str, told: Any) -> Rule:
+def _rule(where: str, name: str, told: Json) -> Rule:
     """Return one rule as the file has it."""
     told = {} if told is None else told
     check(isinstance(told, dict) and set(told) <= set(_KEYS),
@@ -75,8 +76,8 @@ def _rule(where: str, name: str, told: Any) -> Rule:
         is_right = isinstance(value, list if is_list else (int, float)) and value is not True
         check(is_right and value is not False, f'{where}: {key} is {value!r}, which is not a '
               f'{"list of names" if is_list else "number"}')
-    values: Dict[str, Any] = {key: tuple(value) if key == 'classes' else float(value)
-                              for key, value in told.items()}
+    values: Document = {key: tuple(value) if key == 'classes' else float(value)
+                        for key, value in told.items()}
     try:
         return Rule(name, **values)
     except ConfigError as error:

@@ -7,8 +7,9 @@ Decodes a detector's output into boxes, and rejects values that contradict its l
 whatever is ahead, so they are checked when the model is loaded and again for every image.
 """
 
+from pathlib import Path
 from types import MappingProxyType
-from typing import Any, List, Mapping, NamedTuple, Optional, Sequence, Tuple
+from typing import List, Mapping, NamedTuple, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
@@ -43,7 +44,7 @@ class OutputDecoder:
     """Decodes the output of one model."""
 
     def __init__(self, kind: str, is_turned: bool, classes: int, layout: Optional[Layout] = None,
-                 size_px: Tuple[int, int] = (1, 1), path: Any = 'the model'):
+                 size_px: Tuple[int, int] = (1, 1), path: Union[str, Path] = 'the model'):
         """Read outputs of a kind; is_turned: a column for each box; size_px: width, height."""
         self.kind, self._is_turned, self._classes = kind, is_turned, classes
         self._layout, self._path = layout or Layout(kind), path
@@ -122,7 +123,7 @@ class OutputDecoder:
             self._expect(boxes[:, 2:].min() >= 0.0, 'its boxes are not two corners')
         return boxes
 
-    def _expect(self, holds: Any, why_not: str) -> None:
+    def _expect(self, holds: object, why_not: str) -> None:
         """Raise ConfigError unless something holds."""
         if not holds:
             raise ConfigError(f'the outputs of {self._path} cannot be read as {self.kind}: '
@@ -144,7 +145,7 @@ def _without_doubles(boxes: List[List[float]], scores: List[float], classes: Lis
     return found
 
 
-def head_of(outputs: Sequence[np.ndarray], classes: int, kind: str, path: Any,
+def head_of(outputs: Sequence[np.ndarray], classes: int, kind: str, path: Union[str, Path],
             about: Mapping[str, str] = MappingProxyType({}),
             size_px: Tuple[int, int] = (1, 1)) -> OutputDecoder:
     """

@@ -7,8 +7,9 @@ Ultralytics writes `task`, `head`, `end2end` and `args` into its ONNX files. The
 one shape can mean several things, and a wrong guess reports a clear lane.
 """
 
+from pathlib import Path
 import re
-from typing import Any, List, Mapping, NamedTuple, Tuple
+from typing import List, Mapping, NamedTuple, Tuple, Union
 
 from robot_swarm_orch.config import check
 
@@ -45,7 +46,7 @@ _TASK_OF_HEAD = {
     'Classify': 'classify'}
 
 
-def task_of(about: Mapping[str, str], kind: str, path: Any) -> str:
+def task_of(about: Mapping[str, str], kind: str, path: Union[str, Path]) -> str:
     """Return the task that a model's metadata name, '' if none; ConfigError if unsupported."""
     head = about.get('head', '')
     task = about.get('task') or _TASK_OF_HEAD.get(head, '')
@@ -84,7 +85,7 @@ def _candidates(about: Mapping[str, str], task: str, kind: str) -> List[Layout]:
 
 
 def layout_of(shape: List[int], classes: int, kind: str, about: Mapping[str, str],
-              path: Any) -> Tuple[Layout, bool]:
+              path: Union[str, Path]) -> Tuple[Layout, bool]:
     """
     Return the layout of an output [1, a, b], and whether each box is a column; ConfigError.
 

@@ -17,9 +17,10 @@ they do so where Gazebo cannot be told of new bodies, too; there they are for ot
 
 import itertools
 from math import ceil
-from typing import Any, Dict, Optional, Tuple
+from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.gazebo.controls import Requests
@@ -29,9 +30,10 @@ from robot_swarm_orch.sim.gazebo.world import Hull, thing_sdf, world_sdf
 from robot_swarm_orch.sim.hardware.bodies import wrapped
 from robot_swarm_orch.sim.hardware.tyres import Bases, Moving, roll
 from robot_swarm_orch.sim.hardware.wheels import (
-    BASE_KG, CASTER_SHARE, Chassis, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M, WheeledBodies)
-from robot_swarm_orch.site import PlaceKind, robot_ids
-from robot_swarm_orch.types import Mode
+    BASE_KG, CASTER_SHARE, Chassis, Circle, PhysicsOptions, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M,
+    WheeledBodies)
+from robot_swarm_orch.site import PlaceKind, robot_ids, Site
+from robot_swarm_orch.types import Mode, Pose
 from robot_swarm_orch.viz.roadmap import PLACES
 from robot_swarm_orch.viz.shapes import IDLE, INK, LOAD, MODES, SEVERE
 from scipy.spatial import cKDTree
@@ -62,8 +64,8 @@ class GazeboBodies(WheeledBodies):
 
     _DRIVE = 'forces'
 
-    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int,
-                 engine: Optional[Engine] = None):
+    def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
+                 seed: int, engine: Optional[Engine] = None):
         """
         Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing.
 
@@ -75,16 +77,16 @@ class GazeboBodies(WheeledBodies):
         self._wheel_steps = ceil(self._step_s / _WHEEL_STEP_S - 1e-9)
         self._at = np.column_stack([self.x, self.y, self.yaw])  # after Gazebo's newest step
         self._moving = self._felt = Moving(*np.zeros((3, count)))
-        self._spins = np.zeros((count, 2))
+        self._spins: np.ndarray = np.zeros((count, 2))
         self._behind_s = 0.0  # what the newest step is behind the time
         # Where robots that were put elsewhere go, and how many steps that takes.
         self._put: Dict[int, Tuple[Tuple[float, float, float], int]] = {}
         self._chargers = cKDTree(
             [site.xy[site.places[name].node] for name in site.chargers] or [(1e9, 1e9)])
-        self._silent = np.zeros(count, dtype=bool)
+        self._silent: np.ndarray = np.zeros(count, dtype=bool)
         # 2 x index in `_LIDS` + loaded, as the world file has it; -1: unknown
         self._looks = np.full(count, -1 if engine else 2 * _LIDS.index(IDLE))
-        self._things: Dict[Any, str] = {}  # the names of what stands about, by circle
+        self._things: Dict[Circle, str] = {}  # the names of what stands about, by circle
         self._numbers = itertools.count(1)
         self._carried = self._load_kg  # what is seen on the robots
         self._site = site
@@ -97,7 +99,7 @@ class GazeboBodies(WheeledBodies):
         """Return the world file with the robots where they are."""
         return self._sdf(dict(zip(robot_ids(len(self.x)), self._at.tolist())))
 
-    def _sdf(self, robots: Dict[str, Any]) -> str:
+    def _sdf(self, robots: Dict[str, List[float]]) -> str:
         """Return the world file with robots, given by their poses."""
         return world_sdf(self._site, robots, hull_of(self._chassis), self._step_s, pace=0.0)
 
@@ -111,8 +113,8 @@ class GazeboBodies(WheeledBodies):
         """Display the simulation as paused or running."""
         self._gazebo.show_paused(paused)
 
-    def renewed(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int
-                ) -> 'GazeboBodies':
+    def renewed(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
+                seed: int) -> 'GazeboBodies':
         """Return new bodies that take over this Gazebo server."""
         return type(self)(site, config, options, poses, seed, self._gazebo)
 
@@ -135,7 +137,7 @@ class GazeboBodies(WheeledBodies):
 
     # Moving
 
-    def advance(self, dt: float, target_v: Any, target_w: Any) -> np.ndarray:
+    def advance(self, dt: float, target_v: np.ndarray, target_w: np.ndarray) -> np.ndarray:
         """Obey velocities for `dt` seconds; return how far each robot went [m]."""
         before, rolled = np.stack([self.x, self.y]), np.zeros_like(self._spins)
         self._behind_s += dt
@@ -148,7 +150,7 @@ class GazeboBodies(WheeledBodies):
         self._show()
         return np.hypot(*(np.stack([self.x, self.y]) - before))
 
-    def _step(self, target_v: Any, target_w: Any) -> None:
+    def _step(self, target_v: np.ndarray, target_w: np.ndarray) -> None:
         """Let Gazebo make one step."""
         yaw, after = self._at[:, 2], self._felt
         c, s = np.cos(yaw), np.sin(yaw)
@@ -164,7 +166,8 @@ class GazeboBodies(WheeledBodies):
             turning * self._chassis.inertia_kgm2() / BASE_KG]))
         self._find_speeds(there, after)
 
-    def _drive(self, now: Moving, target_v: Any, target_w: Any, c: Any, s: Any) -> Moving:
+    def _drive(self, now: Moving, target_v: np.ndarray, target_w: np.ndarray, c: np.ndarray,
+               s: np.ndarray) -> Moving:
         """Return how bodies would move after a step of the wheels if nothing were in their way."""
         step_s = self._step_s / self._wheel_steps
         mass = BASE_KG + np.asarray(self._load_kg)
@@ -177,7 +180,7 @@ class GazeboBodies(WheeledBodies):
                                   self._spins + torques * step_s / WHEEL_KGM2, step_s)
         return after
 
-    def _bases(self, mass: Any, c: Any, s: Any) -> Bases:
+    def _bases(self, mass: np.ndarray, c: np.ndarray, s: np.ndarray) -> Bases:
         """Return what the wheels have to move, and what the floor takes of each."""
         half = 0.5 * self._chassis.track_m
         left = np.column_stack([-s, c]) * half
@@ -187,7 +190,7 @@ class GazeboBodies(WheeledBodies):
         return Bases(mass, self._chassis.inertia_kgm2(mass - BASE_KG), half, WHEEL_KGM2,
                      self._radii, grip * weight[:, None] * _GRAVITY_MPS2)
 
-    def _hold(self, after: Moving, c: Any, s: Any) -> None:
+    def _hold(self, after: Moving, c: np.ndarray, s: np.ndarray) -> None:
         """Take from speeds what would lead into something that stands about."""
         for x, y, radius, _ in self._circles:
             gap = self._at[:, :2] - (x, y)
@@ -200,7 +203,7 @@ class GazeboBodies(WheeledBodies):
             after.along[:] -= too_fast * out[0]
             after.across[:] -= too_fast * out[1]
 
-    def _carry_over(self, after: Moving, c: Any, s: Any) -> None:
+    def _carry_over(self, after: Moving, c: np.ndarray, s: np.ndarray) -> None:
         """Let robots that were put elsewhere go there in a step, turn in the next, then stand."""
         for robot, (pose, steps) in list(self._put.items()):
             x, y, turn = pose - self._at[robot]
@@ -257,7 +260,7 @@ class GazeboBodies(WheeledBodies):
 
     # What others do to the robots
 
-    def put(self, robot: int, pose: Any) -> None:
+    def put(self, robot: int, pose: Pose) -> None:
         """Set a robot down elsewhere, at rest; its wheels do not notice."""
         self._put[robot] = (pose.x_m, pose.y_m, pose.yaw_rad), 2
         self._set_v[robot] = self._set_w[robot] = 0.0
@@ -268,15 +271,15 @@ class GazeboBodies(WheeledBodies):
         self.x[robot], self.y[robot], self.yaw[robot] = pose
         self.v[robot] = self.w[robot] = 0.0
 
-    def silence(self, robots: Any) -> None:
+    def silence(self, robots: np.ndarray) -> None:
         """Show whose computer says nothing."""
         self._silent = robots
 
-    def carry(self, masses_kg: Any) -> None:
+    def carry(self, masses_kg: Sequence[float]) -> None:
         """Take loads aboard."""
         self._load_kg = self._carried = np.array(masses_kg, dtype=float)
 
-    def block(self, circles: Any) -> None:
+    def block(self, circles: Iterable[Sequence[float]]) -> None:
         """
         Let things stand about, (k, 4) [m].
 

@@ -8,15 +8,19 @@ loads are seen and weigh nothing; and oil lies where it did at the start.
 """
 
 from dataclasses import replace
-from typing import Any, Dict, Optional
+from typing import Dict, List, Optional, Sequence
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.world import oil_sdf, Wheels, world_sdf
 from robot_swarm_orch.sim.hardware.gazebo_bodies import GazeboBodies, hull_of, WHEEL_KGM2
-from robot_swarm_orch.sim.hardware.wheels import CASTER_SHARE, GRIP, PATCH_RADIUS_M, WHEEL_KG
+from robot_swarm_orch.sim.hardware.wheels import (
+    CASTER_SHARE, GRIP, PATCH_RADIUS_M, PhysicsOptions, WHEEL_KG)
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Pose
 
 _STEP_S = 0.01  # longest step that motors and contacts take
 
@@ -26,14 +30,14 @@ class GazeboWheels(GazeboBodies):
 
     _DRIVE = 'wheels'
 
-    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int,
-                 engine: Optional[Engine] = None):
+    def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
+                 seed: int, engine: Optional[Engine] = None):
         """Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing."""
         step_s = min(options.physics_step_s, _STEP_S)
         super().__init__(site, config, replace(options, physics_step_s=step_s), poses, seed,
                          engine)
 
-    def _sdf(self, robots: Dict[str, Any]) -> str:
+    def _sdf(self, robots: Dict[str, List[float]]) -> str:
         """Return the world file with robots, given by their poses."""
         wheels = Wheels(self._chassis.track_m, WHEEL_KG, WHEEL_KGM2, CASTER_SHARE, GRIP,
                         dict(zip(robots, self._radii.tolist())))
@@ -42,7 +46,7 @@ class GazeboWheels(GazeboBodies):
             self._site, robots, hull_of(self._chassis)._replace(wheels=wheels), self._step_s,
             pace=0.0, more=oil_sdf(spots, PATCH_RADIUS_M, self._slippery))
 
-    def _step(self, target_v: Any, target_w: Any) -> None:
+    def _step(self, target_v: np.ndarray, target_w: np.ndarray) -> None:
         """Let Gazebo make one step."""
         torques = self._torques(self._step_s, target_v, target_w, self._spins)
         there = self._gazebo.step(np.column_stack([
@@ -50,19 +54,19 @@ class GazeboWheels(GazeboBodies):
         self._spins = there[:, 3:].copy()
         self._find_speeds(there[:, :3], self._moving)
 
-    def spill(self, patches: Any) -> None:
+    def spill(self, patches: np.ndarray) -> None:
         """Make the floor slippery around points (k, 2) [m]; only before Gazebo starts."""
         check(not hasattr(self, '_gazebo'), 'slippery patches cannot be added while Gazebo '
               'simulates the wheels: remove drive: wheels')
         super().spill(patches)
 
-    def put(self, robot: int, pose: Any) -> None:
+    def put(self, robot: int, pose: Pose) -> None:
         """Set a robot down elsewhere; it brakes there."""
         self._at[robot] = pose.x_m, pose.y_m, pose.yaw_rad
         self._gazebo.put(robot, *self._at[robot])
         self._set_v[robot] = self._set_w[robot] = 0.0
         self._stand(robot, tuple(self._at[robot]))
 
-    def carry(self, masses_kg: Any) -> None:
+    def carry(self, masses_kg: Sequence[float]) -> None:
         """Show loads."""
         self._carried = tuple(masses_kg)

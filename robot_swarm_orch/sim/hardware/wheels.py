@@ -12,14 +12,16 @@ exactly alike.
 How slippery the floor is, and the wheels, follow from the seed alone.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, Field
 import random
-from typing import Any, List, Tuple
+from typing import ClassVar, Dict, Iterable, List, overload, Protocol, Sequence, Tuple, Union
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.hardware.bodies import towards, wrapped
+from robot_swarm_orch.site import Site
 from scipy.spatial import cKDTree
 
 WHEEL_RADIUS_M = 0.1
@@ -36,7 +38,18 @@ PATCH_RADIUS_M = 0.25
 _GAIN = 30.0
 _TORQUE_MAX_NM = 60.0
 
-Circles = Tuple[Tuple[float, float, float, float], ...]
+Circle = Tuple[float, ...]  # x, y, radius, height [m]
+Circles = Tuple[Circle, ...]
+
+
+class PhysicsOptions(Protocol):
+    """The fields of the dataclass `WorldOptions` that physics engines read."""
+
+    __dataclass_fields__: ClassVar[Dict[str, Field]]
+    physics_step_s: float
+    wheel_error_ratio: float
+    slippery_patches: int
+    slippery_friction: float
 
 
 @dataclass(frozen=True)
@@ -50,7 +63,15 @@ class Chassis:
         """Return the distance between the wheels."""
         return 0.8 * self.radius_m
 
+    @overload
     def inertia_kgm2(self, load_kg: float = 0.0) -> float:
+        ...
+
+    @overload
+    def inertia_kgm2(self, load_kg: np.ndarray) -> np.ndarray:
+        ...
+
+    def inertia_kgm2(self, load_kg: Union[float, np.ndarray] = 0.0) -> Union[float, np.ndarray]:
         """Return the moment of inertia about the vertical, load included."""
         return 0.5 * (BASE_KG + load_kg) * (0.6 * self.radius_m) ** 2
 
@@ -58,7 +79,8 @@ class Chassis:
 class WheeledBodies:
     """The state of bases on wheels as `bodies.py` names it, their motors, and the floor's oil."""
 
-    def __init__(self, site: Any, config: RobotConfig, options: Any, poses: Any, seed: int):
+    def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
+                 seed: int):
         """Stand at poses (n, 3) [m, m, rad]."""
         poses = np.array(poses, dtype=float).reshape(-1, 3)
         count, rng = len(poses), random.Random(f'{seed} floor and wheels')
@@ -68,25 +90,26 @@ class WheeledBodies:
              for _ in range(count)]).reshape(count, 2)
         self._limits, self._slippery = config, options.slippery_friction
         self._chassis = Chassis(config.footprint_radius_m)
-        self._set_v, self._set_w = np.zeros(count), np.zeros(count)
-        self._load_kg: Any = (0.0,) * count
+        self._set_v: np.ndarray = np.zeros(count)
+        self._set_w: np.ndarray = np.zeros(count)
+        self._load_kg: ArrayLike = (0.0,) * count
         self._circles: Circles = ()  # what stands about
-        self._pushes: List[List[Any]] = []  # seconds left, robot, force
+        self._pushes: List[list] = []  # seconds left, robot, force
         self.x, self.y, self.yaw = poses.T.copy()
         self.v, self.w = np.zeros(count), np.zeros(count)
         self.wheel_v, self.wheel_w = np.zeros(count), np.zeros(count)
         self.odom_x, self.odom_y, self.odom_yaw = poses.T.copy()
         self.spill(_patches(site, options.slippery_patches, 0.5 * self._chassis.track_m, rng))
 
-    def spill(self, patches: Any) -> None:
+    def spill(self, patches: np.ndarray) -> None:
         """Make the floor slippery around points (k, 2) [m], and nowhere else."""
         self._patches = cKDTree(patches) if len(patches) else None
 
-    def push(self, robot: int, force_n: Any, for_s: float) -> None:
+    def push(self, robot: int, force_n: ArrayLike, for_s: float) -> None:
         """Push a robot at its middle with a force (x, y) [N; map frame] for a while."""
         self._pushes.append([for_s, robot, np.asarray(force_n, dtype=float)])
 
-    def silence(self, robots: Any) -> None:
+    def silence(self, robots: np.ndarray) -> None:
         """Show nobody that computers are silent: there are no lamps."""
 
     def _pushed(self, step_s: float) -> np.ndarray:
@@ -98,7 +121,7 @@ class WheeledBodies:
         self._pushes = [push for push in self._pushes if push[0] > 1e-9]
         return forces
 
-    def _in_the_way(self, circles: Any) -> Circles:
+    def _in_the_way(self, circles: Iterable[Sequence[float]]) -> Circles:
         """Return the circles (k, 4) [m] that stand about, but for new ones where a robot is."""
         return tuple(circle for circle in map(tuple, circles)
                      if circle in self._circles or not self._is_taken(*circle[:3]))
@@ -115,7 +138,7 @@ class WheeledBodies:
         away, _ = self._patches.query(wheels)
         return np.where(away < PATCH_RADIUS_M, self._slippery, GRIP)
 
-    def _torques(self, step_s: float, target_v: Any, target_w: Any, spins: np.ndarray
+    def _torques(self, step_s: float, target_v: np.ndarray, target_w: np.ndarray, spins: np.ndarray
                  ) -> np.ndarray:
         """Return the torques (n, 2) [N m] of wheels that turn so fast [rad/s], for one step."""
         limits, half = self._limits, 0.5 * self._chassis.track_m
@@ -150,7 +173,7 @@ class WheeledBodies:
         self.odom_yaw = wrapped(self.odom_yaw + turn)
 
 
-def _patches(site: Any, count: int, aside_m: float, rng: random.Random) -> np.ndarray:
+def _patches(site: Site, count: int, aside_m: float, rng: random.Random) -> np.ndarray:
     """Return the middles of slippery patches (k, 2) [m], where one wheel runs on a lane."""
     edges = [(a, b) for a in range(site.real_count) for b in site.successors[a]]
     patches = []
