@@ -125,7 +125,7 @@ def test_a_leader_whose_disk_is_full_falls_silent_and_comes_back_when_there_is_r
     said = said_within(fleet, name, ['disk_refused', 'File too large', 'Free or repair the disk'])
     assert 'stops leading and voting' in said and 'Traceback' not in said
     message = stage.warned(f'/{name}', ['follower, storage failed', 'File too large'])
-    assert 'recovers automatically' in message
+    assert 'Retrying automatically' in message
     for order_id in ['first', *accepted]:
         assert submit(stage, order_id) == OrderState.ACCEPTED
     assert process.poll() is None and log.stat().st_size <= full
