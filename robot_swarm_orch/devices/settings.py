@@ -9,7 +9,7 @@ from robot_swarm_orch.config import check_ranges, param
 
 @dataclass(frozen=True)
 class DeviceParams:
-    """Which doors a device node speaks for."""
+    """Device table and connections of a device node."""
 
     doors_file: str = param('', 'device table: YAML file with the MQTT topics or Modbus addresses '
                             'of each door, lift, conveyor and fire panel; see '

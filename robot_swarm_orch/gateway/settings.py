@@ -21,7 +21,7 @@ def is_loopback(address: str) -> bool:
 
 @dataclass(frozen=True)
 class GatewayConfig:
-    """Where a gateway listens, whom it trusts, and what it bears."""
+    """Address, authentication and limits of a gateway."""
 
     address: str = param(
         '127.0.0.1', 'address to listen on; 0.0.0.0: all interfaces, which requires keys_file')

@@ -18,7 +18,7 @@ HOW_TO_GET = f'VDA 5050 needs paho-mqtt: {pip_install("paho-mqtt")}'
 
 @dataclass(frozen=True)
 class MasterConfig(BrokerConfig):
-    """Which vehicles a process drives, and how it reaches them."""
+    """Vehicles and MQTT connection of a master control."""
 
     vehicles_file: str = param(
         '', 'YAML file that lists the VDA 5050 vehicles; see docs/how_to/vda5050.md')
@@ -37,7 +37,7 @@ class RobotType:
 
 @dataclass(frozen=True)
 class ObedienceConfig(BrokerConfig):
-    """Who a robot is to the master control that it obeys."""
+    """Identity of a robot under a VDA 5050 master control."""
 
     interface: str = param(
         'uagv', "VDA 5050 interface name: the first level of the robot's MQTT topics")

@@ -9,7 +9,7 @@ from robot_swarm_orch.config import check_ranges, param
 
 @dataclass(frozen=True)
 class VizParams:
-    """What is drawn for RViz and Foxglove, and how often."""
+    """Content and rate of the visualization for RViz and Foxglove."""
 
     rate_hz: float = param(5.0, 'markers and transforms per second, while subscribed to', 0.2,
                            30.0)

@@ -43,7 +43,7 @@ _BOOTS = 8
 
 @dataclass(frozen=True)
 class AvoidanceConfig:
-    """How a robot avoids others where there is no roadmap."""
+    """Collision avoidance in free zones."""
 
     delay_s: float = param(
         0.25, 'maximum latency of the fastest messages of a neighbor, from its sensors to the '

@@ -9,7 +9,7 @@ from robot_swarm_orch.config import check, check_ranges, param
 
 @dataclass(frozen=True)
 class PerceptionParams:
-    """Which model looks, and where."""
+    """Model and workers for offloaded inference."""
 
     model: str = param(
         '', 'ONNX model for offloaded inference, larger than those on the robots; empty: the '

@@ -15,7 +15,7 @@ SCALES = ('unit', 'signed', 'imagenet', 'none')
 
 @dataclass(frozen=True)
 class DetectorOptions:
-    """How a camera sits, and what a model that is not this package's own means."""
+    """Camera mounting and third-party detector models."""
 
     camera_classes: tuple = param(
         (), 'class names of the camera model in output order, or a text file (.txt) with one per '
@@ -74,7 +74,7 @@ class DetectorOptions:
 
 @dataclass(frozen=True)
 class EffortOptions:
-    """How much a robot does for each image."""
+    """CPU budget for camera inference."""
 
     camera_lighter: tuple = param(
         (), 'lighter ONNX models, best first, to fall back to when camera_model is too slow')
