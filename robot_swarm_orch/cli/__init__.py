@@ -10,10 +10,11 @@ import argparse
 from io import TextIOWrapper
 import os
 import sys
-from typing import Any, Callable, Optional, Sequence
+from typing import Callable, Optional, Sequence
 
 from robot_swarm_orch.about import release
-from robot_swarm_orch.cli.commands import adder, COMMANDS, commands_in, GROUPS, help_of
+from robot_swarm_orch.cli.commands import (
+    adder, COMMANDS, commands_in, GROUPS, help_of, Subcommands)
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
 from robot_swarm_orch.util.ros_environment import how_to_get_ros
@@ -92,13 +93,13 @@ class _GroupedParser(argparse.ArgumentParser):
 class _Version(argparse.Action):
     """Prints the version; finding it out takes a while, so it is done only then."""
 
-    def __call__(self, parser: argparse.ArgumentParser, *_: Any) -> None:
+    def __call__(self, parser: argparse.ArgumentParser, *_: object) -> None:
         """Print it and end."""
         print(release())
         parser.exit()
 
 
-def __getattr__(name: str) -> Callable[[Any], None]:
+def __getattr__(name: str) -> Callable[[Subcommands], None]:
     """Return `add_demo` and its like from their modules; others may have them from here."""
     for place, _ in COMMANDS.values():
         if place.endswith(f'.{name}'):

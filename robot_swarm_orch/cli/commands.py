@@ -7,9 +7,18 @@ A command belongs to the group of its folder; one outside these folders is liste
 `administer`. Only the module of the requested command is imported, which keeps `--help` fast.
 """
 
+import argparse
 from importlib import import_module
 from types import MappingProxyType
-from typing import Any, Callable, Mapping, Tuple
+from typing import Callable, Mapping, Tuple, TYPE_CHECKING
+
+# What `add_subparsers` returns. It has no public name, and is not subscriptable at run time.
+if TYPE_CHECKING:
+    Subcommands = argparse._SubParsersAction[argparse.ArgumentParser]
+else:
+    Subcommands = argparse._SubParsersAction
+AddArgument = Callable[..., argparse.Action]
+"""The `add_argument` method of a parser."""
 
 COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'demo': ('simulate.demo.add_demo',
@@ -112,7 +121,7 @@ def help_of(command: str) -> str:
     return COMMANDS[command][1]
 
 
-def adder(place: str) -> Callable[[Any], None]:
+def adder(place: str) -> Callable[[Subcommands], None]:
     """Return the function that adds commands to a parser, of a place in `COMMANDS`."""
     module, name = place.rsplit('.', 1)
     return getattr(import_module(f'{__package__}.{module}'), name)

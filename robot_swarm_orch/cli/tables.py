@@ -2,17 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Preview of a table read from a file, and the confirmation prompt that follows it."""
 
+import argparse
 from datetime import datetime
 import sys
-from typing import Any, Iterable, List, Sequence
+from typing import Iterable, List, Sequence
 
+from robot_swarm_orch.cli.commands import AddArgument
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.listing import Problem
 
 PROBLEMS_SHOWN = 20
 
 
-def add_reading(add: Any) -> None:
+def add_reading(add: AddArgument) -> None:
     """Add the options of commands that read a table; add: `add_argument` of one."""
     add('--sheet', default='', metavar='NAME', help='worksheet of an XLSX file (default: the one '
         'with known columns)')
@@ -20,14 +22,14 @@ def add_reading(add: Any) -> None:
         help='character encoding of a CSV file, such as cp1252 (default: detected)')
 
 
-def add_asking(add: Any, done: str) -> None:
+def add_asking(add: AddArgument, done: str) -> None:
     """Add the options of commands that ask first; done: as in `place the orders`."""
     add('--yes', action='store_true', help=f'{done} without asking for confirmation')
     add('--dry-run', action='store_true', help='only preview and validate; exit status 1 on '
         'errors')
 
 
-def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequence[Any]],
+def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequence[object]],
              always: int) -> List[str]:
     """Return rows below a head, with their numbers; after so many columns only those in use."""
     used = [place for place in range(len(names))
@@ -39,7 +41,7 @@ def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequen
     return ['  '.join(map(str.ljust, line, widths)).rstrip() for line in texts]
 
 
-def _cell(value: Any) -> str:
+def _cell(value: object) -> str:
     if isinstance(value, datetime):
         return f'{value:%Y-%m-%d %H:%M}'
     return '-' if value in (None, '') else printable(str(value))
@@ -67,7 +69,7 @@ def sum_of(what: str, count: int, problems: Sequence[Problem]) -> str:
                                  'file and try again') * bool(wrong)
 
 
-def is_agreed(question: str, options: Any, nothing: str) -> bool:
+def is_agreed(question: str, options: argparse.Namespace, nothing: str) -> bool:
     """Return whether people want something done; nothing: says that it was not."""
     if options.yes:
         return True

@@ -11,7 +11,7 @@ leader gets one act, which is done as a whole or not at all.
 """
 
 from dataclasses import dataclass
-from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Tuple
+from typing import Callable, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.client.bulk_summaries import on_part, on_robots, places_in, robots_in
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
@@ -28,7 +28,8 @@ ON_ORDERS, BY_HAND = ('drain', 'undrain'), ('manual', 'automatic')
 VERBS = (*ON_WAYS, *PAUSES, *ON_ORDERS, *BY_HAND)
 """All that can be asked for; each second one takes the one before it back."""
 
-_MAKE: Dict[str, Callable[[str, str], Any]] = {
+_RobotCommand = Union[Pause, Drain, Takeover]
+_MAKE: Dict[str, Callable[[str, str], _RobotCommand]] = {
     'pause': lambda robot, who: Pause(robot, '', True, who),
     'resume': lambda robot, who: Pause(robot, '', False, who),
     'drain': lambda robot, who: Drain(robot, True, who),
@@ -166,7 +167,8 @@ def _part_of(asked: Asked, site: Optional[Site]) -> Optional[Area]:
                    + did_you_mean(asked.area, part_names(site)))
 
 
-def _act_on_robots(asked: Asked, robots: Sequence[str], who: str) -> Any:
+def _act_on_robots(asked: Asked, robots: Sequence[str],
+                   who: str) -> Union[_RobotCommand, Together]:
     """Return the one act on some robots."""
     if asked.is_all and asked.verb in PAUSES:
         return _MAKE[asked.verb]('', who)
@@ -174,7 +176,8 @@ def _act_on_robots(asked: Asked, robots: Sequence[str], who: str) -> Any:
     return acts[0] if len(acts) == 1 else Together(acts)
 
 
-def _act_on_part(asked: Asked, site: Optional[Site], part: Area, who: str) -> Any:
+def _act_on_part(asked: Asked, site: Optional[Site], part: Area,
+                 who: str) -> Union[Pause, Blockage]:
     """Return the one act on a part of the floor; raises Misnamed."""
     if asked.verb not in ON_WAYS:
         return Pause('', part.name, asked.verb == 'pause', who)

@@ -12,11 +12,12 @@ so the marks are values that the existing fields cannot otherwise have.
 from dataclasses import replace
 import json
 import re
-from typing import Any, Awaitable, Callable, Dict, Optional, Tuple
+from typing import Any, Awaitable, Callable, Optional, Tuple
 
 from robot_swarm_orch.client.port import (
     GetLog, GetOrder, ListOrders, LogPage, NoConsensus, OrdersPage)
 from robot_swarm_orch.domain.orders import OrderSearch
+from robot_swarm_orch.util.documents import Document
 
 ANY_REPLICA = 0x8000
 """Bit in `GetLog.limit`: any replica that has the next entries may answer."""
@@ -30,7 +31,7 @@ _RETRY_S = 2.0
 class EventLogUnavailable(NoConsensus):
     """No reachable coordinator has the part of the event log that the answer needs."""
 
-    def __init__(self, text: str, leader: Optional[Dict[str, Any]] = None):
+    def __init__(self, text: str, leader: Optional[Document] = None):
         """Describe what is missing."""
         super().__init__(text, leader or {}, _RETRY_S)
 
@@ -73,7 +74,7 @@ def is_pending(page: LogPage) -> bool:
 
 
 async def ask_with_fallback(ask: Callable[[Any], Awaitable[Any]], question: Any,
-                            leader: Callable[[], Dict[str, Any]]) -> Any:
+                            leader: Callable[[], Document]) -> Any:
     """Ask the leader, then the followers if needed; raise EventLogUnavailable for a list."""
     answer = await ask(question)
     if isinstance(question, GetLog) and not question.limit & ANY_REPLICA and is_pending(answer):

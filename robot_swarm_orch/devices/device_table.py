@@ -25,12 +25,13 @@ By MQTT a device may have `max_age_s` and `availability` (`freshness.py`), and `
 
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, NamedTuple
+from typing import Dict, List, Mapping, NamedTuple
 
 from robot_swarm_orch.devices.freshness import UNLIMITED
 from robot_swarm_orch.devices.request_repeats import NEVER
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 BITS = ('coil', 'input', 'register')
@@ -55,16 +56,16 @@ class DeviceTable:
     """
 
     kind: str
-    server: Mapping[str, Any]
-    doors: Mapping[str, Mapping[str, Mapping[str, Any]]]
-    panels: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)  # see `fire_panels.py`
+    server: Mapping[str, Json]
+    doors: Mapping[str, Mapping[str, Mapping[str, Json]]]
+    panels: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)  # see `fire_panels.py`
 
     def __contains__(self, name: str) -> bool:
         """Return whether a device is in the table."""
         return name in self.doors or name in self.panels
 
 
-_SERVERS: Dict[str, Dict[str, Any]] = {
+_SERVERS: Dict[str, Document] = {
     'mqtt': {'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool,
              'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str,
              'max_age_s': object},
@@ -111,17 +112,17 @@ def read_table(path: str) -> DeviceTable:
                                        for some in (doors, panels)))
 
 
-def openings_in(words: Mapping[str, Any]) -> List[str]:
+def openings_in(words: Mapping[str, Json]) -> List[str]:
     """Return what a door may be asked for, or may say, by its words for that: OPEN, or levels."""
     return [name for name in words if name not in ('topic', 'shut', 'fault')]
 
 
-def _by_openings(kind: str, door: Any) -> Any:
+def _by_openings(kind: str, door: Json) -> Json:
     """Return a door as the table has it, where the file may leave something out."""
     if not isinstance(door, dict):
         return door
 
-    def named(part: str, told: Any) -> Any:
+    def named(part: str, told: object) -> object:
         if not isinstance(told, dict):
             return told
         if kind == 'modbus' and part in ('ask', OPEN) and not set(BITS).isdisjoint(told):
@@ -130,11 +131,11 @@ def _by_openings(kind: str, door: Any) -> Any:
     return {part: named(part, told) for part, told in door.items()}
 
 
-def _check_mqtt(door: Any) -> str:
+def _check_mqtt(door: Json) -> str:
     """Return what is wrong with a door, '' if nothing."""
     openings: Dict[str, List[str]] = {}
     for part, most in (('ask', {'topic', 'shut'}), ('say', {'topic', 'shut', 'fault'})):
-        told: Any = door.get(part) if isinstance(door, dict) else None
+        told: Json = door.get(part) if isinstance(door, dict) else None
         names = openings[part] = openings_in(told) if isinstance(told, dict) else []
         if not names or not {'topic', 'shut'} <= set(told) <= {*most, *names} or any(
                 not isinstance(word, (str, int, float)) for word in told.values()):
@@ -143,7 +144,7 @@ def _check_mqtt(door: Any) -> str:
     return _check_openings(openings['ask'], openings['say']) or _check_timing(door)
 
 
-def _check_timing(entry: Mapping[str, Any]) -> str:
+def _check_timing(entry: Mapping[str, Json]) -> str:
     """Return what is wrong with `max_age_s`, `repeat_s` or `availability`, '' if nothing."""
     for key, off in (('max_age_s', UNLIMITED), ('repeat_s', NEVER)):
         value = entry.get(key, off)
@@ -168,7 +169,7 @@ def _check_openings(asked: List[str], said: List[str]) -> str:
     return ''
 
 
-def _check_modbus(door: Any) -> str:
+def _check_modbus(door: object) -> str:
     """Return what is wrong with a door, '' if nothing."""
     if not isinstance(door, dict) or not {'ask', OPEN} <= set(door) <= {
             'ask', OPEN, 'shut', 'fault'}:
@@ -185,7 +186,7 @@ def _check_modbus(door: Any) -> str:
     return _check_openings(list(door['ask']), list(door[OPEN]))
 
 
-def _check_place(part: str, place: Any) -> str:
+def _check_place(part: str, place: Json) -> str:
     """Return what is wrong with where a PLC keeps a bit, '' if nothing."""
     kinds = [kind for kind in BITS if isinstance(place, dict) and kind in place]
     rest = {'register', 'bit'} if kinds == ['register'] else set(kinds)
@@ -196,7 +197,7 @@ def _check_place(part: str, place: Any) -> str:
     return ''
 
 
-def _check_mqtt_panel(panel: Any) -> str:
+def _check_mqtt_panel(panel: object) -> str:
     """Return what is wrong with a fire panel, '' if nothing."""
     words = {'topic', ALARM, QUIET}
     if isinstance(panel, dict) and words <= set(panel) <= words | {
@@ -206,7 +207,7 @@ def _check_mqtt_panel(panel: Any) -> str:
     return f'it is {panel!r}; it must be {{topic: ..., alarm: ..., quiet: ...}}'
 
 
-def _check_modbus_panel(panel: Any) -> str:
+def _check_modbus_panel(panel: object) -> str:
     """Return what is wrong with a fire panel, '' if nothing."""
     if not isinstance(panel, dict) or not {ALARM, QUIET} & set(panel) or not set(panel) <= {
             ALARM, QUIET, 'fault'}:

@@ -13,13 +13,14 @@ Behind a PLC one of the two bits will do. With `quiet` alone a broken wire is an
 circuit that is closed while all is well.
 """
 
-from typing import Any, Callable, Mapping, Optional
+from typing import Callable, Mapping, Optional
 
 from robot_swarm_orch.devices.device_table import DeviceSignal
 from robot_swarm_orch.types import ALARM, QUIET
+from robot_swarm_orch.util.documents import Json
 
 
-def said_in_words(panel: Mapping[str, Any], word: Optional[str]) -> DeviceSignal:
+def said_in_words(panel: Mapping[str, Json], word: Optional[str]) -> DeviceSignal:
     """Return what a panel says with a word on its topic, None if there was none."""
     if word is None:
         return DeviceSignal(fault=f'no message received on {panel["topic"]}')
@@ -30,7 +31,8 @@ def said_in_words(panel: Mapping[str, Any], word: Optional[str]) -> DeviceSignal
                         else f'it reports the unknown state {word[:40]!r}')
 
 
-def said_in_bits(panel: Mapping[str, Any], bit: Callable[[Any], bool]) -> DeviceSignal:
+def said_in_bits(panel: Mapping[str, Json],
+                 bit: Callable[[Mapping[str, int]], bool]) -> DeviceSignal:
     """Return what a panel says; bit(place): whether the PLC has one set."""
     if 'fault' in panel and bit(panel['fault']):
         return DeviceSignal(fault='its PLC reports a fault')

@@ -8,7 +8,9 @@ nothing. The device must have published within its maximum age, or have a last w
 """
 
 from math import inf
-from typing import Any, Mapping, NamedTuple, Optional
+from typing import Mapping, NamedTuple, Optional, Union
+
+from robot_swarm_orch.util.documents import Json
 
 MAX_AGE_S = 5.0
 """Default maximum age of a device's state [s]."""
@@ -29,7 +31,7 @@ class Message(NamedTuple):
     is_retained: bool = False
 
 
-def max_age_s(device: Mapping[str, Any], default: Any = MAX_AGE_S) -> float:
+def max_age_s(device: Mapping[str, Json], default: Union[float, str] = MAX_AGE_S) -> float:
     """Return the maximum age of a device's state [s]; a last will replaces the default."""
     value = device.get('max_age_s', UNLIMITED if 'availability' in device else default)
     return inf if value == UNLIMITED else float(value)
@@ -38,7 +40,7 @@ def max_age_s(device: Mapping[str, Any], default: Any = MAX_AGE_S) -> float:
 class TrackedState:
     """The state of one device, during one connection to the broker."""
 
-    def __init__(self, topic: str, limit_s: float, availability: Optional[Mapping[str, Any]]):
+    def __init__(self, topic: str, limit_s: float, availability: Optional[Mapping[str, Json]]):
         """Track a state topic. availability: topic and `online` payload of its last will."""
         self.last: Optional[Message] = None
         self._topic, self._limit_s = topic, limit_s

@@ -4,14 +4,16 @@
 
 from math import inf
 import time
-from typing import Any, Callable, Dict, Mapping, Optional
+from typing import Callable, Dict, Mapping, Optional, Sequence
 
 from pymodbus.client import ModbusTcpClient
 from pymodbus.exceptions import ModbusException
+from pymodbus.pdu import ModbusPDU
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable
 from robot_swarm_orch.devices.fire_panels import said_in_bits
 from robot_swarm_orch.devices.freshness import max_age_s
 from robot_swarm_orch.types import ALARM, SHUT
+from robot_swarm_orch.util.documents import Json
 
 _ANSWER_S = 0.3
 _NO_ANSWER = 'the PLC does not answer'
@@ -101,7 +103,7 @@ class ModbusDriver:
             self._checked(coils[level], self._client.write_coil(
                 coils[level]['coil'], opening == level, device_id=self._unit))
 
-    def _look_at(self, door: Mapping[str, Mapping[str, Any]]) -> DeviceSignal:
+    def _look_at(self, door: Mapping[str, Mapping[str, Json]]) -> DeviceSignal:
         if 'fault' in door and self._bit(door['fault']):
             return DeviceSignal(fault='its PLC reports a fault')
         at = [level for level, place in door['open'].items() if self._bit(place)]
@@ -114,6 +116,7 @@ class ModbusDriver:
 
     def _bit(self, place: Mapping[str, int]) -> bool:
         client, unit = self._client, self._unit
+        values: Sequence[int]
         if 'register' in place:
             if place['bit'] > 15:
                 raise _Rejected(f'{place} in the device table: bit must be 0 to 15')
@@ -129,7 +132,7 @@ class ModbusDriver:
         return bool(values[0])
 
     @staticmethod
-    def _checked(place: Mapping[str, int], answer: Any) -> Any:
+    def _checked(place: Mapping[str, int], answer: ModbusPDU) -> ModbusPDU:
         """Return an answer; _Rejected if it is an exception response."""
         if answer.isError():
             code = getattr(answer, 'exception_code', 0)

@@ -17,7 +17,9 @@ import time
 from typing import Any, Callable, Deque, Dict, Iterable, List, NamedTuple, Optional, Tuple
 
 from paho.mqtt import client as mqtt
-from paho.mqtt.enums import CallbackAPIVersion
+from paho.mqtt.enums import CallbackAPIVersion, MQTTErrorCode
+from paho.mqtt.properties import Properties
+from paho.mqtt.reasoncodes import ReasonCode
 from robot_swarm_orch.devices.mqtt import BrokerConfig, LARGEST_BYTES, MqttMessage
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.text_files import read_text
@@ -48,11 +50,12 @@ class _SupervisedClient(mqtt.Client):
         self.stopping = threading.Event()
         self._on_crash = on_crash
 
-    def loop_forever(self, *args: Any, **more: Any) -> Any:
+    def loop_forever(self, timeout: float = 1.0,
+                     retry_first_connection: bool = False) -> MQTTErrorCode:
         """Run the network loop until the client is disconnected."""
         while True:
             try:
-                return super().loop_forever(*args, **more)
+                return super().loop_forever(timeout, retry_first_connection)
             except Exception as error:
                 self._on_crash(error)
             if self.stopping.wait(PAUSE_S):
@@ -80,7 +83,7 @@ class MqttClient:
         self._heard: Deque[Received] = deque()
         self._heard_bytes, self._lock = 0, threading.Lock()
         self._live_only = frozenset(live_only)
-        self._subscribing: Dict[Any, Tuple[str, ...]] = {}  # by message id
+        self._subscribing: Dict[Optional[int], Tuple[str, ...]] = {}  # by message id
         self._denied: List[str] = []  # topics whose subscription the broker has rejected
         self._why, self._away_s = 'no answer yet', time.monotonic()
         is_new = config.mqtt_version == '5'
@@ -122,8 +125,8 @@ class MqttClient:
 
     # -- by the library's thread ----------------------------------------------------------------
 
-    def _connected(self, client: mqtt.Client, _: Any, flags: Any, reason: Any,
-                   properties: Any) -> None:
+    def _connected(self, client: mqtt.Client, _: object, flags: mqtt.ConnectFlags,
+                   reason: ReasonCode, properties: Optional[Properties]) -> None:
         if reason.is_failure:
             self._why = f'it rejects this client: {reason}; check the user and the password'
             return
@@ -133,8 +136,8 @@ class MqttClient:
         self.connects += 1
         self.is_there = True
 
-    def _subscribed(self, client: mqtt.Client, _: Any, message_id: int, reasons: Any,
-                    properties: Any) -> None:
+    def _subscribed(self, client: mqtt.Client, _: object, message_id: int,
+                    reasons: List[ReasonCode], properties: Optional[Properties]) -> None:
         topics = self._subscribing.pop(message_id, ())
         self._denied += [topic for topic, reason in zip(topics, reasons) if reason.is_failure]
 
@@ -144,18 +147,18 @@ class MqttClient:
         self.is_there = False
         self._why = f'the MQTT client failed ({type(error).__name__}: {error})'[:200]
 
-    def _disconnected(self, client: mqtt.Client, _: Any, flags: Any, reason: Any,
-                      properties: Any) -> None:
+    def _disconnected(self, client: mqtt.Client, _: object, flags: mqtt.DisconnectFlags,
+                      reason: ReasonCode, properties: Optional[Properties]) -> None:
         if self.is_there:
             self._why, self._away_s = f'the connection was lost ({reason})', time.monotonic()
         self.is_there = False
 
-    def _failed(self, client: mqtt.Client, _: Any) -> None:
+    def _failed(self, client: mqtt.Client, _: object) -> None:
         error = sys.exc_info()[1]  # the library calls this while it handles the error
         self._why = (f'TLS failed ({error}); check the certificates' if isinstance(error, SSLError)
                      else 'no response at that address')
 
-    def _take(self, client: mqtt.Client, _: Any, message: mqtt.MQTTMessage) -> None:
+    def _take(self, client: mqtt.Client, _: object, message: mqtt.MQTTMessage) -> None:
         if message.retain and message.topic in self._live_only:
             return
         payload = bytes(message.payload[:LARGEST_BYTES + 1])  # enough to be rejected as too long

@@ -4,8 +4,9 @@
 
 from collections import deque
 import time
-from typing import Any, Callable, Deque, Dict, Iterable, Iterator, Mapping, Tuple
+from typing import Callable, Deque, Dict, Iterable, Iterator, Mapping, Tuple
 
+from paho.mqtt.client import Client, MQTTMessage
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable, openings_in
 from robot_swarm_orch.devices.fire_panels import said_in_words
 from robot_swarm_orch.devices.freshness import MAX_AGE_S, max_age_s, Message, TrackedState
@@ -13,6 +14,7 @@ from robot_swarm_orch.devices.mqtt import BrokerConfig, MqttMessage
 from robot_swarm_orch.devices.mqtt_client import MqttClient
 from robot_swarm_orch.devices.request_repeats import Repeater
 from robot_swarm_orch.types import ALARM, SHUT
+from robot_swarm_orch.util.documents import Json
 
 ALARM_HOLD_S = 60.0
 """An alarm message counts for this long, even if it is retained or its panel goes offline [s]."""
@@ -31,7 +33,7 @@ class _DeviceBroker(MqttClient):
         self._messages: Deque[Tuple[int, Message]] = deque(maxlen=_QUEUE_MAX)
         super().__init__(config, [(topic,) for topic in topics], _KEEPALIVE_S)
 
-    def _take(self, client: Any, _: Any, message: Any) -> None:
+    def _take(self, client: Client, _: object, message: MQTTMessage) -> None:
         payload = message.payload[:_PAYLOAD_MAX_BYTES].decode('utf-8', 'replace').strip()
         self._messages.append((self.connects, Message(
             message.topic, payload, self._clock(), bool(message.retain))))
@@ -61,7 +63,7 @@ class MqttDriver:
     def __init__(self, table: DeviceTable, clock: Callable[[], float] = time.monotonic):
         """Begin to connect; ConfigError for settings that can't be used. clock: steady [s]."""
         self._doors, self._clock = table.doors, clock
-        self._devices: Dict[str, Mapping[str, Any]] = {**table.doors, **table.panels}
+        self._devices: Dict[str, Mapping[str, Json]] = {**table.doors, **table.panels}
         self._max_age_s = table.server.get('max_age_s', MAX_AGE_S)
         self._topics = {name: _topics_of(device, name not in table.panels)
                         for name, device in self._devices.items()}
@@ -134,7 +136,7 @@ class MqttDriver:
         self._broker.stop()
 
 
-def _topics_of(device: Mapping[str, Any], is_door: bool) -> Tuple[str, ...]:
+def _topics_of(device: Mapping[str, Json], is_door: bool) -> Tuple[str, ...]:
     """Return a device's state topic, then its availability topic if it has one."""
     parts = device['say'] if is_door else device, device.get('availability')
     return tuple(str(part['topic']) for part in parts if part)
@@ -144,7 +146,7 @@ def _is_topic_name(topic: str) -> bool:
     return bool(topic) and set(topic).isdisjoint('+#\0')
 
 
-def _door_state(payloads: Mapping[str, Any], payload: str) -> DeviceSignal:
+def _door_state(payloads: Mapping[str, Json], payload: str) -> DeviceSignal:
     """Return what a payload on a door's state topic means."""
     if 'fault' in payloads and payload == str(payloads['fault']):
         return DeviceSignal(fault='it reports a fault')

@@ -9,9 +9,10 @@ people can open it afterwards.
 """
 
 from math import inf
-from typing import Any, Mapping, Optional
+from typing import Mapping, Optional
 
 from robot_swarm_orch.types import SHUT
+from robot_swarm_orch.util.documents import Json
 
 REPEAT_S = 1.0
 """Default interval between two equal requests [s]."""
@@ -23,7 +24,7 @@ NEVER = 'never'
 class Repeater:
     """The requests to one device, during one connection to the broker."""
 
-    def __init__(self, device: Mapping[str, Any]):
+    def __init__(self, device: Mapping[str, Json]):
         """Take the device's entry in the table."""
         value = device.get('repeat_s', REPEAT_S)
         self._interval_s = inf if value == NEVER else float(value)

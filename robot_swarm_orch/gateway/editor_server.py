@@ -10,7 +10,7 @@ it does before a fleet.
 import asyncio
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import Any, AsyncIterator
+from typing import AsyncIterator, Tuple
 
 from fastapi import FastAPI
 from fastapi.responses import JSONResponse, Response
@@ -31,7 +31,7 @@ WORKER_MEMORY_MB = 3000  # no emergency stop depends on this process
 class _NoFleet:
     """Stands where the gate writes its notes: there is no log."""
 
-    async def operate(self, act: Any) -> Any:
+    async def operate(self, act: object) -> Tuple[bool, str]:
         """Write nothing."""
         return False, 'the site editor is not connected to a fleet'
 

@@ -8,11 +8,12 @@ where it was when it answered last, and is on its way to where it was told to go
 """
 
 import json
-from typing import Any, Dict, List, NamedTuple, Sequence, Tuple
+from typing import Dict, List, NamedTuple, Sequence, Tuple
 
 from robot_swarm_orch.client.port import FleetPort, GetLog
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
+from robot_swarm_orch.util.documents import Document
 
 # So many lines a page, and so many pages for one look at most. Who did nothing for longer is
 # missing from it.
@@ -26,7 +27,7 @@ class Moment(NamedTuple):
 
     entry: int
     time_s: float
-    frame: Dict[str, Any]
+    frame: Document
 
 
 async def recall(port: FleetPort, site: Site, time_s: float) -> Moment:
@@ -39,7 +40,7 @@ async def recall(port: FleetPort, site: Site, time_s: float) -> Moment:
     end, then_s = await _entry_before(port, oldest, time_s)
     view = port.last_view()
     wanted = set(view.robots) if view else set()
-    known: Dict[str, Dict[str, Any]] = {}
+    known: Dict[str, Document] = {}
     upto, span, pages = end, _SPAN, 0
     while upto > first and pages < _PAGES_MAX and not (
             known and wanted <= {name for name, told in known.items() if 'node' in told}):
@@ -91,9 +92,9 @@ async def _entry_before(port: FleetPort, found: Tuple[int, float],
     return found
 
 
-def fold(lines: Sequence[LogLine]) -> Dict[str, Dict[str, Any]]:
+def fold(lines: Sequence[LogLine]) -> Dict[str, Document]:
     """Return what lines, oldest first, tell of each robot: node, goal, order, load, silence."""
-    known: Dict[str, Dict[str, Any]] = {}
+    known: Dict[str, Document] = {}
     for line in lines:
         event = json.loads(line.json) if line.json else {}
         name = event.get('robot')
@@ -102,7 +103,7 @@ def fold(lines: Sequence[LogLine]) -> Dict[str, Dict[str, Any]]:
     return known
 
 
-def _hear(told: Dict[str, Any], kind: str, event: Dict[str, Any]) -> None:
+def _hear(told: Document, kind: str, event: Document) -> None:
     """Note what an event tells of its robot."""
     if kind == 'Enrolled':
         told.update(node=event['node'], goal=None, is_gone=False)
@@ -120,7 +121,7 @@ def _hear(told: Dict[str, Any], kind: str, event: Dict[str, Any]) -> None:
             told.update(carrying=told['does'] == CommandKind.PICK)
 
 
-def frame_of(known: Dict[str, Dict[str, Any]], site: Site, time_s: float) -> Dict[str, Any]:
+def frame_of(known: Dict[str, Document], site: Site, time_s: float) -> Document:
     """Return a full frame of what is known of robots; speeds and headings are not."""
     names = sorted(name for name, told in known.items()
                    if 'node' in told and not told.get('is_gone')

@@ -11,9 +11,10 @@ kept, each stretch beginning with a full frame, so that a viewer can look back.
 from collections import deque
 import json
 from math import inf
-from typing import Any, Dict, List, NamedTuple, Optional
+from typing import Dict, List, NamedTuple, Optional
 
 from robot_swarm_orch.types import FleetView, Mode, OrderStatus, Report
+from robot_swarm_orch.util.documents import Document
 
 # Robots report five times a second: one that was silent for so long is not heard [s].
 SILENT_S = 1.5
@@ -42,7 +43,7 @@ class Stretch:
         return [self.first, *self.changes]
 
 
-def facts_of(report: Report) -> Dict[str, Any]:
+def facts_of(report: Report) -> Document:
     """Return what is told of a robot when it changes."""
     return {
         'mode': report.mode.name.lower(), 'limited_by': report.safety.name.lower(),
@@ -73,7 +74,7 @@ class Frames:
         self._names: List[str] = []
         self._numbers: Dict[str, int] = {}
         self._places: Dict[int, List[int]] = {}
-        self._facts: Dict[int, Dict[str, Any]] = {}
+        self._facts: Dict[int, Document] = {}
         self._heard_s: Dict[int, float] = {}
         self._fresh: Dict[str, Report] = {}
         self._enrolled: Dict[str, Mode] = {}
@@ -104,7 +105,7 @@ class Frames:
         self.number += 1
         names_before = len(self._names)
         places: List[int] = []
-        facts: Dict[int, Dict[str, Any]] = {}
+        facts: Dict[int, Document] = {}
         for name, report in self._fresh.items():
             index = self._number_of(name)
             self._heard_s[index] = now_s
@@ -121,7 +122,7 @@ class Frames:
                 mode = self._enrolled.get(name)
                 self._note(index, {'is_heard': False, 'mode': (
                     mode.name.lower() if mode is not None else 'unknown')}, facts)
-        content: Dict[str, Any] = {'number': self.number, 'time': round(now_s, 2)}
+        content: Document = {'number': self.number, 'time': round(now_s, 2)}
         if len(self._names) > names_before:
             content['names'] = self._names[names_before:]
         content['places'] = places
@@ -141,7 +142,7 @@ class Frames:
             self._names.append(name)
         return index
 
-    def _note(self, index: int, told: Dict[str, Any], facts: Dict[int, Dict[str, Any]]) -> None:
+    def _note(self, index: int, told: Document, facts: Dict[int, Document]) -> None:
         """Add to `facts` what is new of what is told of a robot."""
         known = self._facts.setdefault(index, {})
         news = {key: value for key, value in told.items()
@@ -199,5 +200,5 @@ class Frames:
         return self._stretches[0].first.time_s if self._stretches else None
 
 
-def _text(content: Dict[str, Any]) -> str:
+def _text(content: Document) -> str:
     return json.dumps(content, separators=(',', ':'))

@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The site as map data for clients: nodes, lanes, places, racks, areas, aisles and free zones."""
 
-from typing import Any, Dict, List
+from typing import List
 
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import aisle_names
+from robot_swarm_orch.util.documents import Document
 
 
-def tell_site(site: Site) -> Dict[str, Any]:
+def tell_site(site: Site) -> Document:
     """
     Return a site as values for JSON; lengths in metres, in the map frame.
 

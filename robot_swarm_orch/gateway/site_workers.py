@@ -14,18 +14,19 @@ from contextlib import suppress
 import json
 import subprocess
 import time
-from typing import Any, AsyncIterator, Dict, Optional
+from typing import AsyncIterator, Optional
 
 import psutil
 from robot_swarm_orch.bringup.site_worker_protocol import command, environment, line_of, refusal_in
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.util.documents import Document, Json
 
 TRY_S = 1200.0
 WAITING_MAX = 16
 _POLL_S = 0.05
 
-Told = Dict[str, Any]
+Told = Document
 ANSWER_S = GatewayConfig.worker_s  # kept for programs written against release 0.1
 
 
@@ -109,11 +110,11 @@ class SiteWorkers:
             self._end()
             self._worker = _Worker(self._memory_mb)
 
-    async def ask(self, **question: Any) -> Told:
+    async def ask(self, **question: Json) -> Told:
         """Return the answer to a question, which must be a small one; raise Problem."""
         return json.loads(await self.ask_json(**question))
 
-    async def ask_json(self, **question: Any) -> bytes:
+    async def ask_json(self, **question: Json) -> bytes:
         """Return the answer to a question as JSON, which is not parsed here; raise Problem."""
         if self._waiting >= WAITING_MAX:
             raise Problem('too-many-requests', f'{self._waiting} site files are waiting to be '
@@ -132,7 +133,7 @@ class SiteWorkers:
         finally:
             self._waiting -= 1
 
-    async def attempt(self, **question: Any) -> AsyncIterator[Told]:
+    async def attempt(self, **question: Json) -> AsyncIterator[Told]:
         """Yield answers to a question that takes long; raise Problem if another one does."""
         if self._trying is not None:
             raise Problem('conflict', 'a site simulation is already running: wait for it to '

@@ -8,7 +8,7 @@ import logging
 from math import inf
 from random import Random
 import time
-from typing import Any, Awaitable, Callable, Optional, Set
+from typing import Awaitable, Callable, Optional, Set
 
 from robot_swarm_orch.client.retries import pause_s
 
@@ -117,7 +117,7 @@ class Supervised:
             await asyncio.sleep(wait_s)
 
 
-def clean_up(closing: Awaitable[Any]) -> None:
+def clean_up(closing: Awaitable[object]) -> None:
     """Close a connection in the background; it may be broken already, so errors are ignored."""
     async def run() -> None:
         with suppress(Exception):

@@ -46,7 +46,7 @@ class Heatmap:
         if is_waiting(report) and 0.0 < passed_s <= _GAP_S * self._age_scale():
             self._slot(now_s)[report.held[0]] += passed_s
 
-    def _slot(self, now_s: float) -> Any:
+    def _slot(self, now_s: float) -> Any:  # a Counter of floats, which typeshed cannot express
         """Return the counts of this slot, and forget those of a day ago."""
         slots = self._slots
         if not slots or now_s - slots[-1][0] >= SLOT_S:

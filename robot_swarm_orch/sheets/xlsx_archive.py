@@ -9,7 +9,7 @@ text. So large parts are streamed, and elements are dropped as soon as they have
 
 from io import BytesIO
 import re
-from typing import Any, Iterator, Tuple
+from typing import Any, Iterator, Optional, Tuple
 from xml.etree.ElementTree import Element, XMLPullParser
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
@@ -47,7 +47,7 @@ class Archive(ZipFile):
         super().__init__(BytesIO(data))
         self._bytes_left = UNPACKED_MAX_BYTES
 
-    def read(self, name: Any, pwd: Any = None) -> bytes:
+    def read(self, name: Any, pwd: Optional[bytes] = None) -> bytes:
         """Return a small XML part whole; openpyxl reads the structure of a workbook with this."""
         if self.getinfo(name).file_size > ELEMENT_MAX_BYTES:
             raise TooLarge(f'has more than {ELEMENT_MAX_BYTES // 10 ** 6} MB in its part {name}')

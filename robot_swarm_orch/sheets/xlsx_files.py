@@ -179,7 +179,7 @@ class _Workbook:
         except (ValueError, OverflowError):
             return '#VALUE!'
 
-    def _text_of(self, value: Any, style: int) -> str:
+    def _text_of(self, value: object, style: int) -> str:
         """Return the text for a value of openpyxl's."""
         if isinstance(value, str):
             return composed(unescape(value) if '_x' in value else value)

@@ -21,7 +21,7 @@ import resource
 import signal
 import sys
 import traceback
-from typing import Any, Callable, Dict, Iterator
+from typing import Callable, Dict, Iterator
 
 import psutil
 from robot_swarm_orch.errors import ConfigError
@@ -33,13 +33,14 @@ from robot_swarm_orch.site.editing import drawing_in, edited_text
 from robot_swarm_orch.site.loading import packed
 from robot_swarm_orch.site.versions import next_drawing
 from robot_swarm_orch.util.codec import unpack
+from robot_swarm_orch.util.documents import Document
 
 MEMORY_BYTES_MAX = 3 * 2 ** 30
 ANSWER_BYTES_MAX = 16 * 2 ** 20
 _REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
 _HEAD = 'Drawn with `swarm map edit`; docs/reference/site_format.md explains the keys.'
 
-Answer = Dict[str, Any]
+Answer = Document
 
 
 def read(asked: Answer) -> Iterator[Answer]:

@@ -8,12 +8,13 @@ and does them there one after the other, whatever their `blockingType` allows.
 """
 
 from math import atan2, cos, hypot, inf, isnan, nan, sin
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.types import Odometry, Pose
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.orders import away_m, Order, OrderRefused, Waypoint
 from robot_swarm_orch.vda5050.released_base import Action
 from robot_swarm_orch.vda5050.state import ENDED
@@ -59,7 +60,7 @@ class ActiveOrder:
         self.last_node, self.last_sequence = '', 0
         self.horizon: Tuple[Waypoint, ...] = ()
         self.todo: List[Tuple[Key, Action]] = []       # at the node where the robot stands
-        self.actions: Dict[Key, Dict[str, Any]] = {}   # as the state tells them
+        self.actions: Dict[Key, Document] = {}   # as the state tells them
         self._config = config
         self._legs: List[Tuple[Leg, Waypoint]] = []    # released, and not passed
         self._newest: Optional[Order] = None           # as it came

@@ -5,9 +5,10 @@
 from dataclasses import dataclass
 from functools import cached_property
 from math import hypot, inf, isfinite
-from typing import Any, FrozenSet, Iterator, Mapping, Optional, Tuple
+from typing import FrozenSet, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.domain.bids import TOOLS_MAX
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Dialect
 
 
@@ -41,7 +42,7 @@ class Factsheet:
         return self.parameters is None or parameter.lower() in self.parameters
 
 
-def factsheet_of(told: Mapping[str, Any], words: Dialect) -> Factsheet:
+def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
     """Return what a factsheet says; what it leaves out or gives as 0 sets no limit."""
     limits, features = _object(told, 'protocolLimits'), _object(told, 'protocolFeatures')
     lengths, arrays = (_object(limits, words['string_limits']),
@@ -65,7 +66,7 @@ def factsheet_of(told: Mapping[str, Any], words: Dialect) -> Factsheet:
         speed_mps=_most(physical, words['top_speed']))
 
 
-def _radius_m(told: Mapping[str, Any], words: Dialect, physical: Mapping[str, Any]) -> float:
+def _radius_m(told: Mapping[str, Json], words: Dialect, physical: Mapping[str, Json]) -> float:
     """Return how far the vehicle reaches from its control point [m], 0 if it does not say."""
     reach = [hypot(_number(point, 'x'), _number(point, 'y'))
              for envelope in _objects(_object(told, words['geometry']), 'envelopes2d')
@@ -74,21 +75,21 @@ def _radius_m(told: Mapping[str, Any], words: Dialect, physical: Mapping[str, An
                                           _number(physical, 'width')))
 
 
-def _object(told: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+def _object(told: Mapping[str, Json], name: str) -> Mapping[str, Json]:
     value = told.get(name)
     return value if isinstance(value, dict) else {}
 
 
-def _objects(told: Mapping[str, Any], name: str) -> Iterator[Mapping[str, Any]]:
+def _objects(told: Mapping[str, Json], name: str) -> Iterator[Mapping[str, Json]]:
     value = told.get(name)
     return (one for one in value if isinstance(one, dict)) if isinstance(value, list) else iter(())
 
 
-def _number(told: Mapping[str, Any], name: str) -> float:
+def _number(told: Mapping[str, Json], name: str) -> float:
     """Return a number without its sign, 0 for what is none."""
     value = told.get(name)
     return abs(float(value)) if isinstance(value, (int, float)) and isfinite(value) else 0.0
 
 
-def _most(told: Mapping[str, Any], name: str) -> float:
+def _most(told: Mapping[str, Json], name: str) -> float:
     return _number(told, name) or inf

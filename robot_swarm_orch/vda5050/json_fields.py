@@ -5,10 +5,11 @@
 import json
 from math import isfinite
 import re
-from typing import Any, Dict, List, Mapping, Tuple
+from typing import List, Mapping, Tuple
 
 from robot_swarm_orch.devices.mqtt import LARGEST_BYTES
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.vda5050.dialects import Address
 
 """A longer message is rejected without being parsed."""
@@ -18,10 +19,10 @@ FAR_M = 1e6
 
 _DEPTH_MAX, _VALUES_MAX, _INTEGER_MAX = 32, 100_000, 2 ** 64
 _SURROGATE = re.compile('[\ud800-\udfff]')
-_ANY: Any = object()
+_ANY = object()
 
 
-def opened(payload: bytes, address: Address) -> Dict[str, Any]:
+def opened(payload: bytes, address: Address) -> Document:
     """Return the object in a message of this vehicle; WireError if it is none."""
     if len(payload) > LARGEST_BYTES:
         raise WireError(f'it is longer than {LARGEST_BYTES} bytes')
@@ -39,15 +40,15 @@ def opened(payload: bytes, address: Address) -> Dict[str, Any]:
     return told
 
 
-def _check_bounds(message: Dict[str, Any]) -> None:
+def _check_bounds(message: Document) -> None:
     """Reject what would fail later, when it is converted, printed or sent back."""
-    level: List[Any] = [message]
+    level: List[object] = [message]
     count = 0
     for _ in range(_DEPTH_MAX):
         count += len(level)
         if count > _VALUES_MAX:
             raise WireError(f'it has more than {_VALUES_MAX} values')
-        below: List[Any] = []
+        below: List[object] = []
         for value in level:
             if isinstance(value, str):
                 if not value.isascii() and _SURROGATE.search(value):
@@ -64,7 +65,7 @@ def _check_bounds(message: Dict[str, Any]) -> None:
     raise WireError(f'it is nested deeper than {_DEPTH_MAX} levels')
 
 
-def member(told: Mapping[str, Any], name: str, kind: type, default: Any = _ANY) -> Any:
+def member(told: Mapping[str, Json], name: str, kind: type, default: Json = _ANY) -> Json:
     """Return a member of a JSON object; WireError if it can't be, or is needed and missing."""
     value = told.get(name)
     if value is None and default is not _ANY:
@@ -75,7 +76,7 @@ def member(told: Mapping[str, Any], name: str, kind: type, default: Any = _ANY) 
     return value
 
 
-def number(told: Mapping[str, Any], name: str, default: Any = _ANY) -> float:
+def number(told: Mapping[str, Json], name: str, default: Json = _ANY) -> float:
     """Return a member that is a finite number; WireError if it is none."""
     value = told.get(name)
     if value is None and default is not _ANY:
@@ -86,7 +87,7 @@ def number(told: Mapping[str, Any], name: str, default: Any = _ANY) -> float:
     return float(value)
 
 
-def objects(told: Mapping[str, Any], name: str, default: Any = _ANY) -> Tuple[dict, ...]:
+def objects(told: Mapping[str, Json], name: str, default: Json = _ANY) -> Tuple[dict, ...]:
     """Return a member that is a list of JSON objects; WireError if it is none."""
     found = member(told, name, list, default)
     for one in found:
@@ -99,7 +100,7 @@ def _no_number(word: str) -> None:
     raise ValueError(f'{word} is not a number')
 
 
-def short(value: Any) -> str:
+def short(value: object) -> str:
     """Return a value as it stands in a message for people."""
     text = repr(value)
     return text if len(text) <= 60 else f'{text[:57]}...'

@@ -5,10 +5,11 @@
 from datetime import datetime, timezone
 import json
 from math import isfinite
-from typing import Any, Dict, Iterable, Sequence
+from typing import Dict, Iterable, Sequence
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.dialects import Address, Dialect
 from robot_swarm_orch.vda5050.factsheet import Factsheet
 from robot_swarm_orch.vda5050.released_base import Action, Stop
@@ -68,7 +69,7 @@ class MessageWriter:
         return _HEADER_BYTES + len(_packed(told)) <= sheet.message_bytes
 
     def _order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
-               sheet: Factsheet) -> Dict[str, Any]:
+               sheet: Factsheet) -> Document:
         words = self._address.dialect
         edges = [self._edge(words, before, stop, 2 * (first + number) + 1, sheet)
                  for number, (before, stop) in enumerate(zip(stops, stops[1:]))]
@@ -83,9 +84,9 @@ class MessageWriter:
         return self._letter('instantActions', {
             name: told for name in ('actions', words['draft_actions']) if name}, utc)
 
-    def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Dict[str, Any]:
+    def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Document:
         x_m, y_m = stop.at or map(float, self._names.site.xy[stop.node])
-        where: Dict[str, Any] = {'x': round(x_m, 4), 'y': round(y_m, 4), 'mapId': self._map_id}
+        where: Document = {'x': round(x_m, 4), 'y': round(y_m, 4), 'mapId': self._map_id}
         if sheet.takes('order.nodes.nodePosition.allowedDeviationXY'):
             radius = round(stop.deviation_m, 4)
             where['allowedDeviationXY'] = ({'a': radius, 'b': radius, 'theta': 0.0}
@@ -95,9 +96,9 @@ class MessageWriter:
                 'actions': [_action(words, action, 'HARD') for action in stop.actions]}
 
     def _edge(self, words: Dialect, before: Stop, stop: Stop, sequence: int,
-              sheet: Factsheet) -> Dict[str, Any]:
-        told: Dict[str, Any] = {'edgeId': self._names.street(before.node, stop.node),
-                                'sequenceId': sequence, 'released': True, 'actions': []}
+              sheet: Factsheet) -> Document:
+        told: Document = {'edgeId': self._names.street(before.node, stop.node),
+                          'sequenceId': sequence, 'released': True, 'actions': []}
         if words['start_node']:
             told[words['start_node']] = self._names.stop(before)
             told[words['end_node']] = self._names.node(stop.node)
@@ -105,13 +106,13 @@ class MessageWriter:
             told[words['maximum_speed']] = round(stop.speed_mps, 3)
         return told
 
-    def _letter(self, topic: str, told: Dict[str, Any], utc: datetime) -> MqttMessage:
+    def _letter(self, topic: str, told: Document, utc: datetime) -> MqttMessage:
         number = self._written.get(topic, 0)
         self._written[topic] = number + 1
         return write(self._address, topic, number, told, utc)
 
 
-def write(address: Address, topic: str, number: int, told: Dict[str, Any], utc: datetime,
+def write(address: Address, topic: str, number: int, told: Document, utc: datetime,
           qos: int = 0, retain: bool = False) -> MqttMessage:
     """Return a message with its header; number: how many came before on this topic."""
     stamp = utc.astimezone(timezone.utc).strftime('%Y-%m-%dT%H:%M:%S.%f')[:-3]
@@ -121,13 +122,13 @@ def write(address: Address, topic: str, number: int, told: Dict[str, Any], utc: 
     return MqttMessage(address.topic(topic), _packed({**header, **told}), qos, retain)
 
 
-def _packed(told: Dict[str, Any]) -> bytes:
+def _packed(told: Document) -> bytes:
     return json.dumps(told, separators=(',', ':'), ensure_ascii=False, allow_nan=False).encode()
 
 
-def _action(words: Dialect, action: Action, blocking: str) -> Dict[str, Any]:
-    told: Dict[str, Any] = {'actionType': action.kind, 'actionId': action.action_id,
-                            'blockingType': blocking}
+def _action(words: Dialect, action: Action, blocking: str) -> Document:
+    told: Document = {'actionType': action.kind, 'actionId': action.action_id,
+                      'blockingType': blocking}
     if words['action_name']:
         told[words['action_name']] = action.kind
     if action.parameters:

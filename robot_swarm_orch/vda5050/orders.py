@@ -8,9 +8,10 @@ A waypoint is a node of the order with the street that leads there.
 
 from dataclasses import dataclass
 from math import hypot, inf, isfinite, nan
-from typing import Any, FrozenSet, Mapping, Tuple
+from typing import FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.json_fields import FAR_M, member, number, objects
 from robot_swarm_orch.vda5050.released_base import Action
@@ -73,7 +74,7 @@ class Order:
     stops: Tuple[Waypoint, ...]
 
 
-def order_of(told: Mapping[str, Any], address: Address, map_id: str,
+def order_of(told: Mapping[str, Json], address: Address, map_id: str,
              known: FrozenSet[str]) -> Order:
     """Return the order in a message; OrderRefused. known: types of actions that can be done."""
     try:
@@ -103,7 +104,7 @@ def _check_row(stops: Tuple[Waypoint, ...]) -> None:
                             'is not')
 
 
-def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, map_id: str,
+def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, map_id: str,
           known: FrozenSet[str]) -> Waypoint:
     """Return one node, with the edge that leads there; {} for the first one."""
     words, name = address.dialect, member(node, 'nodeId', str)
@@ -147,7 +148,7 @@ def _stop(node: Mapping[str, Any], edge: Mapping[str, Any], address: Address, ma
         tuple(_action(action, known) for action in objects(node, 'actions')), **more)
 
 
-def _action(told: Mapping[str, Any], known: FrozenSet[str]) -> Action:
+def _action(told: Mapping[str, Json], known: FrozenSet[str]) -> Action:
     action = action_of(told)
     if action.kind not in known:
         raise OrderRefused('INVALID_ORDER_ACTION', f'the action {action.kind!r} is not supported; '
@@ -155,7 +156,7 @@ def _action(told: Mapping[str, Any], known: FrozenSet[str]) -> Action:
     return action
 
 
-def action_of(told: Mapping[str, Any]) -> Action:
+def action_of(told: Mapping[str, Json]) -> Action:
     """Return an action, at a node or at once; WireError."""
     return Action(member(told, 'actionType', str), member(told, 'actionId', str), tuple(
         (member(one, 'key', str), one.get('value'))

@@ -11,13 +11,14 @@ from datetime import datetime
 from itertools import islice
 import json
 from math import inf
-from typing import Any, Dict, List, Optional
+from typing import Dict, List, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.action_parameters import parameters_of, why_no_value
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Odometry
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.device_ids import DeviceIds
 from robot_swarm_orch.vda5050.dialects import Address
@@ -56,12 +57,12 @@ class VdaRobot:
         self.battery, self.charging = 0.8, False
         self.emergency_stop, self.field_violation, self.is_localized = 'NONE', False, True
         self.body: Optional[Odometry] = None
-        self.instant: Dict[str, Dict[str, Any]] = {}
-        self.errors: List[Dict[str, Any]] = []   # of the newest order that was refused
-        self.complaints: List[Dict[str, Any]] = []  # what else is wrong with it now
-        self._ending: List[Dict[str, Any]] = []  # cancellations that are under way
+        self.instant: Dict[str, Document] = {}
+        self.errors: List[Document] = []   # of the newest order that was refused
+        self.complaints: List[Document] = []  # what else is wrong with it now
+        self._ending: List[Document] = []  # cancellations that are under way
         self._headers: Dict[str, int] = {}
-        self._told: Any = None
+        self._told: Optional[str] = None
         self._told_s, self._seen_s, self._visualization_s = -inf, -inf, visualization_s
         self._is_asked = self._is_asked_for_sheet = self._is_online = False
 
@@ -69,7 +70,7 @@ class VdaRobot:
 
     def hear(self, topic: str, payload: bytes) -> None:
         """Take in an order or instant actions; what can't be taken is told as an error."""
-        told: Dict[str, Any] = {}
+        told: Document = {}
         try:
             told = opened(payload, self.address)
             if topic == self.address.topic('order'):
@@ -81,7 +82,7 @@ class VdaRobot:
         except WireError as error:
             self._refuse(told, OrderRefused('VALIDATION_FAILURE', str(error)))
 
-    def _hear_instant_actions(self, told: Dict[str, Any]) -> None:
+    def _hear_instant_actions(self, told: Document) -> None:
         # Drafts of 2.0, and master controls that follow them, have another name for the list.
         name = 'instantActions' if told.get('actions') is None and (
             'instantActions' in told) else 'actions'
@@ -97,7 +98,7 @@ class VdaRobot:
         for key in list(islice(ended, max(0, count))):
             del self.instant[key]
 
-    def _hear_order(self, told: Dict[str, Any]) -> None:
+    def _hear_order(self, told: Document) -> None:
         if self.mode not in CONTROLLED:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', f'its mode is {self.mode}')
         order = order_of(told, self.address, self.map_id,
@@ -113,7 +114,7 @@ class VdaRobot:
             if not self.address.dialect['clear_actions']:
                 self._drop_ended(len(self.instant))
 
-    def _refuse(self, told: Dict[str, Any], error: OrderRefused) -> None:
+    def _refuse(self, told: Document, error: OrderRefused) -> None:
         """Tell the master what it said that can't be taken."""
         about = [{'referenceKey': name, 'referenceValue': str(told[name])[:256]}
                  for name in ('orderId', 'orderUpdateId') if name in told]
@@ -143,7 +144,7 @@ class VdaRobot:
             status = 'FAILED'
         told['actionStatus'] = status
 
-    def cancel(self, told: Dict[str, Any], order_id: Any = None) -> str:
+    def cancel(self, told: Document, order_id: object = None) -> str:
         """Begin to forget the order; return the status of the action that asks for it."""
         if self.errand.is_idle or order_id not in (None, self.errand.order_id):
             return 'FAILED'
@@ -153,7 +154,7 @@ class VdaRobot:
         self._ending.append(told)
         return 'RUNNING'
 
-    def put(self, where: Dict[str, Any]) -> bool:
+    def put(self, where: Document) -> bool:
         """Take a master's word for where the robot is; return whether that can be done."""
         return False
 
@@ -183,11 +184,11 @@ class VdaRobot:
         """Note that a waypoint lies behind the robot."""
         self.errand.last_node, self.errand.last_sequence = stop.node_id, stop.sequence
 
-    def _work(self, action: Action, told: Dict[str, Any]) -> None:
+    def _work(self, action: Action, told: Document) -> None:
         """Go on with an action at the node where the robot stands."""
         load_action = self.load_actions.get(action.kind, LoadAction.ACT)
         if told['actionStatus'] == 'WAITING':
-            parameters: Dict[str, Any] = {
+            parameters: Document = {
                 name: value for name, value in action.parameters if not why_no_value(value)}
             place = str(parameters.pop('stationName', ''))
             self._device_id = self._device_ids.new(
@@ -257,7 +258,7 @@ class VdaRobot:
         return self._letter('connection', {
             'connectionState': self.address.dialect['broken']}, utc, 1)
 
-    def _letter(self, kind: str, told: Dict[str, Any], utc: datetime, qos: int = 0) -> MqttMessage:
+    def _letter(self, kind: str, told: Document, utc: datetime, qos: int = 0) -> MqttMessage:
         number = self._headers[kind] = self._headers.get(kind, -1) + 1
         return write(self.address, kind, number, told, utc, qos, kind in (
             'connection', 'factsheet'))

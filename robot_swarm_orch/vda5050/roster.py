@@ -13,10 +13,11 @@ fields of `Address` and `VehicleOptions`.
 """
 
 from dataclasses import dataclass, fields
-from typing import Any, Dict, List, Tuple
+from typing import Dict, List, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name
 from robot_swarm_orch.util.yaml_files import read_yaml
 from robot_swarm_orch.vda5050.dialects import Address
@@ -25,8 +26,8 @@ from robot_swarm_orch.vda5050.options import VehicleOptions
 _WHO = tuple(item.name for item in fields(Address))
 _OPTIONS = {item.name: type(item.default) for item in fields(VehicleOptions)}
 _TEXTS = ('robot', *_WHO, 'map_id')
-_VEHICLE: Dict[Any, Any] = {**dict.fromkeys(_TEXTS, str), ...: None}
-_FORM: Dict[Any, Any] = {'all': _VEHICLE, 'vehicles': [_VEHICLE], ...: None}
+_VEHICLE: Dict[object, object] = {**dict.fromkeys(_TEXTS, str), ...: None}
+_FORM: Dict[object, object] = {'all': _VEHICLE, 'vehicles': [_VEHICLE], ...: None}
 
 
 @dataclass(frozen=True)
@@ -61,7 +62,7 @@ def read_roster(path: str) -> Tuple[Entry, ...]:
     return tuple(found)
 
 
-def _entry(told: Dict[str, Any]) -> Entry:
+def _entry(told: Document) -> Entry:
     """Return one vehicle; ConfigError names what is missing or wrong."""
     known = {'robot', *_WHO, *_OPTIONS}
     for name in told:
@@ -76,7 +77,7 @@ def _entry(told: Dict[str, Any]) -> Entry:
         name: _value(name, told[name]) for name in _OPTIONS if name in told}))
 
 
-def _value(name: str, value: Any) -> Any:
+def _value(name: str, value: Json) -> Json:
     """Return the value of an option in the type that it has."""
     kind = _OPTIONS[name]
     if kind is float and type(value) is int:

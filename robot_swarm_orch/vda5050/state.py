@@ -9,10 +9,11 @@ nothing left to drive, and that would free nodes.
 
 from dataclasses import dataclass, field
 from math import hypot, nan
-from typing import Any, Dict, Iterable, Mapping, Optional, Tuple
+from typing import Dict, Iterable, Mapping, Optional, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Motion, Pose
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.json_fields import FAR_M, member, number, objects
 
@@ -106,12 +107,12 @@ class State:
         return self.is_idle or not self.driving and (self.paused or self.is_self_stopped)
 
 
-def stamp_of(told: Mapping[str, Any]) -> Tuple[str, int]:
+def stamp_of(told: Mapping[str, Json]) -> Tuple[str, int]:
     """Return the (timestamp, headerId) of a message, by which newer ones are told from older."""
     return member(told, 'timestamp', str), member(told, 'headerId', int)
 
 
-def state_of(told: Mapping[str, Any], address: Address) -> State:
+def state_of(told: Mapping[str, Json], address: Address) -> State:
     """Return what a state message says; WireError if a field is missing or can't be."""
     words = address.dialect
     actions = _actions(objects(told, 'actionStates'), words['result'])
@@ -140,7 +141,7 @@ def state_of(told: Mapping[str, Any], address: Address) -> State:
         errors=tuple(map(_fault, objects(told, 'errors', ()))))
 
 
-def place_of(told: Mapping[str, Any], address: Address) -> Optional[Place]:
+def place_of(told: Mapping[str, Json], address: Address) -> Optional[Place]:
     """Return where a state or visualization message says that the vehicle is."""
     words = address.dialect
     where = member(told, words['position'], dict, None)
@@ -153,7 +154,7 @@ def place_of(told: Mapping[str, Any], address: Address) -> Optional[Place]:
                  min(FAR_M, abs(number(where, 'deviationRange', 0.0))))
 
 
-def motion_of(told: Mapping[str, Any]) -> Optional[Motion]:
+def motion_of(told: Mapping[str, Json]) -> Optional[Motion]:
     """Return how fast a state or visualization message says that the vehicle is."""
     velocity = member(told, 'velocity', dict, None)
     if velocity is None:
@@ -165,13 +166,13 @@ def motion_of(told: Mapping[str, Any]) -> Optional[Motion]:
     return motion
 
 
-def _actions(told: Iterable[Mapping[str, Any]], result: str) -> Dict[str, ActionState]:
+def _actions(told: Iterable[Mapping[str, Json]], result: str) -> Dict[str, ActionState]:
     return {member(one, 'actionId', str): ActionState(
         member(one, 'actionType', str, ''), member(one, 'actionStatus', str),
         member(one, result, str, '')) for one in told}
 
 
-def _fault(told: Mapping[str, Any]) -> Fault:
+def _fault(told: Mapping[str, Json]) -> Fault:
     about = {str(one.get('referenceKey')): str(one.get('referenceValue'))
              for one in objects(told, 'errorReferences', ())}
     return Fault(member(told, 'errorType', str), member(told, 'errorLevel', str, ''),

@@ -3,10 +3,11 @@
 """Builds the state and factsheet messages that a robot sends to its master control."""
 
 from math import isfinite
-from typing import Any, Dict, List, Optional
+from typing import Any, List, Optional
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.types import LoadReading, Odometry, Pose, STANDSTILL
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.json_fields import LARGEST_BYTES
 
 # What stands for the position of a robot that knows none: the standard has it say so, and lets
@@ -14,11 +15,11 @@ from robot_swarm_orch.vda5050.json_fields import LARGEST_BYTES
 _NOWHERE = Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0)
 
 
-def state_words(robot: Any) -> Dict[str, Any]:
+def state_words(robot: Any) -> Document:
     """Return the body of a state message of a robot (`robot.VdaRobot`)."""
     words, errand, body = robot.address.dialect, robot.errand, robot.body or _NOWHERE
     pose, motion, reading = body.pose, body.motion, robot.device.reading()
-    state: Dict[str, Any] = {
+    state: Document = {
         'orderId': errand.order_id, 'orderUpdateId': errand.update_id,
         'lastNodeId': errand.last_node, 'lastNodeSequenceId': errand.last_sequence,
         'nodeStates': [{'nodeId': stop.node_id, 'sequenceId': stop.sequence,
@@ -45,7 +46,7 @@ def state_words(robot: Any) -> Dict[str, Any]:
     return state
 
 
-def _loads(reading: Optional[LoadReading]) -> List[Dict[str, Any]]:
+def _loads(reading: Optional[LoadReading]) -> List[Document]:
     """Return the loads on board; a mass that is not known is left out."""
     if reading is None or not reading.carrying:
         return []
@@ -67,7 +68,7 @@ _FORMS = {
 }
 
 
-def factsheet(robot: Any) -> Dict[str, Any]:
+def factsheet(robot: Any) -> Document:
     """Return the body of the factsheet of a robot (`robot.VdaRobot`)."""
     config, address = robot.config, robot.address
     words, side_m = address.dialect, round(1.414 * config.footprint_radius_m, 3)

@@ -3,10 +3,11 @@
 """Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
 
 from math import inf, nan
-from typing import Any, Dict, Iterator, Mapping, Optional, Tuple
+from typing import Dict, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Motion, STANDSTILL
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.factsheet import Factsheet, factsheet_of
 from robot_swarm_orch.vda5050.json_fields import member, opened, short
@@ -39,7 +40,7 @@ class StateTracker:
         self.refused: Dict[str, int] = {}
         self._address, self._options, self._map_id = address, options, map_id
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
-        self._connected: Tuple[Any, ...] = ()  # the last connection message
+        self._connected: Tuple[object, ...] = ()  # the last connection message
         self._last_refused, self._last_refused_s = '', -inf
 
     def hear(self, topic: str, payload: bytes, now_s: float) -> Optional[State]:
@@ -55,7 +56,7 @@ class StateTracker:
             self.refused[kind] = self.refused.get(kind, 0) + 1
             return None
 
-    def _take(self, kind: str, told: Mapping[str, Any]) -> Optional[State]:
+    def _take(self, kind: str, told: Mapping[str, Json]) -> Optional[State]:
         if kind == 'connection':
             self._connect(told)
         elif kind == 'factsheet':
@@ -72,7 +73,7 @@ class StateTracker:
             return state
         return None
 
-    def _connect(self, told: Mapping[str, Any]) -> None:
+    def _connect(self, told: Mapping[str, Json]) -> None:
         """Follow the connection; a vehicle that reconnects may number its messages anew."""
         self.connection = member(told, 'connectionState', str)
         message = self.connection, told.get('timestamp'), told.get('headerId')
@@ -80,7 +81,7 @@ class StateTracker:
             self._connected = message
             self._stamps.clear()
 
-    def _check_age(self, kind: str, told: Mapping[str, Any]) -> None:
+    def _check_age(self, kind: str, told: Mapping[str, Json]) -> None:
         """Refuse a message that is older than the last one by both its time and its number."""
         if kind == 'visualization' and 'headerId' not in told:
             return

@@ -12,17 +12,19 @@ so. The safety limiter is last, as ever.
 from dataclasses import replace
 from math import inf, isfinite
 from types import SimpleNamespace
-from typing import Any, Dict, List, Optional
+from typing import List, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
+from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.edge.words import explained
 from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import (
     Counters, Mode, Motion, Odometry, Pose, Reason, Safety, STANDSTILL)
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.payload_client import PayloadClient
 from robot_swarm_orch.vda5050.robot import VdaRobot
@@ -105,7 +107,7 @@ class VehicleAgent(VdaRobot):
             if inputs.manual and not self.errand.is_idle:
                 self.cancel({})
 
-    def _judge(self, inputs: Inputs, body: Optional[Odometry], base: Any,
+    def _judge(self, inputs: Inputs, body: Optional[Odometry], base: Optional[Base],
                wanted: Motion) -> Optional[Safety]:
         """Ask the safety limiter; return its word if that has changed."""
         s, seen = self._situation, inputs.odometry
@@ -136,9 +138,9 @@ class VehicleAgent(VdaRobot):
 
     # -- what a master may ask for besides ------------------------------------------------------
 
-    def put(self, where: Dict[str, Any]) -> bool:
+    def put(self, where: Document) -> bool:
         """Take a master's word for where the robot is; the localisation is told so."""
-        told: List[Any] = [where.get(name) for name in ('x', 'y', 'theta')]
+        told: List[Json] = [where.get(name) for name in ('x', 'y', 'theta')]
         if where.get('mapId', self.map_id) != self.map_id or not all(
                 isinstance(value, (int, float)) and isfinite(value) for value in told):
             return False

@@ -13,12 +13,13 @@ from dataclasses import dataclass
 from datetime import datetime
 import json
 from math import inf
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.types import LoadAction, Motion, Odometry
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.json_fields import objects
@@ -77,7 +78,7 @@ class VirtualVehicle(VdaRobot):
         self._unsaid: List[Tuple[float, Waypoint]] = []  # passed, not told yet
         self._states = 0
         self._was_pressed = False
-        self._fatal: Optional[Dict[str, Any]] = None  # its entry in `complaints`
+        self._fatal: Optional[Document] = None  # its entry in `complaints`
         self._listed: Dict[str, int] = {}  # ended instant action -> states that have listed it
 
     def reboot(self) -> None:
@@ -96,7 +97,7 @@ class VirtualVehicle(VdaRobot):
         if not (self.faults.is_offline or self.faults.is_deaf):
             super().hear(topic, payload)
 
-    def _hear_order(self, told: Dict[str, Any]) -> None:
+    def _hear_order(self, told: Document) -> None:
         if self.faults.refuses and told.get('orderId') != self.errand.order_id:
             raise OrderRefused(self.faults.refuses, 'this vehicle accepts no orders')
         if self._is_disabled:
@@ -108,20 +109,20 @@ class VirtualVehicle(VdaRobot):
                 edge.pop(self.address.dialect['maximum_speed'], None)
         super()._hear_order(told)
 
-    def _refuse(self, told: Dict[str, Any], error: OrderRefused) -> None:
+    def _refuse(self, told: Document, error: OrderRefused) -> None:
         super()._refuse({} if self.faults.omits_references else told, error)
 
     @property
     def _is_disabled(self) -> bool:
         return bool(self.faults.fatal_error) or self.faults.emergency_pressed
 
-    def cancel(self, told: Dict[str, Any], order_id: Any = None) -> str:
+    def cancel(self, told: Document, order_id: object = None) -> str:
         """Forget the order, or pretend to."""
         if self.faults.ignores_cancel and not self.is_idle:
             return 'FINISHED'
         return super().cancel(told, order_id)
 
-    def put(self, where: Dict[str, Any]) -> bool:
+    def put(self, where: Document) -> bool:
         """Take a master's word for where the vehicle is, which it knows better."""
         return True
 
@@ -148,7 +149,7 @@ class VirtualVehicle(VdaRobot):
         """Tell of a waypoint, some time later."""
         self._unsaid.append((now_s + self.faults.late_s, stop))
 
-    def _work(self, action: Action, told: Dict[str, Any]) -> None:
+    def _work(self, action: Action, told: Document) -> None:
         # This body has no device to charge with.
         charges = self.load_actions.get(action.kind) == LoadAction.CHARGE
         if charges or self.faults.fails_actions:
@@ -198,7 +199,7 @@ class VirtualVehicle(VdaRobot):
             if count >= 2:
                 del self.instant[key]
 
-    def _spoil_state(self, told: Dict[str, Any]) -> None:
+    def _spoil_state(self, told: Document) -> None:
         if self.faults.unknown_mass:
             told['loads'] = [{} for _ in told['loads']]
         if self.faults.malformed_every:
@@ -206,7 +207,7 @@ class VirtualVehicle(VdaRobot):
             if not self._states % self.faults.malformed_every:
                 del told['nodeStates']
 
-    def _spoil_factsheet(self, told: Dict[str, Any]) -> None:
+    def _spoil_factsheet(self, told: Document) -> None:
         words, features = self.address.dialect, told['protocolFeatures']
         if self.faults.numeric_ids:
             told['protocolLimits'][words['string_limits']]['idNumericalOnly'] = True

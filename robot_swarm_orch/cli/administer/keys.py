@@ -5,10 +5,10 @@
 import argparse
 from pathlib import Path
 import time
-from typing import Any, List
+from typing import Callable, List
 
 from robot_swarm_orch.cli.arguments import a_positive
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
 
 _ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
@@ -18,7 +18,7 @@ roster and the keys of the members that run on it. Running processes reload
 changed files automatically. See docs/how_to/authentication.md."""
 
 
-def add_keys(verbs: Any) -> None:
+def add_keys(verbs: Subcommands) -> None:
     """Add `swarm keys`."""
     command = verbs.add_parser('keys', help=help_of('keys'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -47,7 +47,8 @@ def add_keys(verbs: Any) -> None:
     _act(acts, 'policy', 'print the SROS2 access control policy for all members', _policy)
 
 
-def _act(acts: Any, name: str, does: str, verb: Any) -> Any:
+def _act(acts: Subcommands, name: str, does: str,
+         verb: Callable[[argparse.Namespace], int]) -> argparse.ArgumentParser:
     """Add one act, with the option that all have."""
     act = acts.add_parser(name, help=does, description=does[0].upper() + does[1:] + '.')
     act.add_argument('--keys', type=Path, default=Path('keys'), metavar='DIR',
@@ -56,7 +57,7 @@ def _act(acts: Any, name: str, does: str, verb: Any) -> Any:
     return act
 
 
-def _add_names(act: Any, what: str) -> None:
+def _add_names(act: argparse.ArgumentParser, what: str) -> None:
     act.add_argument('names', nargs='+', metavar='NAME', help=what)
 
 

@@ -4,28 +4,25 @@
 
 import argparse
 from pathlib import Path
-from typing import Any
 
 from robot_swarm_orch.cli.arguments import a_count, a_share
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 
 _HELP = """\
 Sign camera models, verify signatures and roll models out. A robot with
 `camera_signers` loads only models signed by one of those keys. See
 docs/how_to/cameras.md."""
-_KEY = {'default': '~/.ssh/id_ed25519', 'metavar': 'FILE',
-        'help': 'private Ed25519 SSH key to sign with (default: %(default)s)'}
 
 
-def add_model(verbs: Any) -> None:
+def add_model(verbs: Subcommands) -> None:
     """Add `swarm model`."""
     command = verbs.add_parser('model', help=help_of('model'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     signing = acts.add_parser('sign', help='sign a model and write MODEL.sig next to it')
     signing.add_argument('model', metavar='MODEL', help='ONNX model file')
-    signing.add_argument('--key', **_KEY)
+    _add_key(signing)
     signing.set_defaults(verb=_sign)
     checking = acts.add_parser('verify', help='verify that a trusted key signed a model')
     checking.add_argument('model', metavar='MODEL', help='ONNX model file')
@@ -37,13 +34,19 @@ def add_model(verbs: Any) -> None:
     looking = acts.add_parser('status', help='show the rollout and the model that each robot uses')
     for act in (back, looking):
         add_common(act)
-    back.add_argument('--key', **_KEY)
+    _add_key(back)
     back.set_defaults(verb=lambda options: _on_fleet('rollback', options))
     add_json(looking)
     looking.set_defaults(verb=lambda options: _on_fleet('status', options))
 
 
-def _add_push(acts: Any) -> None:
+def _add_key(command: argparse.ArgumentParser) -> None:
+    """Add the option that names the signing key."""
+    command.add_argument('--key', default='~/.ssh/id_ed25519', metavar='FILE',
+                         help='private Ed25519 SSH key to sign with (default: %(default)s)')
+
+
+def _add_push(acts: Subcommands) -> None:
     """Add `swarm model push`."""
     command = acts.add_parser(
         'push', help='try a new model on a few robots, then roll it out or back',
@@ -69,7 +72,7 @@ def _add_push(acts: Any) -> None:
     command.add_argument('--may-be-late', type=a_share, default=0.02, metavar='PART',
                          help='fraction of trial images that may be late, in addition to those of '
                          'the old model (default: %(default)g)')
-    command.add_argument('--key', **_KEY)
+    _add_key(command)
     command.set_defaults(verb=lambda options: _on_fleet('push', options))
 
 

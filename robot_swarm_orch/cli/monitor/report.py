@@ -13,9 +13,9 @@ import json
 import re
 import sys
 import time
-from typing import Any, Callable, Dict, Iterator, List, Sequence, Tuple, Union
+from typing import Callable, Dict, Iterator, List, Sequence, Tuple, Union
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 from robot_swarm_orch.cli.monitor.log import data_dir
 from robot_swarm_orch.cli.times import moment_s
@@ -33,7 +33,7 @@ _SHARES = ('working', 'charging', 'paused', 'manual', 'lost')
 Line = Dict[str, Union[str, float, None]]
 
 
-def add_report(verbs: Any) -> None:
+def add_report(verbs: Subcommands) -> None:
     """Add `swarm report`."""
     command = verbs.add_parser(
         'report', help=help_of('report'),
@@ -69,7 +69,7 @@ def _groups(text: str) -> Tuple[str, str]:
     return period, group
 
 
-def _report(options: Any) -> int:
+def _report(options: argparse.Namespace) -> int:
     if options.out:
         check_name(options.out)
     if options.data:
@@ -84,7 +84,7 @@ def _report(options: Any) -> int:
         FleetHours(client).report, *_span(options, client.fleet_time_s()), options), options)
 
 
-def _span(options: Any, now_s: float) -> Tuple[float, float]:
+def _span(options: argparse.Namespace, now_s: float) -> Tuple[float, float]:
     """Return the times [s] that --since and --until mean at `now_s`; raises ConfigError."""
     since_s = 0.0 if options.since == 'all' else _moment('--since', options.since, now_s)
     until_s = _until(options.until, now_s)
@@ -113,7 +113,7 @@ def _until(text: str, now_s: float) -> float:
 
 
 def _show(ask: Callable[[Sequence[int], str], Report], since_s: float, until_s: float,
-          options: Any) -> int:
+          options: argparse.Namespace) -> int:
     """Ask for a report, and print it as the options say."""
     period, group = options.by
     if since_s <= 0.0:  # spans for each hour since 1970 would be too many

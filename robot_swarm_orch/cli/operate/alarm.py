@@ -2,16 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm alarm`: raise, end or show a fire alarm."""
 
-from typing import Any
+import argparse
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 from robot_swarm_orch.types import Alarm, AlarmEnd
 
 _END = 'end'
 
 
-def add_alarm(verbs: Any) -> None:
+def add_alarm(verbs: Subcommands) -> None:
     """Add `swarm alarm`."""
     text = help_of('alarm')
     command = verbs.add_parser(
@@ -28,7 +28,7 @@ def add_alarm(verbs: Any) -> None:
     command.set_defaults(verb=_alarm)
 
 
-def _alarm(options: Any) -> int:
+def _alarm(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.coordinator_verbs import act
     from robot_swarm_orch.cli.verbs.fleet_verbs import show_alarm
     from robot_swarm_orch.nodes.client.fleet_client import operator

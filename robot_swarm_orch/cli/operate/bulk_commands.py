@@ -7,10 +7,14 @@ Commands that apply to an area, an aisle or several robots at once.
 All that is named is done in one act of the log, or none of it; the answer says what that means.
 """
 
-from typing import Any, Callable
+import argparse
+from typing import TYPE_CHECKING
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import AddArgument, help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.client.bulk_commands import Asked
 
 _PAUSE = (' Paused robots keep their orders and stop at the end of their reserved route. A pause '
           'survives restarts. It is not an emergency stop: use `swarm estop` for that.')
@@ -26,7 +30,7 @@ _MORE = {
               'at a node before you switch it back.'}
 
 
-def add_at_once(verbs: Any) -> None:
+def add_at_once(verbs: Subcommands) -> None:
     """Add `swarm close`, `open`, `pause`, `resume`, `drain`, `undrain` and `manual`."""
     for name, more in _MORE.items():
         text = help_of(name)
@@ -42,7 +46,7 @@ def add_at_once(verbs: Any) -> None:
             add_json(command)
 
 
-def _add_whom(name: str, given: Callable[..., Any]) -> None:
+def _add_whom(name: str, given: AddArgument) -> None:
     """Add the arguments that say on whom or what."""
     if name in ('drain', 'undrain', 'manual', 'pause', 'resume'):
         given('robot', metavar='ROBOT', nargs='+' if name == 'manual' else '*',
@@ -63,7 +67,7 @@ def _add_whom(name: str, given: Callable[..., Any]) -> None:
           help='select everything between two places, including both')
 
 
-def asked_of(options: Any) -> Any:
+def asked_of(options: argparse.Namespace) -> 'Asked':
     """Return what a command line asks for (client.at_once.Asked); raises ConfigError."""
     from robot_swarm_orch.client.bulk_commands import Asked
     verb = 'automatic' if options.off else options.word
@@ -73,7 +77,7 @@ def asked_of(options: Any) -> Any:
     return Asked(verb, options.area, tuple(options.between), robots, is_all)
 
 
-def _act(options: Any) -> int:
+def _act(options: argparse.Namespace) -> int:
     if options.word == 'close' and not options.area and not options.between:
         from robot_swarm_orch.cli.verbs.bulk_verbs import show_parts
         return on_fleet(show_parts, options)

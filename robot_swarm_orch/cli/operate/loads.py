@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm where`, `occupy` and `vacate`: locate loads and record stock."""
 
+import argparse
 from dataclasses import replace
-from typing import Any, List, Sequence
+from typing import List, Sequence
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
 from robot_swarm_orch.cli.tables import (
     add_asking, add_reading, is_agreed, lines_of, notes_of, sum_of)
@@ -15,7 +16,7 @@ from robot_swarm_orch.sheets.stock import read_stock
 from robot_swarm_orch.sheets.writing import check_name
 
 
-def add_loads(verbs: Any) -> None:
+def add_loads(verbs: Subcommands) -> None:
     """Add `swarm where`, `swarm occupy` and `swarm vacate`."""
     command = verbs.add_parser(
         'where', help=help_of('where'), description='Show the current and past locations of a '
@@ -48,14 +49,14 @@ def add_loads(verbs: Any) -> None:
         command.set_defaults(verb=_take_stock, is_occupied=name == 'occupy')
 
 
-def _where(options: Any) -> int:
+def _where(options: argparse.Namespace) -> int:
     if options.out:
         check_name(options.out)
     from robot_swarm_orch.cli.verbs.load_verbs import show_load
     return on_fleet(show_load, options)
 
 
-def slot_words(options: Any) -> List[SlotWord]:
+def slot_words(options: argparse.Namespace) -> List[SlotWord]:
     """Return what somebody says of storage places; raises ConfigError."""
     pairs = [text.partition('=') for text in options.place]
     if options.load and len(pairs) > 1:
@@ -64,7 +65,7 @@ def slot_words(options: Any) -> List[SlotWord]:
             for place, _, load in pairs]
 
 
-def _take_stock(options: Any) -> int:
+def _take_stock(options: argparse.Namespace) -> int:
     if options.file:
         return _take_file(options)
     if not options.place:
@@ -72,7 +73,7 @@ def _take_stock(options: Any) -> int:
     return _say(slot_words(options), options)
 
 
-def _take_file(options: Any) -> int:
+def _take_file(options: argparse.Namespace) -> int:
     """Show what a file says of storage places, and say it to the fleet if people agree."""
     if options.place or options.load:
         raise ConfigError('give places, or --file, not both')
@@ -90,7 +91,7 @@ def _take_file(options: Any) -> int:
                 options, rows)
 
 
-def _say(words: Sequence[SlotWord], options: Any, rows: Sequence[int] = ()) -> int:
+def _say(words: Sequence[SlotWord], options: argparse.Namespace, rows: Sequence[int] = ()) -> int:
     """Say what storage places hold; rows: of a file, that say so."""
     from robot_swarm_orch.cli.verbs.load_verbs import take_stock
     from robot_swarm_orch.nodes.client.fleet_client import operator

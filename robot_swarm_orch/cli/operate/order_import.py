@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm import`: preview and submit the orders in a spreadsheet."""
 
+import argparse
 from datetime import datetime
 import json
-from typing import Any, Dict, Iterator, Sequence, Tuple
+from typing import Iterator, Sequence, Tuple, TYPE_CHECKING
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 from robot_swarm_orch.cli.tables import (
     add_asking, add_reading, is_agreed, lines_of, notes_of, PROBLEMS_SHOWN, sum_of)
@@ -15,12 +16,16 @@ from robot_swarm_orch.domain.orders import OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.orders import (
     COLUMNS, Listed, read_orders, rows_of, Settings, Understood)
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import is_id
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 
 _SHOWN_ALWAYS = 6  # of COLUMNS; others only where an order has something there
 
 
-def add_import(verbs: Any) -> None:
+def add_import(verbs: Subcommands) -> None:
     """Add `swarm import`."""
     command = verbs.add_parser(
         'import', help=help_of('import'),
@@ -40,7 +45,7 @@ def add_import(verbs: Any) -> None:
     command.set_defaults(verb=_import)
 
 
-def _import(options: Any) -> int:
+def _import(options: argparse.Namespace) -> int:
     if options.ids and not (is_id(options.ids) and len(options.ids) <= 50):
         raise ConfigError(f'--ids {options.ids!r} must be 1 to 50 characters from A-Z a-z 0-9 _ . '
                           '-')
@@ -68,11 +73,11 @@ def _show(found: Understood) -> None:
         sum_of('orders', len(found.orders), found.problems)]))
 
 
-def _place(found: Understood, options: Any) -> int:
+def _place(found: Understood, options: argparse.Namespace) -> int:
     """Hand the orders in, and say what became of them; 1 if one was not accepted."""
     from robot_swarm_orch.cli.verbs.order_verbs import place_orders
 
-    def place(client: Any, _: Any) -> int:
+    def place(client: 'FleetClient', _: object) -> int:
         told = place_orders(client, options, [item.order for item in found.orders])
         if options.json:
             print(json.dumps(_plain(found, [status for status, _ in told]), indent=2))
@@ -96,7 +101,7 @@ def _outcome(items: Sequence[Listed], told: Sequence[Tuple[OrderStatus, bool]]) 
     yield ', '.join(f'{count} {what}' for what, count in counts.items() if count)
 
 
-def _plain(found: Understood, told: Sequence[OrderStatus]) -> Dict[str, Any]:
+def _plain(found: Understood, told: Sequence[OrderStatus]) -> Document:
     """Return what was understood, and what became of it, for programs."""
     orders = [{'row': item.row, **{
         name: value.isoformat() if isinstance(value, datetime) else value

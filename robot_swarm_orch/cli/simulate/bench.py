@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm bench`: the benchmark command and the perception benchmarks."""
 
-from typing import Any
+import argparse
 
 from robot_swarm_orch.cli.arguments import a_count, a_positive, stay_on_this_machine
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_domain, add_json
 from robot_swarm_orch.cli.simulate.bench_driving import (
     add_bench_avoidance, add_bench_contacts, add_bench_route, add_bench_site, add_bench_traffic)
@@ -14,7 +14,7 @@ from robot_swarm_orch.cli.simulate.bench_services import (
     add_bench_overload, add_bench_seals, add_bench_shards, add_bench_vda5050)
 
 
-def add_bench(verbs: Any) -> None:
+def add_bench(verbs: Subcommands) -> None:
     """Add `swarm bench`."""
     parts = verbs.add_parser(
         'bench', help=help_of('bench'),
@@ -38,7 +38,7 @@ def add_bench(verbs: Any) -> None:
     add_bench_seals(parts)
 
 
-def _add_bench_perception(parts: Any) -> None:
+def _add_bench_perception(parts: Subcommands) -> None:
     """Add `swarm bench perception`."""
     text = 'latency from a camera image to the lane check result'
     command = parts.add_parser('perception', help=text, description=f'Measure the {text}.')
@@ -52,13 +52,13 @@ def _add_bench_perception(parts: Any) -> None:
     command.set_defaults(verb=_bench_perception)
 
 
-def _bench_perception(options: Any) -> int:
+def _bench_perception(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.trials.perception_bench import run_bench
     return run_bench(options.frames, model_file=options.model,
                      params_file=options.params_file)
 
 
-def _add_bench_offload(parts: Any) -> None:
+def _add_bench_offload(parts: Subcommands) -> None:
     """Add `swarm bench offload`."""
     command = parts.add_parser(
         'offload', help='offloaded inference when the perception node fails, lags or is faulty',
@@ -79,7 +79,7 @@ def _add_bench_offload(parts: Any) -> None:
     command.set_defaults(verb=_bench_offload)
 
 
-def _bench_offload(options: Any) -> int:
+def _bench_offload(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     from robot_swarm_orch.evaluation.trials.offload_bench import run_bench

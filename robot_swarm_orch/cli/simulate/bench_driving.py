@@ -3,19 +3,19 @@
 """`swarm bench`: benchmarks of driving, routing and traffic control."""
 
 import argparse
-from typing import Any
 
 from robot_swarm_orch.cli.arguments import a_count, a_delay, a_positive, a_share
+from robot_swarm_orch.cli.commands import AddArgument, Subcommands
 from robot_swarm_orch.cli.common import add_json
 
 
-def _add_map(add: Any, also: str = '') -> None:
+def _add_map(add: AddArgument, also: str = '') -> None:
     """Add the option of every verb that needs a map."""
     add('--map', required=True, metavar='FILE',
         help=f'site file, or any map that `swarm map import` reads{also}')
 
 
-def add_bench_avoidance(parts: Any) -> None:
+def add_bench_avoidance(parts: Subcommands) -> None:
     """Add `swarm bench avoidance`."""
     command = parts.add_parser(
         'avoidance', help='collision avoidance in a free zone',
@@ -40,7 +40,7 @@ def add_bench_avoidance(parts: Any) -> None:
     command.set_defaults(verb=_bench_avoidance)
 
 
-def _bench_avoidance(options: Any) -> int:
+def _bench_avoidance(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.bench.driving.avoidance import (
         AvoidanceBenchOptions, run_bench)
     return run_bench(AvoidanceBenchOptions(
@@ -48,7 +48,7 @@ def _bench_avoidance(options: Any) -> int:
         options.peer), options.json)
 
 
-def add_bench_traffic(parts: Any) -> None:
+def add_bench_traffic(parts: Subcommands) -> None:
     """Add `swarm bench traffic`."""
     command = parts.add_parser(
         'traffic', help='throughput, waiting and contacts of a fleet on a map, in virtual time',
@@ -106,7 +106,7 @@ def some_seeds(text: str) -> tuple:
     return seeds
 
 
-def _bench_traffic(options: Any) -> int:
+def _bench_traffic(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.bench.driving.traffic import TrafficBenchOptions
     from robot_swarm_orch.evaluation.bench.driving.traffic_run import run_bench
     return run_bench(TrafficBenchOptions(
@@ -115,7 +115,7 @@ def _bench_traffic(options: Any) -> int:
         options.peer, options.plot, options.physics), options.json)
 
 
-def add_bench_contacts(parts: Any) -> None:
+def add_bench_contacts(parts: Subcommands) -> None:
     """Add `swarm bench contacts`."""
     command = parts.add_parser(
         'contacts', help='collisions under network faults and crashes',
@@ -144,14 +144,14 @@ def add_bench_contacts(parts: Any) -> None:
     command.set_defaults(verb=_bench_contacts)
 
 
-def _bench_contacts(options: Any) -> int:
+def _bench_contacts(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.bench.driving.contacts import ContactsOptions, run_bench
     return run_bench(ContactsOptions(
         options.map, options.robots, options.robot_seconds, options.seconds, options.first_seed,
         options.workers, options.ledger, options.ray))
 
 
-def add_bench_route(parts: Any) -> None:
+def add_bench_route(parts: Subcommands) -> None:
     """Add `swarm bench route`."""
     command = parts.add_parser(
         'route', help='route planning latency after a new order',
@@ -172,13 +172,13 @@ def add_bench_route(parts: Any) -> None:
     command.set_defaults(verb=_bench_route)
 
 
-def _bench_route(options: Any) -> int:
+def _bench_route(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.bench.driving.route import RouteBenchOptions, run_bench
     return run_bench(RouteBenchOptions(
         options.map, options.robots, options.seed, options.orders, options.racks), options.json)
 
 
-def add_bench_site(parts: Any) -> None:
+def add_bench_site(parts: Subcommands) -> None:
     """Add `swarm bench site`."""
     command = parts.add_parser(
         'site', help='cost of changing the site of a working fleet',
@@ -198,7 +198,7 @@ def add_bench_site(parts: Any) -> None:
     command.set_defaults(verb=_bench_site)
 
 
-def _bench_site(options: Any) -> int:
+def _bench_site(options: argparse.Namespace) -> int:
     from robot_swarm_orch.about import default_site_file
     from robot_swarm_orch.evaluation.bench.driving.site_change import run_bench, SiteBenchOptions
     return run_bench(SiteBenchOptions(

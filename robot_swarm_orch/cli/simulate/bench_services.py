@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm bench`: benchmarks of consensus, the gateway and other services."""
 
-from typing import Any
+import argparse
 
 from robot_swarm_orch.cli.arguments import (
     a_count, a_domain, a_positive, a_whole, stay_on_this_machine)
+from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_domain, add_json
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.bench.services.bridge import BridgeOptions
@@ -14,7 +15,7 @@ from robot_swarm_orch.evaluation.bench.services.overload import OverloadOptions
 from robot_swarm_orch.util.missing_packages import pip_install
 
 
-def add_bench_consensus(parts: Any) -> None:
+def add_bench_consensus(parts: Subcommands) -> None:
     """Add `swarm bench consensus`."""
     chosen = BenchOptions()
     command = parts.add_parser(
@@ -46,7 +47,7 @@ def add_bench_consensus(parts: Any) -> None:
     command.set_defaults(verb=_bench_consensus)
 
 
-def _bench_consensus(options: Any) -> int:
+def _bench_consensus(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     from robot_swarm_orch.evaluation.trials.consensus_bench import run_bench
@@ -57,7 +58,7 @@ def _bench_consensus(options: Any) -> int:
             options.signed)
 
 
-def add_bench_gateway(parts: Any) -> None:
+def add_bench_gateway(parts: Subcommands) -> None:
     """Add `swarm bench gateway`."""
     command = parts.add_parser(
         'gateway', help='latency of orders submitted over HTTP',
@@ -90,14 +91,14 @@ def add_bench_gateway(parts: Any) -> None:
     command.set_defaults(verb=_bench_gateway)
 
 
-def _bench_gateway(options: Any) -> int:
+def _bench_gateway(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     with reserved_domain(domain):
         return _run_gateway_bench(options)
 
 
-def _run_gateway_bench(options: Any) -> int:
+def _run_gateway_bench(options: argparse.Namespace) -> int:
     """Run the benchmark of gateways that was asked for; return the exit status."""
     if options.kill:
         from robot_swarm_orch.evaluation.bench.services.gateway_kill import KillBenchOptions
@@ -117,7 +118,7 @@ def _run_gateway_bench(options: Any) -> int:
         options.webhooks), options.out, options.json)
 
 
-def add_bench_bridge(parts: Any) -> None:
+def add_bench_bridge(parts: Subcommands) -> None:
     """Add `swarm bench bridge`."""
     chosen = BridgeOptions()
     command = parts.add_parser(
@@ -144,7 +145,7 @@ def add_bench_bridge(parts: Any) -> None:
     command.set_defaults(verb=_bench_bridge)
 
 
-def _bench_bridge(options: Any) -> int:
+def _bench_bridge(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     try:
@@ -158,7 +159,7 @@ def _bench_bridge(options: Any) -> int:
             options.out, options.json)
 
 
-def add_bench_overload(parts: Any) -> None:
+def add_bench_overload(parts: Subcommands) -> None:
     """Add `swarm bench overload`."""
     chosen = OverloadOptions()
     command = parts.add_parser(
@@ -189,7 +190,7 @@ def add_bench_overload(parts: Any) -> None:
     command.set_defaults(verb=_bench_overload)
 
 
-def _bench_overload(options: Any) -> int:
+def _bench_overload(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     from robot_swarm_orch.evaluation.trials.overload_bench import run_bench
@@ -199,7 +200,7 @@ def _bench_overload(options: Any) -> int:
             flood_per_s=options.flood, lease_s=options.lease), options.out, options.json)
 
 
-def add_bench_shards(parts: Any) -> None:
+def add_bench_shards(parts: Subcommands) -> None:
     """Add `swarm bench shards`."""
     command = parts.add_parser(
         'shards', help='isolation between two sites when one is flooded with orders',
@@ -223,7 +224,7 @@ def add_bench_shards(parts: Any) -> None:
     command.set_defaults(verb=_bench_shards)
 
 
-def _bench_shards(options: Any) -> int:
+def _bench_shards(options: argparse.Namespace) -> int:
     stay_on_this_machine(options.domains[0])
     from robot_swarm_orch.evaluation.trials.shard_bench import run_bench, ShardBenchOptions
     return run_bench(ShardBenchOptions(
@@ -231,7 +232,7 @@ def _bench_shards(options: Any) -> int:
         options.out, options.json)
 
 
-def add_bench_orders(parts: Any) -> None:
+def add_bench_orders(parts: Subcommands) -> None:
     """Add `swarm bench orders`."""
     command = parts.add_parser(
         'orders', help='cost of order allocation, storage and snapshots',
@@ -258,7 +259,7 @@ def add_bench_orders(parts: Any) -> None:
     command.set_defaults(verb=_bench_orders)
 
 
-def _bench_orders(options: Any) -> int:
+def _bench_orders(options: argparse.Namespace) -> int:
     if options.memory:
         from robot_swarm_orch.evaluation.bench.services import orders_memory
         return orders_memory.run_bench(
@@ -276,7 +277,7 @@ def _bench_orders(options: Any) -> int:
         options.runs, options.seed, options.burst_robots), options.json)
 
 
-def add_bench_desk(parts: Any) -> None:
+def add_bench_desk(parts: Subcommands) -> None:
     """Add `swarm bench desk`."""
     command = parts.add_parser(
         'desk', help='web UI load time, frame rate, memory and viewers',
@@ -296,7 +297,7 @@ def add_bench_desk(parts: Any) -> None:
     command.set_defaults(verb=_bench_desk)
 
 
-def _bench_desk(options: Any) -> int:
+def _bench_desk(options: argparse.Namespace) -> int:
     import json
     from pathlib import Path
 
@@ -314,7 +315,7 @@ def _bench_desk(options: Any) -> int:
     return 1 if web_ui.broken(figures) else 0
 
 
-def add_bench_vda5050(parts: Any) -> None:
+def add_bench_vda5050(parts: Subcommands) -> None:
     """Add `swarm bench vda5050`."""
     command = parts.add_parser(
         'vda5050', help='cost of driving VDA 5050 vehicles',
@@ -335,7 +336,7 @@ def add_bench_vda5050(parts: Any) -> None:
     command.set_defaults(verb=_bench_vda5050)
 
 
-def _bench_vda5050(options: Any) -> int:
+def _bench_vda5050(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     from robot_swarm_orch.evaluation.bench.services.vda5050 import VdaOptions
@@ -345,7 +346,7 @@ def _bench_vda5050(options: Any) -> int:
                          options.json)
 
 
-def add_bench_seals(parts: Any) -> None:
+def add_bench_seals(parts: Subcommands) -> None:
     """Add `swarm bench seals`."""
     text = 'cost of message authentication'
     command = parts.add_parser('seals', help=text, description=f'Measure the {text}. See '
@@ -358,6 +359,6 @@ def add_bench_seals(parts: Any) -> None:
     command.set_defaults(verb=_bench_seals)
 
 
-def _bench_seals(options: Any) -> int:
+def _bench_seals(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.bench.services.authentication import run_bench
     return run_bench(options.robots, options.rounds, options.json)

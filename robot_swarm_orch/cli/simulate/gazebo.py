@@ -4,11 +4,11 @@
 
 import argparse
 from pathlib import Path
-from typing import Any, Callable
+from typing import Callable
 
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.cli.arguments import a_count, a_positive
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
@@ -20,7 +20,7 @@ Export a site for use with your own Gazebo worlds and robots. `swarm demo
 files. See docs/how_to/simulate.md."""
 
 
-def add_gazebo(verbs: Any) -> None:
+def add_gazebo(verbs: Subcommands) -> None:
     """Add `swarm gazebo`."""
     command = verbs.add_parser('gazebo', help=help_of('gazebo'), description=_HELP,
                                formatter_class=argparse.RawDescriptionHelpFormatter)

@@ -3,9 +3,8 @@
 """The command line of `swarm sim`: show and control the clock of a simulated fleet."""
 
 import argparse
-from typing import Any
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 from robot_swarm_orch.cli.times import a_duration
 from robot_swarm_orch.errors import ConfigError
@@ -15,7 +14,7 @@ _ACTIONS = ('status', 'pause', 'resume', 'step', 'speed', 'reset')
 _STEP_MAX_S = 3600.0
 
 
-def add_sim(verbs: Any) -> None:
+def add_sim(verbs: Subcommands) -> None:
     """Add `swarm sim`."""
     command = verbs.add_parser(
         'sim', help=help_of('sim'),
@@ -48,7 +47,7 @@ def value_of(action: str, text: str) -> float:
     return step_s
 
 
-def _sim(options: Any) -> int:
+def _sim(options: argparse.Namespace) -> int:
     options.value = value_of(options.action, options.value)
     from robot_swarm_orch.cli.verbs.simulation_verbs import control_simulation
     return on_fleet(control_simulation, options)

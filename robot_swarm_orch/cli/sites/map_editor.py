@@ -5,15 +5,15 @@
 import argparse
 from pathlib import Path
 import time
-from typing import Any
 import webbrowser
 
+from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.errors import ConfigError
 
 _LOOK_S = 0.5
 
 
-def add_edit(acts: Any) -> None:
+def add_edit(acts: Subcommands) -> None:
     """Add it to the acts of `swarm map`."""
     act = acts.add_parser(
         'edit', help='edit a site file in a browser',

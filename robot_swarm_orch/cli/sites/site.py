@@ -2,10 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm site`: show or change the site of a running fleet."""
 
-from typing import Any
+import argparse
+from typing import TYPE_CHECKING
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.site.changes import Changes
 
 _ACTS = {
     'plan': 'preview a site change and the robots and orders that it affects',
@@ -15,7 +19,7 @@ _ACTS = {
     'history': 'show the active site version, what delays a change, and earlier versions'}
 
 
-def add_site(verbs: Any) -> None:
+def add_site(verbs: Subcommands) -> None:
     """Add `swarm site`."""
     command = verbs.add_parser('site', help=help_of('site'), description='Show the site of a '
                                'running fleet, or change it while robots drive.')
@@ -41,10 +45,10 @@ def add_site(verbs: Any) -> None:
         act.set_defaults(verb=_VERBS[name])
 
 
-def _plan(options: Any) -> int:
+def _plan(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.site_verbs import plan_site
 
-    def draw(changes: Any) -> None:
+    def draw(changes: 'Changes') -> None:
         if options.picture:
             from robot_swarm_orch.maps.picture import draw_changes
             draw_changes(changes, options.picture)
@@ -52,22 +56,22 @@ def _plan(options: Any) -> int:
     return on_fleet(lambda client, _: plan_site(client, options, draw), options)
 
 
-def _apply(options: Any) -> int:
+def _apply(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.site_verbs import apply_site
     return on_fleet(apply_site, options)
 
 
-def _undo(options: Any) -> int:
+def _undo(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.site_verbs import undo_site
     return on_fleet(undo_site, options)
 
 
-def _show(options: Any) -> int:
+def _show(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.site_verbs import show_site
     return on_fleet(show_site, options)
 
 
-def _history(options: Any) -> int:
+def _history(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.site_verbs import show_history
     return on_fleet(show_history, options)
 

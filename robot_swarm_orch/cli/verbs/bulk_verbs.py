@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of commands for parts of the site, or for several robots at once."""
 
+import argparse
 from dataclasses import asdict
 import json
-from typing import Any, Tuple
+from typing import Tuple
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import answer_to, site_of_fleet
 from robot_swarm_orch.client.bulk_commands import Asked, carry_out, parts_now
@@ -12,7 +13,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
 
 
-def act_at_once(client: FleetClient, options: Any, asked: Asked) -> int:
+def act_at_once(client: FleetClient, options: argparse.Namespace, asked: Asked) -> int:
     """Carry out what is asked for; 1 when it was refused."""
     client.view(options.timeout)  # who is enrolled, and what is closed and paused
     site = site_of_fleet(client, options) if asked.part else None
@@ -23,7 +24,7 @@ def act_at_once(client: FleetClient, options: Any, asked: Asked) -> int:
     return answer_to(client, answer())
 
 
-def show_parts(client: FleetClient, options: Any) -> int:
+def show_parts(client: FleetClient, options: argparse.Namespace) -> int:
     """Print all areas and aisles, and whether each is closed or paused."""
     site = site_of_fleet(client, options)
     if site is None:

@@ -7,6 +7,7 @@ It sends signals to coordinators of this machine, which it knows by what they te
 and by their command lines; so it can hit no other program.
 """
 
+import argparse
 from contextlib import suppress
 import os
 from pathlib import Path
@@ -28,7 +29,7 @@ _HEAR_S, _LED_S, _BACK_S = 2.5, 30.0, 120.0
 NOT_AGREED = 2
 
 
-def harm(client: FleetClient, options: Any) -> int:
+def harm(client: FleetClient, options: argparse.Namespace) -> int:
     """Ask, carry a scenario out, and print what became of the fleet; 0 if it bore it."""
     watch = _Watch(client)
     if not client.wait(options.timeout, lambda: bool(watch.leader and watch.pids)):

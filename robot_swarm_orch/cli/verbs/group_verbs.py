@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm group`: the progress of an order group."""
 
+import argparse
 import json
-from typing import Any, Dict
+from typing import Dict
 
 from robot_swarm_orch.client.port import GetGroup
 from robot_swarm_orch.domain.orders import OrderState
@@ -13,7 +14,7 @@ _PERIOD_S = 1.0
 _ENDED = ('done', 'failed', 'cancelled')
 
 
-def show_group(client: FleetClient, options: Any) -> int:
+def show_group(client: FleetClient, options: argparse.Namespace) -> int:
     """Print how many orders of a group are in which state; 1 if none is known or one failed."""
     told: Dict[str, int] = {}
     while True:

@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm where`, `swarm occupy` and `swarm vacate`."""
 
+import argparse
 import asyncio
 from dataclasses import asdict
 from datetime import datetime
 import json
 import sys
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
 from robot_swarm_orch.client.port import FleetPort
@@ -18,12 +19,13 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.sheets.stock import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.model import LoadKind
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _PAGE, _AT_ONCE = 500, 50
 
 
-def show_load(client: FleetClient, options: Any) -> int:
+def show_load(client: FleetClient, options: argparse.Namespace) -> int:
     """Print where a load is and was, or where all are; 1 if there is no such load."""
     client.view(options.timeout)  # whoever answers is to know as much of the log as its leader
     if not options.load:
@@ -46,7 +48,7 @@ def show_load(client: FleetClient, options: Any) -> int:
     return 0
 
 
-def _of_kind(kind: Optional[LoadKind]) -> Dict[str, Any]:
+def _of_kind(kind: Optional[LoadKind]) -> Document:
     """Return what the site says of a kind of load, for programs."""
     return {} if kind is None else {
         'kind': kind.name, 'mass_kg': kind.mass_kg or None, 'size_m': kind.size_m or None}
@@ -58,7 +60,7 @@ def _kind_in_words(kind: Optional[LoadKind]) -> List[str]:
         f'kind: {kind.name}', f'{kind.mass_kg:g} kg' * bool(kind.mass_kg), kind.size)))]
 
 
-def _show_all(client: FleetClient, options: Any) -> int:
+def _show_all(client: FleetClient, options: argparse.Namespace) -> int:
     loads: List[LoadPlace] = []
     after = ''
     while after or not loads:
@@ -81,7 +83,7 @@ def _write(path: str, places: Sequence[LoadPlace]) -> None:
     print(f'{path}: {len(places)} rows')
 
 
-def _row(one: LoadPlace) -> Dict[str, Any]:
+def _row(one: LoadPlace) -> Document:
     """Return where a load is for programs."""
     return {**asdict(one), 'state': one.state.name, 'since_s': one.since_s or None}
 
@@ -104,7 +106,7 @@ def _when(time_s: float) -> str:
     return datetime.fromtimestamp(time_s).isoformat(' ', 'seconds') if time_s else ''
 
 
-def take_stock(client: FleetClient, options: Any, words: Sequence[SlotWord],
+def take_stock(client: FleetClient, options: argparse.Namespace, words: Sequence[SlotWord],
                rows: Sequence[int] = ()) -> int:
     """
     Say what storage places hold; print what was not taken in, and return 1 for any of that.

@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm model push`, `rollback` and `status`."""
 
+import argparse
 from hashlib import sha256
 import json
 from math import ceil
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterable, List, Optional
+from typing import Callable, Dict, Iterable, List, Optional
 from urllib.request import urlopen
 
 from robot_swarm_orch.errors import ConfigError, WireError
@@ -41,7 +42,7 @@ class _Listener:
     def __enter__(self) -> '_Listener':
         return self
 
-    def __exit__(self, *_: Any) -> None:
+    def __exit__(self, *_: object) -> None:
         self._endpoints.close()
 
     def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
@@ -76,7 +77,7 @@ class _Listener:
                 f'`data_dir`. {self._client.what_to_check()}')
 
 
-def status(client: FleetClient, options: Any) -> int:
+def status(client: FleetClient, options: argparse.Namespace) -> int:
     """Print how far the roll-out is, and what each robot's camera goes by."""
     with _Listener(client) as heard:
         heard.listen(options.timeout)
@@ -92,7 +93,7 @@ def status(client: FleetClient, options: Any) -> int:
     return 0
 
 
-def push(client: FleetClient, options: Any) -> int:
+def push(client: FleetClient, options: argparse.Namespace) -> int:
     """Let a few robots try a new model, and all have it if it is good."""
     model = _model(options.model, options.place)
     with _Listener(client) as heard:
@@ -104,7 +105,7 @@ def push(client: FleetClient, options: Any) -> int:
             may_be_late=options.may_be_late))
 
 
-def rollback(client: FleetClient, options: Any) -> int:
+def rollback(client: FleetClient, options: argparse.Namespace) -> int:
     """Let all robots go back to the last good model."""
     with _Listener(client) as heard:
         heard.listen(options.timeout)
@@ -138,7 +139,7 @@ def _first(robots: Iterable[str], named: List[str], share: float) -> List[str]:
     return named or sorted(robots)[:ceil(share * len(set(robots)))]
 
 
-def _say(options: Any, heard: _Listener, plan: Plan) -> int:
+def _say(options: argparse.Namespace, heard: _Listener, plan: Plan) -> int:
     """Sign a plan, and say it until all robots that were heard know it."""
     text = to_text(plan)
     word = write_model_word(ModelWord(text, signature_of(

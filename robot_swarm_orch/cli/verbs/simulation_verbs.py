@@ -2,16 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm sim`."""
 
+import argparse
 from datetime import datetime
 import json
 from math import inf
-from typing import Any
 
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.simtime.state import ClockState, Command, speed_text
 
 
-def control_simulation(client: FleetClient, options: Any) -> int:
+def control_simulation(client: FleetClient, options: argparse.Namespace) -> int:
     """Send the command that the options name, if any, and print the simulator's state."""
     if not client.meet_clock():
         raise NoAnswer(f'no simulator of site {client.site_id} was found within '

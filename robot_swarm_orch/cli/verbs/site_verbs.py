@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm site`: show, preview, apply and undo site changes."""
 
+import argparse
 from datetime import datetime
 import json
 from pathlib import Path
-from typing import Any, Callable, List
+from typing import Callable, List
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act
 from robot_swarm_orch.cli.verbs.order_verbs import orders_naming
@@ -36,7 +37,8 @@ def _changes(word: SiteWord, path: str) -> Changes:
         raise ConfigError(f'site file {path}: {error}') from error
 
 
-def plan_site(client: FleetClient, options: Any, draw: Callable[[Changes], None]) -> int:
+def plan_site(client: FleetClient, options: argparse.Namespace,
+              draw: Callable[[Changes], None]) -> int:
     """Print what a site file changes, and whom it concerns."""
     word = SiteEar(client).hear(options.timeout)
     changes = _changes(word, options.file)
@@ -62,14 +64,14 @@ def _robots_on(client: FleetClient, changes: Changes, timeout_s: float) -> List[
                   if not changes.gone.isdisjoint(report.held))
 
 
-def apply_site(client: FleetClient, options: Any) -> int:
+def apply_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Hand a changed site file in, and follow until all robots have gone over."""
     word = SiteEar(client).hear(options.timeout)
     _changes(word, options.file)
     return _go_over(client, options, word, _file_text(options.file))
 
 
-def undo_site(client: FleetClient, options: Any) -> int:
+def undo_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Let the fleet go back to the version before."""
     word = SiteEar(client).hear(options.timeout)
     if word.before is None:
@@ -78,7 +80,7 @@ def undo_site(client: FleetClient, options: Any) -> int:
     return _go_over(client, options, word, unpacked(word.before.text))
 
 
-def _go_over(client: FleetClient, options: Any, word: SiteWord, text: str) -> int:
+def _go_over(client: FleetClient, options: argparse.Namespace, word: SiteWord, text: str) -> int:
     status = act(client, options, SiteChange(text, options.note, operator()))
     if status or options.no_wait:
         return status
@@ -94,7 +96,7 @@ def _go_over(client: FleetClient, options: Any, word: SiteWord, text: str) -> in
         said = now
 
 
-def show_site(client: FleetClient, options: Any) -> int:
+def show_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Print the site file that the fleet has, or write it."""
     text = unpacked(SiteEar(client).hear(options.timeout).now.text)
     if not options.out:
@@ -108,7 +110,7 @@ def show_site(client: FleetClient, options: Any) -> int:
     return 0
 
 
-def show_history(client: FleetClient, options: Any) -> int:
+def show_history(client: FleetClient, options: argparse.Namespace) -> int:
     """Print which version is in force, what holds a change up, and the former versions."""
     told = SiteEar(client).hear(options.timeout)
     if options.json:

@@ -20,7 +20,7 @@ import signal
 import sys
 from threading import Thread
 import time
-from typing import Any, Awaitable, Callable, Dict, Iterator, List
+from typing import Awaitable, Callable, Dict, Iterator, List
 import uuid
 
 from robot_swarm_orch.bringup import default_site_file, FleetPlan
@@ -75,12 +75,12 @@ def run_bench(options: BridgeOptions, out: str, as_json: bool = False) -> int:
 class _Trial:
     """One run; its event loop, in a thread of its own, is that of customers and of the reader."""
 
-    def __init__(self, rig: Any, broker: Broker, site: Site, options: BridgeOptions,
+    def __init__(self, rig: Rig, broker: Broker, site: Site, options: BridgeOptions,
                  places: Path):
         """Wait until the broker stores events, and the bridge has begun."""
         self._rig, self._broker, self._options = rig, broker, options
         self._stream, self._boot = OrderStream(site, 1, 0), uuid.uuid4().hex[:8]
-        self._client: Any = Client(site.name, site.node_count)
+        self._client = Client(site.name, site.node_count)
         self._loop = asyncio.new_event_loop()
         Thread(target=self._loop.run_forever, daemon=True).start()
         self._when_up(broker.prepare)

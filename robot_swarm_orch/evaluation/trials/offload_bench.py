@@ -9,7 +9,7 @@ Needs an environment that keeps DDS on this machine (`bringup.one_host_environme
 import os
 from pathlib import Path
 import shutil
-from typing import Any, Callable, Dict, List, Tuple
+from typing import Callable, Dict, List, Tuple
 
 from robot_swarm_orch.evaluation.bench.subjects import BenchFailed
 from robot_swarm_orch.evaluation.bench.text import publish
@@ -41,7 +41,7 @@ def run_bench(span_s: float, out: str, ray: str = '', workers: int = 1,
     return publish(report, _lines(figures), folder, as_json)
 
 
-def _spans(rig: OffloadRig) -> List[Tuple[str, Callable[[], Any]]]:
+def _spans(rig: OffloadRig) -> List[Tuple[str, Callable[[], object]]]:
     """Return what is done to the perception node, in turn."""
     supervisor = rig.supervisor
 
@@ -55,7 +55,7 @@ def _spans(rig: OffloadRig) -> List[Tuple[str, Callable[[], Any]]]:
             ('200 ms late', instead('slow')), ('nonsense', instead('garbage'))]
 
 
-def _span(rig: OffloadRig, change: Callable[[], Any], span_s: float) -> Dict[str, float]:
+def _span(rig: OffloadRig, change: Callable[[], object], span_s: float) -> Dict[str, float]:
     """Return the figures of the robot's process from a change on; before, all was well."""
     if not rig.supervisor.runs(PERCEPTION) and rig.answers != 'none':
         rig.answers = 'none'

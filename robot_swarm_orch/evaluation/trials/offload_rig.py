@@ -10,7 +10,7 @@ it, its lane would be blocked.
 
 from pathlib import Path
 import time
-from typing import Any, Callable, Dict, List, Tuple
+from typing import Callable, Dict, List, Tuple
 
 import numpy as np
 from rclpy.context import Context
@@ -32,11 +32,11 @@ ROBOT, EDGE, PERCEPTION = 'r001', 'edge_r001', 'perception'
 SLOW_S = 0.2
 _PERIOD_S, _PICTURES = 0.1, 20
 _RULES = 'rules: {always: {below: 1.0}}\n'
-_PERSON: Dict[str, Any] = {'label': 'person', 'confidence': 0.99, 'x_max': 320.0, 'y_max': 320.0,
-                           'distance': float('nan')}
+_PERSON = {'label': 'person', 'confidence': 0.99, 'x_max': 320.0, 'y_max': 320.0,
+           'distance': float('nan')}
 
 
-def person(asked: LookRequest, **changes: Any) -> Detections:
+def person(asked: LookRequest, **changes: object) -> Detections:
     """Return an answer that sees a person everywhere."""
     return Detections(**{'robot_id': asked.robot_id, 'seq': asked.seq, 'model': 'odd',
                          'detections': [Detection(**_PERSON)], **changes})
@@ -57,7 +57,8 @@ def garbage(asked: LookRequest) -> List[Detections]:
 class OffloadRig:
     """Runs the processes and the camera; `answers`: 'none', 'slow', 'garbage' or 'prompt'."""
 
-    def __init__(self, folder: Path, domain: int, environment: Dict[str, str], **perception: Any):
+    def __init__(self, folder: Path, domain: int, environment: Dict[str, str],
+                 **perception: object):
         """Prepare all of it, and start nothing. perception: parameters of that node."""
         folder.mkdir(parents=True, exist_ok=True)
         rules = folder / 'rules.yaml'

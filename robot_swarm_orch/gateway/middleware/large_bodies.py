@@ -12,12 +12,13 @@ import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 from traceback import clear_frames
-from typing import Any, AsyncIterator, Optional
+from typing import AsyncIterator, Optional
 
 from fastapi.exceptions import RequestValidationError
 from pydantic import TypeAdapter, ValidationError
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.util.documents import Json
 
 LARGE_BYTES = 2048
 """Up to this size, parsing a body costs about as much as the rest of its request."""
@@ -66,7 +67,7 @@ def forget_locals(error: Optional[BaseException]) -> None:
         error = error.__context__
 
 
-def json_of(body: bytes) -> Any:
+def json_of(body: bytes) -> Json:
     """Return the value of a JSON body; raise Problem."""
     try:
         return parse(body)
@@ -74,7 +75,7 @@ def json_of(body: bytes) -> Any:
         raise Problem('malformed', f'the body is not valid JSON: {error}') from error
 
 
-async def validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> Any:
+async def validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> object:
     """
     Return a body as the model of its route; raise Problem or RequestValidationError.
 
@@ -85,7 +86,7 @@ async def validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool
         _PARSER, _validated, body, schema, has_tables)
 
 
-def _validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> Any:
+def _validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> object:
     value = json_of(body)
     _check_members(value, not has_tables)
     if schema is None or value is None:
@@ -100,7 +101,7 @@ def _validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> 
     raise RequestValidationError([{**one, 'loc': ('body', *one['loc'])} for one in errors])
 
 
-def _check_members(value: Any, is_recursive: bool) -> None:
+def _check_members(value: object, is_recursive: bool) -> None:
     """Raise Problem for an object with far more members than any schema has."""
     if isinstance(value, dict):
         if len(value) > _MEMBERS_MAX:

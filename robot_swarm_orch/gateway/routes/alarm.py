@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Alarm routes: an operator can raise an alarm, and an admin can end it."""
 
-from typing import Any
+from typing import Callable
 
 from fastapi import Body, FastAPI, Request
+from fastapi.types import DecoratedCallable
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.routes.acts import operate
 from robot_swarm_orch.gateway.schemas.given import GivenAlarm, GivenAlarmEnd
@@ -17,7 +18,7 @@ _OPERATOR, _ADMIN = ROLES[1:]
 
 def add_alarm_routes(app: FastAPI, gate: Gate) -> None:
     """Add the routes to an application."""
-    def route(path: str, role: str) -> Any:
+    def route(path: str, role: str) -> Callable[[DecoratedCallable], DecoratedCallable]:
         return app.post(path, tags=['acts'], response_model=ToldAct,
                         openapi_extra=needs(role, **{'x-conflicts': True}))
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Routes that get, change and cancel groups of orders, such as waves."""
 
-from typing import Annotated, Any
+from typing import Annotated, Union
 
 from fastapi import FastAPI, Path, Request
 from fastapi.responses import Response
@@ -49,7 +49,8 @@ async def _known(gate: Gate, group: str) -> GroupPage:
     return page
 
 
-async def _act(gate: Gate, request: Request, act: Any) -> ToldAct:
+async def _act(gate: Gate, request: Request,
+               act: Union[GroupAmendment, GroupCancellation]) -> ToldAct:
     """Carry out an act on a group; raise Problem if it is refused."""
     done, reason = await gate.port.operate(act)
     if not done:

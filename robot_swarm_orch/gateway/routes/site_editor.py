@@ -8,7 +8,7 @@ so the description of the interface leaves them out.
 """
 
 import json
-from typing import Annotated, Any, AsyncIterator, Callable, Dict, NamedTuple
+from typing import Annotated, AsyncIterator, Callable, Dict, NamedTuple
 
 from fastapi import FastAPI
 from fastapi.responses import JSONResponse, Response, StreamingResponse
@@ -17,6 +17,7 @@ from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import Given
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.util.documents import Document, Json
 
 PATH = '/drafts'
 ROBOTS_MAX = 200
@@ -40,7 +41,7 @@ class GivenText(Given):
 class GivenDraft(Given):
     """A draft, in the structure of a site file."""
 
-    site: Dict[str, Any]
+    site: Document
 
 
 class GivenFile(GivenDraft):
@@ -88,12 +89,12 @@ def add_draft_routes(app: FastAPI, studio: SiteWorkers,
             media_type='application/x-ndjson', headers={'X-Accel-Buffering': 'no'})
 
 
-async def _relay(studio: SiteWorkers, **question: Any) -> Response:
+async def _relay(studio: SiteWorkers, **question: Json) -> Response:
     """Return the worker's answer as it is: it may be megabytes long."""
     return Response(await studio.ask_json(**question), media_type='application/json')
 
 
-async def _lines(answers: AsyncIterator[Dict[str, Any]]) -> AsyncIterator[str]:
+async def _lines(answers: AsyncIterator[Document]) -> AsyncIterator[str]:
     """Yield answers as lines; a refusal is the last one: by then the status is sent."""
     try:
         async for answer in answers:

@@ -8,13 +8,16 @@ comes from the routes that all clients use, by the viewer's own role.
 """
 
 from importlib import resources
-from typing import Any, Dict, Iterator, Tuple
+from typing import Dict, Iterator, Tuple, TYPE_CHECKING
 
 from fastapi import FastAPI, Request
 from fastapi.responses import RedirectResponse, Response
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.static_content import StaticContent
+
+if TYPE_CHECKING:
+    from importlib.abc import Traversable
 
 PAGE_PATH = '/desk/'
 _FOLDER = 'desk'
@@ -29,7 +32,7 @@ _POLICY = ("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'se
 
 def load_page() -> Dict[str, StaticContent]:
     """Return the files of the page and its folders, by their path in it."""
-    def files_in(folder: Any, front: str) -> Iterator[Tuple[str, StaticContent]]:
+    def files_in(folder: 'Traversable', front: str) -> Iterator[Tuple[str, StaticContent]]:
         for file in folder.iterdir():
             kind = _TYPES.get('.' + file.name.rpartition('.')[2])
             if file.is_dir():

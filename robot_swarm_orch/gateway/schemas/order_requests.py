@@ -18,7 +18,7 @@ LEG_KINDS = Literal['move', 'go', 'inspect', 'charge', 'park', 'act']
 _SINGLE = struct.Struct('<f')
 
 
-def _parameter(value: Any) -> Any:
+def _parameter(value: object) -> object:
     """Return the value of a parameter; ValueError for what is none."""
     why_not = why_no_value(value)
     if why_not:
@@ -155,7 +155,7 @@ class GivenOrders(Given):
         description=f'reject all orders if one is rejected; at most {BATCH_MAX} orders')] = False
 
 
-def _which(body: Any) -> str:
+def _which(body: object) -> str:
     """Return which model a body of POST /orders is meant to be."""
     is_many = isinstance(body, GivenOrders) or isinstance(body, dict) and 'orders' in body
     return 'GivenOrders' if is_many else 'GivenOrder'

@@ -4,7 +4,7 @@
 
 from collections import Counter
 from dataclasses import replace
-from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
+from typing import Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
@@ -13,6 +13,7 @@ from robot_swarm_orch.domain.orders import (
     Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
 from robot_swarm_orch.gateway.schemas.told import ENDED, moment, Problem, STATES, ToldStatus
 from robot_swarm_orch.types import LogLine
+from robot_swarm_orch.util.documents import Document
 
 
 class ToldGroup(BaseModel):
@@ -181,7 +182,7 @@ def tell_event(status: OrderStatus, now_s: float) -> ToldOrderLine:
     return tell_order_line(status, status.facts and status.facts.changed_s or now_s)
 
 
-def _tell_facts(facts: OrderFacts) -> Dict[str, Any]:
+def _tell_facts(facts: OrderFacts) -> Document:
     return {'kind': facts.kind.name.lower(), 'load_id': facts.load_id or None,
             'pick': facts.pick or None, 'drop': facts.drop or None,
             'client': facts.client or None, 'group': facts.group or None,
@@ -204,7 +205,7 @@ def tell_order(order: Order) -> ToldOrder:
         repeat=order.repeat, **_tell_work(order.work))
 
 
-def _tell_work(work: Work) -> Dict[str, Any]:
+def _tell_work(work: Work) -> Document:
     return {'action': work.action or None, 'repeatable': work.repeatable,
             'parameters': dict(work.parameters), 'pick_parameters': dict(work.pick_parameters),
             'drop_parameters': dict(work.drop_parameters)}

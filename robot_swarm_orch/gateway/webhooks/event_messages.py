@@ -10,7 +10,7 @@ the same however often, and by whichever gateway, the letter is sent.
 from dataclasses import replace
 from hashlib import blake2b
 import json
-from typing import Any, Dict, List, NamedTuple, Optional, Tuple
+from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.domain.error_codes import cut
@@ -18,6 +18,7 @@ from robot_swarm_orch.domain.orders import (
     OrderEvent, OrderFacts, OrderKind, OrderState, OrderStatus)
 from robot_swarm_orch.gateway.schemas.order_responses import tell_order_line
 from robot_swarm_orch.gateway.schemas.told import moment
+from robot_swarm_orch.util.documents import Document
 
 GAP = 'gap'
 ENDS = frozenset(('order.done', 'order.failed', 'order.cancelled'))
@@ -74,7 +75,7 @@ def missing_in(page: LogPage, after: int) -> List[Tuple[int, int]]:
     return gone + [(content['first'], content['last']) for content in told]
 
 
-def _content(text: str) -> Dict[str, Any]:
+def _content(text: str) -> Document:
     content = json.loads(text) if text else {}
     return content if isinstance(content, dict) else {}
 
@@ -104,7 +105,7 @@ def letter_of_gap(first: int, last: int) -> EventMessage:
 
 
 def _letter(index: int, kind: str, time_s: float, subject: str,
-            data: Dict[str, Any]) -> EventMessage:
+            data: Document) -> EventMessage:
     told = blake2b(f'{kind} {subject} {round(1000.0 * time_s)}'.encode(), digest_size=8)
     return EventMessage(index, f'{index}-{told.hexdigest()}', json.dumps(
         {'type': kind, 'timestamp': moment(time_s), 'data': data},

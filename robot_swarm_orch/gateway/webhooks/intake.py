@@ -11,7 +11,7 @@ events tell.
 import asyncio
 from hashlib import blake2b
 import json
-from typing import Any, Callable, Dict, List, Union
+from typing import Callable, Dict, List, Union
 
 from pydantic import ValidationError
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
@@ -97,7 +97,7 @@ class Intake:
             return [self._refusal(body, '', f'invalid order: {error}')]
         return [refusal for one in many for refusal in await self._hand_in_one(one)]
 
-    async def _hand_in_one(self, given: Any) -> List[EventMessage]:
+    async def _hand_in_one(self, given: object) -> List[EventMessage]:
         name = str(given.get('order_id', '')) if isinstance(given, dict) else ''
         try:
             asked = GivenOrder.model_validate(given)

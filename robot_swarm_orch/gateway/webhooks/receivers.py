@@ -7,12 +7,13 @@ import binascii
 from dataclasses import dataclass
 from pathlib import Path
 import re
-from typing import Any, FrozenSet, Mapping, Tuple
+from typing import FrozenSet, Mapping, Tuple
 from urllib.parse import urlsplit
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.told import STATES
 from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.yaml_files import read_yaml
 
@@ -71,7 +72,7 @@ def load_receivers(path: str) -> Tuple[Receiver, ...]:
                  for name, given in content.items())
 
 
-def _receiver(name: str, given: Any, where: str) -> Receiver:
+def _receiver(name: str, given: object, where: str) -> Receiver:
     if not _NAME(name):
         raise ConfigError(f'{where}: a name must be 1 to 64 characters from A-Z a-z 0-9 _ -')
     if not isinstance(given, dict):
@@ -103,7 +104,7 @@ def _receiver(name: str, given: Any, where: str) -> Receiver:
                     str(given.get('virtual_host') or '/'), str(given.get('client_id') or ''))
 
 
-def _url(given: Mapping[str, Any], where: str) -> str:
+def _url(given: Mapping[str, Json], where: str) -> str:
     url = str(given.get('url', ''))
     try:
         parts = urlsplit(url)
@@ -121,7 +122,7 @@ def _url(given: Mapping[str, Any], where: str) -> str:
     return url
 
 
-def _secrets(given: Mapping[str, Any], where: str) -> Tuple[bytes, ...]:
+def _secrets(given: Mapping[str, Json], where: str) -> Tuple[bytes, ...]:
     """Return the secrets; while one is replaced, the new and the old sign."""
     listed = given.get('secret')
     secrets = []
@@ -141,7 +142,7 @@ def _secrets(given: Mapping[str, Any], where: str) -> Tuple[bytes, ...]:
     return tuple(secrets)
 
 
-def _events(given: Mapping[str, Any], where: str) -> FrozenSet[str]:
+def _events(given: Mapping[str, Json], where: str) -> FrozenSet[str]:
     chosen = given.get('events', list(EVENTS))
     if not isinstance(chosen, list) or not chosen:
         raise ConfigError(f'{where}: events must be a list such as [order.done, order.failed]; '
@@ -154,14 +155,14 @@ def _events(given: Mapping[str, Any], where: str) -> FrozenSet[str]:
     return frozenset(chosen)
 
 
-def _sample(given: Mapping[str, Any], where: str) -> float:
+def _sample(given: Mapping[str, Json], where: str) -> float:
     share = given.get('sample', 1.0)
     if type(share) not in (int, float) or not 0.0 <= share <= 1.0:
         raise ConfigError(f'{where}: sample {share!r} must be between 0 and 1')
     return float(share)
 
 
-def _seconds(given: Mapping[str, Any], field: str, default: float, limits: Tuple[float, float],
+def _seconds(given: Mapping[str, Json], field: str, default: float, limits: Tuple[float, float],
              where: str) -> float:
     if field not in given:
         return default

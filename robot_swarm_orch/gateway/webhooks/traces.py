@@ -9,9 +9,10 @@ a trace that is sent twice is the same trace.
 
 from hashlib import blake2b
 import re
-from typing import Any, Dict, List, Sequence, Tuple
+from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.domain.orders import Order, OrderEvent, OrderState
+from robot_swarm_orch.util.documents import Document
 
 SCOPE = 'robot_swarm_orch'
 ALWAYS_PRIORITY = 200
@@ -28,7 +29,7 @@ def is_sampled(order: Order, history: Sequence[OrderEvent], share: float) -> boo
     return int(_id_of(order, history, 'sample', 4), 16) < share * 2 ** 32
 
 
-def trace_of(order: Order, history: Sequence[OrderEvent]) -> Dict[str, Any]:
+def trace_of(order: Order, history: Sequence[OrderEvent]) -> Document:
     """Return the body of an OTLP request about an order that has ended."""
     trace = order.trace_id if _IS_ID(order.trace_id) else _id_of(order, history, 'trace', 16)
     root = _id_of(order, history, 'order', 8)
@@ -68,9 +69,9 @@ def _times(start_s: float, end_s: float) -> Dict[str, str]:
             'endTimeUnixNano': str(round(1e9 * max(start_s, end_s)))}
 
 
-def _attributes(**told: Any) -> List[Dict[str, Any]]:
+def _attributes(**told: object) -> List[Document]:
     """Return what is known, in the form of OTLP."""
-    found: List[Tuple[str, Dict[str, Any]]] = [
+    found: List[Tuple[str, Document]] = [
         (name, {'intValue': str(value)} if isinstance(value, int) else {'stringValue': value})
         for name, value in told.items() if value not in ('', None)]
     return [{'key': name, 'value': value} for name, value in found]

@@ -14,15 +14,16 @@ from dataclasses import dataclass
 import json
 from multiprocessing import get_context
 from random import Random
-from typing import Any, Dict, List, Tuple
+from typing import List, Tuple
 
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.verification.site_edits import SiteEdits
 from robot_swarm_orch.site import load_site, read_site, Site, written_out
 from robot_swarm_orch.types import SiteChange
+from robot_swarm_orch.util.documents import Document
 
-Figures = Dict[str, Any]
+Figures = Document
 
 _PATIENCE_S = 600.0
 

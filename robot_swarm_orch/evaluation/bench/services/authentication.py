@@ -10,12 +10,13 @@ three coordinators, where robots share processes: each process checks a word onc
 from dataclasses import dataclass
 import json
 import time
-from typing import Any, Callable, Dict, FrozenSet, List, Tuple
+from typing import Callable, FrozenSet, List, Tuple
 
 from robot_swarm_orch.security.keyring import Keyring
 from robot_swarm_orch.security.keys import Secret
 from robot_swarm_orch.security.message_authentication import Proof, Rule, Signer, Verifier
 from robot_swarm_orch.security.roster import lock, Member, Roster
+from robot_swarm_orch.util.documents import Document
 
 BOUND_CORES = 0.15
 """Signing may cost a fleet of a hundred robots no more than this, in all of its processes."""
@@ -48,7 +49,7 @@ def streams(robots: int) -> Tuple[Stream, ...]:
         Stream('status of the fleet', Proof.SIGNED, 'c0', 'r0', 100 + 15 * robots, 1.0, 3.0))
 
 
-def measure(robots: int, rounds: int) -> List[Dict[str, Any]]:
+def measure(robots: int, rounds: int) -> List[Document]:
     """Return a row for each kind of word: processor time to seal and to open one [us]."""
     secrets = {name: Secret(name, name.encode().ljust(32, b'.')) for name in (
         'c0', 'c1', 'c2', *(f'r{number}' for number in range(robots)))}
@@ -78,7 +79,7 @@ def _role(name: str) -> FrozenSet[str]:
     return _C if name[0] == 'c' else _R
 
 
-def _time_us(act: Callable[[], Any], rounds: int) -> float:
+def _time_us(act: Callable[[], object], rounds: int) -> float:
     """Return the processor time of one act, the median of five parts of all rounds [us]."""
     times, part = [], max(1, rounds // 5)
     for _ in range(5):

@@ -13,10 +13,11 @@ from collections import Counter
 from dataclasses import dataclass, field
 from http.client import HTTPException
 import json
-from typing import Any, Dict, Iterable, Iterator, List, Mapping, NamedTuple, Sequence
+from typing import Dict, Iterable, Iterator, List, Mapping, NamedTuple, Sequence
 from urllib.request import Request, urlopen
 
 from robot_swarm_orch.evaluation.bench.figures import summary
+from robot_swarm_orch.util.documents import Json
 
 LIFE = ('order.accepted', 'order.cancelled')
 P99_RATIO_MAX = 1.05
@@ -69,13 +70,13 @@ class Customers:
                 self.told += [one['order_id'] for one in wave]
         await asyncio.gather(*(serve() for _ in range(at_once)))
 
-    async def _insist(self, method: str, path: str, content: Any = None) -> None:
+    async def _insist(self, method: str, path: str, content: Json = None) -> None:
         """Say a word until the fleet has taken all of it."""
         while not await asyncio.to_thread(self._say, method, path, content):
             self.repeated += 1
             await asyncio.sleep(_AGAIN_S)
 
-    def _say(self, method: str, path: str, content: Any) -> bool:
+    def _say(self, method: str, path: str, content: Json) -> bool:
         """Return whether the fleet has taken a word."""
         request = Request(
             f'http://127.0.0.1:{self.port}/{path}', content and json.dumps(content).encode(),

@@ -16,10 +16,11 @@ import shutil
 import signal
 import socket
 import subprocess
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 from urllib.parse import quote
 
 import aio_pika
+from aio_pika.abc import AbstractChannel, AbstractConnection
 import nats
 from nats.js.api import AckPolicy, ConsumerConfig, DeliverPolicy
 from paho.mqtt import client as mqtt
@@ -121,7 +122,7 @@ class Nats(Broker):
         return [self.program, '-js', '-sd', str(self.folder), '-a', HOST, '-p', str(self.port),
                 *(('--user', USER, '--pass', self.password) if self.password else ())]
 
-    async def _connected(self) -> Any:
+    async def _connected(self) -> nats.NATS:
         async def pass_over(_: Exception) -> None:
             """Pass over what is told where it was asked for."""
         return await nats.connect(f'nats://{HOST}:{self.port}', allow_reconnect=False,
@@ -163,7 +164,7 @@ class Mqtt(Broker):
 
     program = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin') or ''
     url, orders = 'mqtt://127.0.0.1:{port}/fleet/events', 'orders'
-    _listener: Any = None
+    _listener: Optional[mqtt.Client] = None
     _is_subscribed = False
 
     def command(self) -> List[str]:
@@ -216,6 +217,7 @@ class Mqtt(Broker):
 
     async def offer(self, *orders: bytes) -> None:
         """Publish orders."""
+        assert self._listener is not None
         for body in orders:
             self._listener.publish(self.orders, body, qos=1).wait_for_publish(5.0)
 
@@ -260,7 +262,7 @@ class Amqp(Broker):
                 'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS':
                     '-kernel inet_dist_use_interface {127,0,0,1}'}
 
-    async def channel(self) -> Tuple[Any, Any]:
+    async def channel(self) -> Tuple[AbstractConnection, AbstractChannel]:
         """Return a new connection and a channel of it."""
         connection = await aio_pika.connect(
             f'amqp://{USER}:{self.password}@{HOST}:{self.port}/{quote(VIRTUAL_HOST, "")}'
@@ -282,7 +284,7 @@ class Amqp(Broker):
         try:
             queue = await channel.get_queue('wms')
             while (told := await queue.get(fail=False)) is not None:
-                self.note(told.message_id, told.routing_key, told.body)
+                self.note(told.message_id or '', told.routing_key or '', told.body)
                 await told.ack()
         finally:
             await connection.close()

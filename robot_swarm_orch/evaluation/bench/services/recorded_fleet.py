@@ -11,7 +11,7 @@ that a thousand cost the gateway what a thousand cost, and the machine no simula
 import asyncio
 from dataclasses import dataclass, replace
 import time
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Any, Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.client.desk import Desk, Patience
 from robot_swarm_orch.config import RobotConfig
@@ -22,7 +22,7 @@ from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import FleetView, Lease, OrderStatus, Report
+from robot_swarm_orch.types import FleetView, Lease, Order, OrderStatus, Report
 
 REPORT_S = 0.2
 SETTLE_S = 40.0  # by then robots are under way [s, virtual]
@@ -104,16 +104,16 @@ class RecordedRadio:
         if self.desk is not None:
             self.desk.hear_answer(number, answer.to_plain())
 
-    def send_order(self, order: Any) -> None:
+    def send_order(self, order: Order) -> None:
         """Hear nothing."""
 
-    def send_orders(self, orders: Any, all_or_none: bool) -> None:
+    def send_orders(self, orders: Sequence[Order], all_or_none: bool) -> None:
         """Hear nothing."""
 
-    def call(self, number: int, question: Any) -> None:
+    def call(self, number: int, question: object) -> None:
         """Hear nothing."""
 
-    def send_stop(self, act: Any, robot: str) -> None:
+    def send_stop(self, act: object, robot: str) -> None:
         """Hear nothing."""
 
     def want_reports(self, wanted: bool) -> None:
@@ -142,7 +142,7 @@ class RecordedFleet:
         self.url = f'{self.server.url}/desk/'
         return self
 
-    def __exit__(self, *_: Any) -> None:
+    def __exit__(self, *_: object) -> None:
         """End."""
         self._loop.call_soon_threadsafe(self._speaking.cancel)
         self.server.stop()

@@ -13,12 +13,15 @@ import shutil
 from statistics import median
 import threading
 import time
-from typing import Any, Dict, List, Sequence, Tuple
+from typing import Any, Dict, List, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.client.viewers import message_sizes
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.bench.services.recorded_fleet import Moment, record, RecordedFleet
 from robot_swarm_orch.site import Site
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Page
 
 RECORDED, RECORDING_S = 100, 30.0
 FEW, MANY = 100, 1000
@@ -62,12 +65,12 @@ class Browser:
         self._browser = self._playwright.chromium.launch(executable_path=program)
         return self
 
-    def __exit__(self, *_: Any) -> None:
+    def __exit__(self, *_: object) -> None:
         """End it."""
         self._browser.close()
         self._playwright.stop()
 
-    def new_page(self, **options: Any) -> Any:
+    def new_page(self, **options: Any) -> 'Page':
         """Return an empty page."""
         page = self._browser.new_context(**{'viewport': _SIZE, **options}).new_page()
         page.set_default_timeout(120_000)
@@ -75,7 +78,7 @@ class Browser:
 
     def open(self, url: str, **options: Any) -> Any:
         """Return a new page of an address, once it shows robots."""
-        page = self.new_page(**options)
+        page: Any = self.new_page(**options)  # a Page with one more attribute
         page.bytes = 0  # what came over WebSockets
         page.on('websocket', lambda socket: socket.on('framereceived', lambda text: setattr(
             page, 'bytes', page.bytes + len(text))))
@@ -85,7 +88,7 @@ class Browser:
         return page
 
 
-def drawn_s(page: Any) -> float:
+def drawn_s(page: 'Page') -> float:
     """Return when a page drew robots first, since it was asked for [s]; 0: not yet."""
     return page.evaluate("(performance.getEntriesByName('robots')[0]?.startTime ?? 0) / 1000")
 
@@ -127,13 +130,13 @@ def pictures_of(url: str, repeats: int = 5, look_s: float = 10.0) -> float:
         return median(_pictures_a_second(page, look_s) for _ in range(repeats))
 
 
-def _pictures_a_second(page: Any, for_s: float) -> float:
+def _pictures_a_second(page: 'Page', for_s: float) -> float:
     before, began_s = page.evaluate('desk.frames'), time.monotonic()
     page.wait_for_timeout(1000.0 * for_s)
     return (page.evaluate('desk.frames') - before) / (time.monotonic() - began_s)
 
 
-def _growth_mb(page: Any) -> float:
+def _growth_mb(page: 'Page') -> float:
     """Return by how much a page grows from ten minutes of stream to two hours [MB]."""
     frames = page.evaluate('fetch(`/frames?since=${desk.present.time - 30}`)'
                            '.then((answer) => answer.json()).then((told) => told.frames)')

@@ -10,7 +10,7 @@ from multiprocessing.connection import Connection
 import os
 from pathlib import Path
 from threading import Thread
-from typing import Any, Dict
+from typing import Dict
 
 _SECRET = base64.b64encode(bytes(32)).decode()
 
@@ -58,7 +58,7 @@ def _take(pipe: Connection) -> None:
             self.send_response(204)
             self.end_headers()
 
-        def log_message(self, *_: Any) -> None:
+        def log_message(self, *_: object) -> None:
             pass
 
     server = ThreadingHTTPServer(('127.0.0.1', 0), Handler)

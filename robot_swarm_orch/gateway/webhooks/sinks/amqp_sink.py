@@ -4,10 +4,11 @@
 
 import asyncio
 from contextlib import suppress
-from typing import Any, Awaitable
+from typing import Any, Awaitable, Optional
 from urllib.parse import quote, urlsplit
 
 import aio_pika
+from aio_pika.abc import AbstractConnection, AbstractExchange, AbstractIncomingMessage
 from aio_pika.exceptions import (
     AMQPError, AuthenticationError, ChannelNotFoundEntity, DeliveryError,
     ProbableAuthenticationError, PublishError)
@@ -30,12 +31,12 @@ class AmqpSink:
         self._receiver, self._name = receiver, parts.path.strip('/')
         who = f'{quote(receiver.user, "")}:{quote(receiver.password, "")}@' * bool(receiver.user)
         self._server = f'{parts.scheme}://{who}{parts.netloc}/{quote(receiver.virtual_host, "")}'
-        self._connection: Any = None
-        self._exchange: Any = None
-        self._reading: Any = None  # a connection of its own, for orders
-        self._channel: Any = None
+        self._connection: Optional[AbstractConnection] = None
+        self._exchange: Optional[AbstractExchange] = None
+        self._reading: Optional[AbstractConnection] = None  # a connection of its own, for orders
+        self._channel: Any = None  # aiormq's declared channel type lacks `consumers`
         self._consumer = ''
-        self._orders: 'asyncio.Queue[Any]' = asyncio.Queue()
+        self._orders: 'asyncio.Queue[AbstractIncomingMessage]' = asyncio.Queue()
 
     async def send(self, letter: EventMessage) -> None:
         """Publish an event; the broker confirms that a queue has it, or returns it."""
@@ -96,7 +97,7 @@ class AmqpSink:
                               ) from error
         return Message(message.body, let_go)
 
-    async def _connect(self) -> Any:
+    async def _connect(self) -> AbstractConnection:
         try:
             return await aio_pika.connect(self._server)
         except (AuthenticationError, ProbableAuthenticationError) as error:

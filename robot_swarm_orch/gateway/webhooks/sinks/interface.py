@@ -7,7 +7,7 @@ A sink reports an event as delivered only when the other side has it for good: a
 answered, a stream has stored it, a queue holds it. A broker without a consumer has not taken it.
 """
 
-from typing import Any, Awaitable, Callable, NamedTuple, Protocol
+from typing import Awaitable, Callable, NamedTuple, Protocol
 
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 
@@ -39,7 +39,7 @@ class Message(NamedTuple):
     """What a broker hands out, until `let_go` acknowledges it or raises Untaken."""
 
     body: bytes
-    let_go: Callable[[], Awaitable[Any]]
+    let_go: Callable[[], Awaitable[None]]
 
 
 class Source(Sink, Protocol):

@@ -11,6 +11,7 @@ from paho.mqtt import client as mqtt
 from paho.mqtt.enums import CallbackAPIVersion
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
+from paho.mqtt.reasoncodes import ReasonCode
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 
 _SESSION_S = 7 * 86_400  # how long a broker keeps orders while the gateway is away [s]
@@ -29,8 +30,8 @@ class MqttConnection:
         self.lost, self.has_session = '', False
         self._receiver, self._client_id = receiver, client_id
         self._loop = asyncio.get_running_loop()
-        self._messages: 'asyncio.Queue[Any]' = asyncio.Queue()
-        self._waiting: Dict[int, 'asyncio.Future[Any]'] = {}
+        self._messages: 'asyncio.Queue[Optional[mqtt.MQTTMessage]]' = asyncio.Queue()
+        self._waiting: Dict[int, 'asyncio.Future[Any]'] = {}  # the type depends on the packet
         client = self._client = mqtt.Client(
             CallbackAPIVersion.VERSION2, client_id, protocol=mqtt.MQTTv5,
             reconnect_on_failure=False, manual_ack=True)
@@ -62,7 +63,7 @@ class MqttConnection:
             clean_start=not self._client_id,
             properties=_expiry(PacketTypes.CONNECT, _SESSION_S if self._client_id else 0))
 
-    async def publish(self, topic: str, body: bytes, message_id: str) -> Any:
+    async def publish(self, topic: str, body: bytes, message_id: str) -> ReasonCode:
         """Publish with QoS 1; return the broker's reason code."""
         properties = Properties(PacketTypes.PUBLISH)
         properties.UserProperty = [('id', message_id)]
@@ -76,13 +77,13 @@ class MqttConnection:
             raise OSError(f'the broker rejects the subscription to {topic} with QoS 1: {reason}; '
                           "check the user's permissions")
 
-    async def drain(self, topic: str) -> Optional[Any]:
+    async def drain(self, topic: str) -> Optional[mqtt.MQTTMessage]:
         """Unsubscribe; return the next message that the session holds, None after the last."""
         if self._messages.empty():  # the broker sends what it holds before its answer
             await self._answer(self._client.unsubscribe(topic)[1])
         return None if self._messages.empty() else await self.next()
 
-    async def next(self) -> Any:
+    async def next(self) -> mqtt.MQTTMessage:
         """Return the next message."""
         while not self.lost:
             with suppress(asyncio.TimeoutError):
@@ -98,7 +99,7 @@ class MqttConnection:
         thread = getattr(self._client, '_thread', None)
         return thread is not None and thread.is_alive()
 
-    def acknowledge(self, message: Any) -> None:
+    def acknowledge(self, message: mqtt.MQTTMessage) -> None:
         """Tell the broker that a message is dealt with."""
         if self.lost:
             raise OSError(self.lost)
@@ -122,11 +123,11 @@ class MqttConnection:
         finally:
             del self._waiting[packet]
 
-    def _hand(self, take: Callable[..., None], *what: Any) -> None:
+    def _hand(self, take: Callable[..., None], *what: object) -> None:
         with suppress(RuntimeError):  # the loop is closed: the gateway is ending
             self._loop.call_soon_threadsafe(take, *what)
 
-    def _answered(self, packet: int, answer: Any) -> None:
+    def _answered(self, packet: int, answer: object) -> None:
         future = self._waiting.get(packet)
         if future is not None and not future.done():
             future.set_result(answer)

@@ -3,9 +3,10 @@
 """Publishes events to an MQTT 5 broker, and consumes orders from it."""
 
 import asyncio
-from typing import Any, Optional
+from typing import Optional
 from urllib.parse import urlsplit
 
+from paho.mqtt.client import MQTTMessage
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks.client_id import ClientId
@@ -61,7 +62,7 @@ class MqttSink:
     async def next(self) -> Message:
         """Return the next order."""
         assert self._reader is not None
-        message = await self._next_shared()
+        shared = await self._next_shared()
         connection = self._shared or self._reader
 
         async def let_go() -> None:
@@ -70,12 +71,12 @@ class MqttSink:
             except OSError as error:
                 raise Untaken(str(error)) from error
         try:
-            message = message or await connection.next()
+            message = shared or await connection.next()
         except OSError as error:
             raise Untaken(str(error)) from error
-        return Message(message.payload, let_go)
+        return Message(bytes(message.payload), let_go)
 
-    async def _next_shared(self) -> Any:
+    async def _next_shared(self) -> Optional[MQTTMessage]:
         """Return the next order of the shared session; end that session after its last one."""
         if not self._looks_for_shared:
             return None

@@ -3,11 +3,13 @@
 """Publishes events to NATS JetStream, and consumes orders from it."""
 
 import asyncio
-from typing import Any
+from typing import Optional
 from urllib.parse import urlsplit
 
 import nats
+from nats.aio.msg import Msg
 from nats.errors import Error as NatsError, NoRespondersError
+from nats.js import JetStreamContext
 from nats.js.errors import NoStreamResponseError, NotFoundError
 from robot_swarm_orch.gateway.supervision import clean_up
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
@@ -22,10 +24,10 @@ class _Connection:
 
     def __init__(self, receiver: Receiver):
         self._receiver = receiver
-        self._client: Any = None
+        self._client: Optional[nats.NATS] = None
         self.error = ''  # the library reports denied permissions only to a callback
 
-    async def jetstream(self) -> Any:
+    async def jetstream(self) -> JetStreamContext:
         """Return the server's streams, connected."""
         receiver, parts = self._receiver, urlsplit(self._receiver.url)
         if self._client is None or not self._client.is_connected:
@@ -36,7 +38,8 @@ class _Connection:
                 f'{parts.scheme}://{parts.netloc}', user=receiver.user or None,
                 password=receiver.password or None, name='robot_swarm_orch',
                 allow_reconnect=False, max_reconnect_attempts=1, reconnect_time_wait=0,
-                connect_timeout=receiver.timeout_s, error_cb=self._note), receiver.timeout_s)
+                connect_timeout=receiver.timeout_s,  # type: ignore[arg-type]  # floats work
+                error_cb=self._note), receiver.timeout_s)
         return self._client.jetstream(timeout=receiver.timeout_s)
 
     async def _note(self, error: Exception) -> None:
@@ -64,7 +67,7 @@ class NatsSink:
         """Use the receiver's server; connect when there is something to send."""
         self._receiver, self._subject = receiver, urlsplit(receiver.url).path.strip('/')
         self._writer, self._reader = _Connection(receiver), _Connection(receiver)
-        self._orders: Any = None
+        self._orders: Optional[JetStreamContext.PullSubscription] = None
 
     async def send(self, letter: EventMessage) -> None:
         """Store an event; the stream ignores one whose id it knows."""
@@ -104,7 +107,8 @@ class NatsSink:
                 raise self._reader.lost(error) from error
         return Message(message.data, let_go)
 
-    async def _fetch(self) -> Any:
+    async def _fetch(self) -> Msg:
+        assert self._orders is not None
         while True:
             try:
                 return (await self._orders.fetch(1, timeout=self._receiver.timeout_s))[0]
