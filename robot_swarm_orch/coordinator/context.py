@@ -3,12 +3,13 @@
 """What a replica shares with its leader role: settings, clocks, the site and derived tables."""
 
 from random import Random
-from typing import Any, Callable, Optional, Tuple
+from typing import Callable, Iterable, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
 from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import OtherSite
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
@@ -28,7 +29,7 @@ class Context:
                  '_shape', 'units', 'show_life')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
-                 planner: Optional[Planner], placement: Any,
+                 planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
                  observe: Optional[Callable[[str, float], None]],
                  perf: Optional[Callable[[], float]], count: Optional[Callable[[str], None]],
                  ros_time: Optional[Callable[[], float]], clock: Optional[Callable[[], float]],
@@ -57,7 +58,7 @@ class Context:
         self.site, self.travel, self.reach, self.units = worked
         self.parking = tuple(self.site.places[name] for name in self.site.parking)
 
-    def follow(self, state: Any) -> bool:
+    def follow(self, state: FleetState) -> bool:
         """
         Go by the version of the site that a FleetState has; return whether that is news.
 
@@ -79,7 +80,8 @@ class Context:
             self._shape = given.hash, Ways.NEW
             return True
         coming = versions.coming
-        shape = (coming.hash, Ways.BOTH) if versions.is_told else (laid, Ways.NEW)
+        announced = coming if versions.is_told else None
+        shape = (laid, Ways.NEW) if announced is None else (announced.hash, Ways.BOTH)
         if coming is not None:
             for ways in (Ways.BOTH, Ways.NEW):
                 if (coming.hash, ways) not in (shape, self._shape):
@@ -87,8 +89,8 @@ class Context:
         if shape == self._shape:
             return False
         self._shape = shape
-        drawing, before = ((coming.coming, versions.now) if versions.is_told
-                           else (versions.now, versions.before))
+        drawing, before = ((versions.now, versions.before) if announced is None
+                           else (announced.coming, versions.now))
         self._use(self.workshop.take(shape, self._maker(drawing, before, shape[1])))
         return True
 

@@ -8,10 +8,11 @@ so. One that says neither for long, or has a fault, may be what burns: that is a
 unless the site file has it as a trouble. How old a word is, `device_polling.py` tells.
 """
 
-from typing import Any, Dict, List, Mapping, Tuple
+from typing import Dict, List, Mapping, Sequence, Tuple, Union
 
 from robot_swarm_orch.coordinator.device_polling import DevicePolling
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import ALARM, DeviceRequest, DeviceState, QUIET, SHUT
 
 SILENT_S = 30.0
@@ -24,7 +25,7 @@ _ASK_S = 0.5
 class FirePanels:
     """All fire panels of a site; one object a leadership."""
 
-    def __init__(self, state: Any, node_id: str, term: int, now_s: float):
+    def __init__(self, state: FleetState, node_id: str, term: int, now_s: float):
         """Know of no word yet. state: FleetState."""
         self._state, self._node_id, self._since_s = state, node_id, now_s
         self._asking = DevicePolling(term, _ASK_S)
@@ -56,7 +57,8 @@ class FirePanels:
         word = self._words.get(panel, (0, ''))[1]
         return word if word in (ALARM, QUIET) and self._silent_s(now_s, panel) < _FRESH_S else ''
 
-    def decide(self, now_s: float, panels: Mapping[str, bool], ros_s: float) -> List[Any]:
+    def decide(self, now_s: float, panels: Mapping[str, bool],
+               ros_s: float) -> Sequence[Union[events.AlarmRaised, events.PanelsHeard]]:
         """
         Return the events that follow from what panels say.
 

@@ -9,7 +9,7 @@ lead is lost meanwhile, the client calls again, which goes on with those that ar
 """
 
 from collections import deque
-from typing import Any, Deque, List, Tuple
+from typing import Deque, List, Tuple, Union
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -21,6 +21,9 @@ AT_ONCE = 100
 """Orders that one entry changes."""
 
 _SAID_AT_MOST = 3  # orders of which more is told than that it was done
+
+_GroupAct = Union[GroupCancellation, GroupAmendment]
+_OrderEvent = Union[events.OrderCancelled, events.OrderAmended]
 
 OF_GROUPS = GroupCancellation, GroupAmendment
 """The acts on all orders of a group."""
@@ -40,7 +43,7 @@ class _Share:
 class _Sweep:
     """An act on a group under way."""
 
-    def __init__(self, act: Any, request_id: object, order_ids: List[str]):
+    def __init__(self, act: _GroupAct, request_id: object, order_ids: List[str]):
         self.act, self.request_id = act, request_id
         self.left, self.open = deque(order_ids), len(order_ids)
         self.said: List[str] = []  # of single orders
@@ -65,7 +68,7 @@ class GroupCommands:
         self._state = state
         self._sweeps: Deque[_Sweep] = deque()
 
-    def begin(self, act: Any, request_id: object) -> List[Answer]:
+    def begin(self, act: _GroupAct, request_id: object) -> List[Answer]:
         """Take in an act; return the answer if there is nothing to do."""
         groups = self._state.ties
         order_ids = list(groups.groups.get(act.group, ()))
@@ -78,9 +81,9 @@ class GroupCommands:
         return [(request_id, False, f'unknown group {act.group!r}'
                  + did_you_mean(act.group, names))]
 
-    def due(self) -> List[Tuple[Any, _Share]]:
+    def due(self) -> List[Tuple[_OrderEvent, _Share]]:
         """Return the acts on single orders to propose now, each with its request."""
-        result: List[Tuple[Any, _Share]] = []
+        result: List[Tuple[_OrderEvent, _Share]] = []
         while self._sweeps and len(result) < AT_ONCE:
             sweep = self._sweeps[0]
             while sweep.left and len(result) < AT_ONCE:
@@ -115,7 +118,7 @@ def sum_up(answers: List[Answer]) -> List[Answer]:
     return result
 
 
-def _event_of(act: Any, order_id: str) -> Any:
+def _event_of(act: _GroupAct, order_id: str) -> _OrderEvent:
     if isinstance(act, GroupAmendment):
         return events.OrderAmended(order_id, act.priority, act.deadline_s, act.operator_id)
     return events.OrderCancelled(order_id, act.operator_id)

@@ -4,7 +4,7 @@
 
 from dataclasses import dataclass
 from operator import attrgetter
-from typing import Any, List, Optional, Tuple
+from typing import List, Optional, Protocol, Sequence, Tuple
 
 from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.site.versions import SiteWord
@@ -67,8 +67,14 @@ class Outbox:
 _CONTENTS = attrgetter(*Outbox.__slots__)
 
 
-def gathered(messages: List[Any], answers: List[Tuple[object, bool, str]], leader: Any,
-             lease: Optional[Lease]) -> Outputs:
+class _Leader(Protocol):
+    """The part of `Leader` that `gathered` uses."""
+
+    outbox: Outbox
+
+
+def gathered(messages: Sequence[object], answers: List[Tuple[object, bool, str]],
+             leader: Optional[_Leader], lease: Optional[Lease]) -> Outputs:
     """Return all that is to be said now, and take it out of the leader's outbox (or None's)."""
     if leader is None:
         return Outputs(tuple(messages), answers=tuple(answers)) if messages or answers else NOTHING

@@ -3,19 +3,38 @@
 """Builds the fleet summary that the leader publishes (`types.FleetView`)."""
 
 from math import dist
-from typing import Any, Dict, List, Sequence, Set, Tuple
+from typing import Callable, List, Optional, Protocol, Sequence, Set, Tuple
 
+from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
 from robot_swarm_orch.coordinator.reports import ReportBook
+from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.domain.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
+from robot_swarm_orch.raft.outputs import Status
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FleetView, LastPlace
+from robot_swarm_orch.util.documents import Document
 
 _NAMED_MAX = 6
 
 
-def view_of(leader: Any, site: Site, queue_bound: int) -> FleetView:
+class _Leader(Protocol):
+    """The part of `Leader` that this module reads; importing it would be circular."""
+
+    term: int
+    node_id: str
+    voters: Tuple[str, ...]
+    keeper: Keeper
+    state: FleetState
+    reports: ReportBook
+    devices: Devices
+    traffic: Traffic
+    ros_time: Callable[[], float]
+
+
+def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
     """
     Return the fleet as a coordinator.leader.Leader knows it; `site` is its Site.
 
@@ -122,7 +141,8 @@ def last_places(state: FleetState, reports: ReportBook, site: Site) -> Tuple[Las
     return tuple(result)
 
 
-def status_of(raft: Any, state: FleetState, leader: Any, disk: Any) -> Dict[str, Any]:
+def status_of(raft: Status, state: FleetState, leader: Optional[_Leader],
+              disk: DiskWatch) -> Document:
     """Return what there is to know of a replica, for people and metrics; leader: or None."""
     return {
         'node_id': raft.node_id, 'role': raft.role.value, 'term': raft.term,

@@ -9,7 +9,7 @@ orders of a group.
 """
 
 from dataclasses import replace
-from typing import Any, Callable, Dict, List, Tuple
+from typing import Callable, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.questions import Questions
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
+from robot_swarm_orch.coordinator.state.events import CommandSent
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.records import Effects
@@ -39,7 +40,7 @@ class Requests:
 
     def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
                  changing: SiteChanges,
-                 panels: FirePanels, questions: Questions, command: Callable[..., Any],
+                 panels: FirePanels, questions: Questions, command: Callable[..., CommandSent],
                  is_coming: Callable[[str], bool]):
         """
         Have none yet.
@@ -51,18 +52,18 @@ class Requests:
         self._parts, self._state, self._reports = parts, state, reports
         self._changing, self._panels, self._questions = changing, panels, questions
         self._command, self._is_coming = command, is_coming
-        self._acts: List[Tuple[Any, Any]] = []        # (event, request id) to be proposed
-        self._unloadings: List[Tuple[Any, Any]] = []  # (act, request id)
-        self._proposals: List[Tuple[Any, Any]] = []   # those of sites that are worked out
+        self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
+        self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
+        self._proposals: List[Tuple[SiteChange, object]] = []  # those of sites that are worked out
         self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, event, request id).
-        self._open: Dict[int, List[Tuple[int, Any, Any]]] = {}
+        self._open: Dict[int, List[Tuple[int, object, object]]] = {}
 
-    def add(self, event: Any) -> None:
+    def add(self, event: object) -> None:
         """Let an event be proposed that nobody has asked for."""
         self._acts.append((event, None))
 
-    def take(self, now_s: float, act: Any, request_id: object) -> None:
+    def take(self, now_s: float, act: object, request_id: object) -> None:
         """Take in a person's act (see `acts`); answered after commit."""
         if isinstance(act, Unloading):
             self._unloadings.append((act, request_id))
@@ -97,7 +98,7 @@ class Requests:
         workshop.screening.begin(id(act), lambda: proposal(act, now, workshop.why_not_change))
         self._proposals.append((act, request_id))
 
-    def go_on(self, event: Any, request_id: object) -> None:
+    def go_on(self, event: object, request_id: object) -> None:
         """Take up what was in doubt until a majority had answered (`Questions.answers`)."""
         if isinstance(event, OF_GROUPS):
             self.answers += self._group_acts.begin(event, request_id)
@@ -108,7 +109,7 @@ class Requests:
         else:
             self._take(event, request_id, why_unknown(event, self._state, self._is_coming))
 
-    def _take(self, event: Any, request_id: object, why_not: str) -> None:
+    def _take(self, event: object, request_id: object, why_not: str) -> None:
         """Let an act be proposed, or answer why it is not."""
         if why_not:
             self.answers.append((request_id, False, why_not))
@@ -140,7 +141,7 @@ class Requests:
                 waiting.append((act, request_id))
         self._proposals = waiting
 
-    def due(self) -> List[Any]:
+    def due(self) -> List[object]:
         """Return the events to propose now; they come first in their entry."""
         self._take_unloadings()
         self._take_proposals()

@@ -7,7 +7,7 @@ A command is decided by the log. What is kept here is only when one may be decid
 out, so a new leader begins without it.
 """
 
-from typing import Any, Callable, Dict, Iterator, List, Optional
+from typing import Callable, Dict, Iterator, List, Optional
 from uuid import UUID
 
 from robot_swarm_orch.coordinator.context import Context
@@ -114,13 +114,13 @@ class RobotCommands:
         command_id = str(UUID(int=self._parts.rng.getrandbits(128), version=4))
         return events.CommandSent(robot, command_id, int(kind), node, place, order_id)
 
-    def why_not(self, now_s: float, name: str) -> Any:
+    def why_not(self, now_s: float, name: str) -> Optional[bars.Bar]:
         """Return what keeps a robot from a command (Bar), such as an open word of it, or None."""
         if name in self.acks or now_s < self._not_before.get(name, now_s):
             return bars.JUST_ENDED
         return self._reports.why_unfit(now_s, self._state.keeper.numbers[name])
 
-    def why_not_begin(self, now_s: float, name: str) -> Any:
+    def why_not_begin(self, now_s: float, name: str) -> Optional[bars.Bar]:
         """Return what keeps a robot from a command to do something new (Bar), or None."""
         return self.why_not(now_s, name) or (bars.PAUSED if self._is_paused(name) else None)
 

@@ -8,9 +8,10 @@ step is taken once what it needs is ready.
 """
 
 from math import inf
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Callable, Dict, List, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.errors import SiteError
@@ -19,7 +20,7 @@ from robot_swarm_orch.site.changes import changes_between
 from robot_swarm_orch.site.loading import packed
 from robot_swarm_orch.site.versions import (
     Drawing, first_drawing, next_drawing, SiteWord, Ways)
-from robot_swarm_orch.types import Report, SiteChange
+from robot_swarm_orch.types import Leg, Order, Report, SiteChange
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
 SIZE_MAX = 1 << 20
@@ -54,7 +55,7 @@ def proposal(act: SiteChange, now: Drawing,
 class SiteChanges:
     """For one leadership: takes a change of the site from step to step, and tells robots of it."""
 
-    def __init__(self, state: Any, site: Site, workshop: BackgroundJobs):
+    def __init__(self, state: FleetState, site: Site, workshop: BackgroundJobs):
         """Begin; the fleet hears at once which site it has."""
         self._state, self._site, self._workshop = state, site, workshop
         self._taken: Dict[str, int] = {}
@@ -69,7 +70,8 @@ class SiteChanges:
     def hear(self, report: Report) -> None:
         """Note that a robot keeps to the version that comes."""
         versions = self._state.versions
-        if (versions.is_told and report.site_hash == versions.coming.hash
+        coming = versions.coming
+        if (versions.is_told and coming is not None and report.site_hash == coming.hash
                 and versions.taken.get(report.robot) != report.boot_id):
             self._taken[report.robot] = report.boot_id
 
@@ -77,34 +79,35 @@ class SiteChanges:
         """Note that a robot drives by a site that is not the fleet's."""
         self._due_s = min(self._due_s, now_s + _HURRY_S)
 
-    def why_not(self, order: Any) -> str:
+    def why_not(self, order: Order) -> str:
         """Return why an order has to wait until the site has changed, '' if it has not."""
         coming = self._state.versions.coming
         if coming is None or not coming.places:
             return ''
-        found = {place for part in (order, *order.legs)
+        parts: Tuple[Union[Order, Leg], ...] = (order, *order.legs)
+        found = {place for part in parts
                  for place in (part.pick, part.drop, *part.alternates, *part.places)}
         there = sorted(found.intersection(coming.places))
         return coded(Refusal.QUEUE_FULL, f'a site change in progress affects {there[0]}: try '
                      'again later') if there else ''
 
-    def due(self) -> List[Any]:
+    def due(self) -> List[Union[events.SiteTold, events.SiteTaken, events.SiteOpened]]:
         """Return the events of the next step."""
         versions = self._state.versions
         if versions.coming is None:
             return []
         if not versions.is_told:
-            ready = not in_the_way(self._state) and self._is_ready(Ways.BOTH)
+            ready = not in_the_way(self._state) and self._is_ready(versions.coming, Ways.BOTH)
             return [events.SiteTold()] if ready else []
         if self._taken:
             taken, self._taken = tuple(sorted(self._taken.items())), {}
             return [events.SiteTaken(taken)]
-        ready = not in_the_way(self._state) and self._is_ready(Ways.NEW)
+        ready = not in_the_way(self._state) and self._is_ready(versions.coming, Ways.NEW)
         return [events.SiteOpened()] if ready else []
 
-    def _is_ready(self, ways: Ways) -> bool:
+    def _is_ready(self, coming: events.SiteProposed, ways: Ways) -> bool:
         """Return whether this coordinator can go by a shape of the version that comes at once."""
-        return self._workshop.is_ready((self._state.versions.coming.hash, ways))
+        return self._workshop.is_ready((coming.hash, ways))
 
     def word(self, now_s: float) -> Optional[SiteWord]:
         """Return what robots are to be told now, None if they know."""
@@ -121,4 +124,4 @@ class SiteChanges:
             versions.number, self._state.keeper.site_hash, self.now, versions.before,
             None if coming is None else coming.coming, 0 if coming is None else coming.hash,
             versions.coming is not None, tuple(in_the_way(self._state)[:_SAID_MAX]),
-            tuple(map(tuple, versions.history)))
+            tuple(line[:] for line in versions.history))

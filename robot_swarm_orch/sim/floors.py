@@ -16,7 +16,7 @@ from dataclasses import dataclass
 import random
 import sys
 from time import perf_counter
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Callable, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.client import Client
@@ -27,6 +27,7 @@ from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.site.writing import site_text
 from robot_swarm_orch.types import Order
+from robot_swarm_orch.util.documents import Document
 
 HEAD = ('Two floors beside each other in one plane, joined by two lifts, with three doors.',
         '`./swarm demo --site-file config/two_floors_site.yaml --robots 40` runs it.',
@@ -41,16 +42,16 @@ _APART_M = 60.0
 _LIFTS = {'lift_1': (2, 4), 'lift_2': (11, 13)}
 
 
-def floors_drawing(measures: Optional[Dict[str, Any]] = None) -> Dict[str, Any]:
+def floors_drawing(measures: Optional[Document] = None) -> Document:
     """Return the site as the mapping that `load_site` takes; measures: of each floor's hall."""
-    site: Dict[str, Any] = {'name': 'two_floors', 'nodes': {}, 'edges': [], 'places': {},
-                            'racks': [], 'devices': {}}
+    site: Document = {'name': 'two_floors', 'nodes': {}, 'edges': [], 'places': {},
+                      'racks': [], 'devices': {}}
     for floor, level in enumerate(LEVELS):
         _add_floor(site, level, floor * _APART_M, measures or MEASURES)
     return site
 
 
-def _add_floor(site: Dict[str, Any], level: str, x0_m: float, measures: Dict[str, Any]) -> None:
+def _add_floor(site: Document, level: str, x0_m: float, measures: Document) -> None:
     """Draw a hall, and its ways to the lifts."""
     hall = warehouse_drawing({**measures, 'spacing_m': _CELL_M})
 
@@ -175,7 +176,7 @@ class _Run:
         self.go(cluster.now_s + rng.uniform(20.0, 60.0))
 
 
-def run(trial: FloorsTrial = FloorsTrial(), measures: Optional[Dict[str, Any]] = None,
+def run(trial: FloorsTrial = FloorsTrial(), measures: Optional[Document] = None,
         tell: Callable[[str], None] = lambda _: None) -> Result:
     """Let a fleet work under faults, then let it end what it has; return what came of it."""
     started, site = perf_counter(), load_site(floors_drawing(measures))

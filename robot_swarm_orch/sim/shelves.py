@@ -2,15 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Generates a block of shelves whose lanes are so close together that only small robots fit."""
 
-from typing import Any, Dict, Sequence, Union
+from typing import Sequence, Union
 
 from robot_swarm_orch.site import load_site, written_out
+from robot_swarm_orch.util.documents import Document
 
 SMALL_RADIUS_M = 0.3
 
 
-def with_shelves(drawing: Dict[str, Any], names: Union[str, Sequence[str]], columns: int = 6,
-                 rows: int = 6) -> Dict[str, Any]:
+def with_shelves(drawing: Document, names: Union[str, Sequence[str]], columns: int = 6,
+                 rows: int = 6) -> Document:
     """
     Return a site's drawing, written out, with such a block at its right-hand side.
 

@@ -14,10 +14,12 @@ from typing import Any, Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.world import World
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion
 from robot_swarm_orch.vda5050.device_ids import master_id
 from robot_swarm_orch.vda5050.dialects import Address, VERSIONS
@@ -105,7 +107,7 @@ class _VehicleAgent(RobotAgent):
 class MixedCluster(Cluster):
     """A fleet of robots of ours and of such that speak VDA 5050."""
 
-    def __init__(self, site: Any, robots: int, seed: int, *args: Any, bought: Sequence[str] = (),
+    def __init__(self, site: Site, robots: int, seed: int, *args: Any, bought: Sequence[str] = (),
                  options_of: VehicleOptions = VehicleOptions(),
                  broker: NetworkOptions = NetworkOptions(), **more: Any):
         """Set everything up; `bought` names the robots that speak VDA 5050."""
@@ -115,7 +117,7 @@ class MixedCluster(Cluster):
         super().__init__(site, robots, seed, *args, **more)
 
     def _mind(self, name: str, index: int, config: RobotConfig,
-              journal: Any) -> Tuple[RobotAgent, Any]:
+              journal: Journal) -> Tuple[RobotAgent, object]:
         """Return the agent of a robot, and what it moves."""
         if name not in self._names:
             return super()._mind(name, index, config, journal)

@@ -10,13 +10,16 @@ Parses curved lanes in a site file: a mapping at the end of an edge's row.
 """
 
 from math import asin, dist
-from typing import Any, Mapping, Sequence
+from typing import Mapping, Sequence, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import FAR_M, number_of, rows_of
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.util.spelling import did_you_mean
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
 
 WITHIN_M = 0.3
 """How far the way that is driven may be from a curve which does not say `within_m` [m]."""
@@ -31,13 +34,14 @@ _ARC_PARTS = 128
 _VIA_MAX = 2000
 
 
-def is_curved(edge: Any) -> bool:
+def is_curved(edge: object) -> bool:
     """Return whether a row of `edges` ends with a curve."""
     return (isinstance(edge, (list, tuple)) and len(edge) > 2 and not isinstance(edge[-1], str)
             and isinstance(edge[-1], Mapping))
 
 
-def line_of(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float]) -> np.ndarray:
+def line_of(told: Mapping[str, 'Json'], start: Sequence[float],
+            end: Sequence[float]) -> np.ndarray:
     """Return points of a curve, (N, 2) with its ends [m]; raises SiteError."""
     keys = set(told) - {'within_m'}
     if keys == {'radius_m', 'turn'}:
@@ -54,7 +58,7 @@ def line_of(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float
     return np.vstack([start, via, end])
 
 
-def _arc(told: Mapping[str, Any], start: Sequence[float], end: Sequence[float]) -> np.ndarray:
+def _arc(told: Mapping[str, 'Json'], start: Sequence[float], end: Sequence[float]) -> np.ndarray:
     """Return points of an arc between its ends."""
     side, half_m = _SIDES.get(str(told['turn']).lower()), 0.5 * dist(start, end)
     if side is None:

@@ -7,13 +7,16 @@ A doorway is no place to stand, so it leads from one node to another, and no pla
 it is with the cabin of a lift, `lift_1: {kind: lift, nodes: {ground: l0, upper: l1}}`.
 """
 
-from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
 from robot_swarm_orch.site.format import number_of, point_of, some, told_names_of
 from robot_swarm_orch.types import OPEN
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
 
 LIFT = 'lift'
 KINDS = ('door', 'gate', LIFT)
@@ -28,7 +31,7 @@ _LIFT_FORM = ('{kind: lift, nodes: {ground: l0, upper: l1}, opens_s: 5.0, rides_
               'separate node for each level')
 
 
-def devices_of(devices: Mapping[Any, Any], names: Sequence[str]) -> Tuple[Device, ...]:
+def devices_of(devices: Mapping['Json', 'Json'], names: Sequence[str]) -> Tuple[Device, ...]:
     """Return the devices in the order of the file; names: of the nodes."""
     number = {name: index for index, name in enumerate(names)}
     told = dict(zip(told_names_of('device', devices), devices.values()))
@@ -47,7 +50,7 @@ def devices_of(devices: Mapping[Any, Any], names: Sequence[str]) -> Tuple[Device
     return result
 
 
-def _device(name: str, drawn: Any, number: Mapping[str, int]) -> Device:
+def _device(name: str, drawn: 'Json', number: Mapping[str, int]) -> Device:
     kind = str(drawn.get('kind', KINDS[0])) if isinstance(drawn, dict) else KINDS[0]
     if kind not in KINDS:
         raise SiteError(f'device {name} has the unknown kind {kind!r}: use {", ".join(KINDS)}, or '
@@ -70,7 +73,7 @@ def _device(name: str, drawn: Any, number: Mapping[str, int]) -> Device:
                   number_of(drawn, 'rides_s', RIDES_S) if is_lift else 0.0)
 
 
-def _levels(name: str, drawn: Mapping[str, Any]) -> Dict[str, str]:
+def _levels(name: str, drawn: Mapping[str, 'Json']) -> Dict[str, str]:
     """Return the nodes of a lift by their levels."""
     nodes = drawn['nodes']
     if not isinstance(nodes, dict) or len(nodes) < 2 or any(
@@ -86,7 +89,7 @@ def _levels(name: str, drawn: Mapping[str, Any]) -> Dict[str, str]:
     return levels
 
 
-def origins_of(levels: Mapping[Any, Any],
+def origins_of(levels: Mapping['Json', 'Json'],
                devices: Iterable[Device]) -> Dict[str, Tuple[float, float]]:
     """Return where the maps of levels have their origins in the plane [m]."""
     known = {level for device in devices for level, _ in device.levels}
@@ -103,7 +106,7 @@ def origins_of(levels: Mapping[Any, Any],
     return result
 
 
-def _names(told: Any) -> List[str]:
+def _names(told: 'Json') -> List[str]:
     return list(map(as_name, told if isinstance(told, list) else [told]))
 
 

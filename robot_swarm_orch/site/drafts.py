@@ -7,7 +7,7 @@ The loader is the judge, and stops at the first thing that it refuses. Who draws
 others too, so each check of `checks.py` is made by itself where the drawing can be read at all.
 """
 
-from typing import Any, List, Mapping, NamedTuple, Optional, Tuple
+from typing import List, Mapping, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site.areas import areas_of
@@ -20,6 +20,7 @@ from robot_swarm_orch.site.lock_sets import lock_sets
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
+from robot_swarm_orch.util.documents import Json
 
 
 class Flaw(NamedTuple):
@@ -36,7 +37,7 @@ class Judged(NamedTuple):
     flaws: Tuple[Flaw, ...]
 
 
-def judge(drawing: Mapping[str, Any]) -> Judged:
+def judge(drawing: Mapping[str, Json]) -> Judged:
     """Return what a drawing is, in the form that `load_site` takes."""
     try:
         return Judged(load_site(drawing), ())
@@ -46,7 +47,7 @@ def judge(drawing: Mapping[str, Any]) -> Judged:
     return Judged(None, _at_drawn_nodes(found if first in found else [first, *found], drawing))
 
 
-def _at_drawn_nodes(flaws: List[Flaw], drawing: Mapping[str, Any]) -> Tuple[Flaw, ...]:
+def _at_drawn_nodes(flaws: List[Flaw], drawing: Mapping[str, Json]) -> Tuple[Flaw, ...]:
     """Return flaws with the ends of curves in the place of the nodes that were laid on them."""
     try:
         ends = {name: (curve.nodes[0], curve.nodes[-1])
@@ -61,7 +62,7 @@ def _flaw(error: ConfigError) -> Flaw:
     return Flaw(str(error), tuple(sorted(map(str, getattr(error, 'nodes', ())))))
 
 
-def _others(drawing: Mapping[str, Any]) -> List[Flaw]:
+def _others(drawing: Mapping[str, Json]) -> List[Flaw]:
     """Return what the checks of streets find, each by itself; none if they can't be made."""
     try:
         drawing, curves = laid_out(written_out(drawing))

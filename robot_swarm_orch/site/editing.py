@@ -9,11 +9,12 @@ of their kind. What comes out is read again: a file in which that does not end w
 anchors, is written out whole instead (`writing.py`).
 """
 
-from typing import Any, Dict, Iterable, Iterator, List, Mapping, NamedTuple, Optional, Tuple
+from typing import Dict, Iterable, Iterator, List, Mapping, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.site import loading
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.site.writing import plain, site_text
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.text_files import as_number
 from robot_swarm_orch.util.yaml_files import parse
 import yaml
@@ -34,12 +35,12 @@ class _Unclear(Exception):
     """The text says something in a way that is not followed here."""
 
 
-def drawing_in(text: str) -> Dict[str, Any]:
+def drawing_in(text: str) -> Document:
     """Return the drawing in a site file's text, to be edited, not checked; raises SiteError."""
     return _with_speeds(loading.drawing_in(text))
 
 
-def edited_text(text: str, drawing: Mapping[str, Any], head: Iterable[str] = (),
+def edited_text(text: str, drawing: Mapping[str, Json], head: Iterable[str] = (),
                 renamed: Optional[Mapping[str, str]] = None) -> str:
     """
     Return the text of a site file with another drawing in it.
@@ -60,12 +61,12 @@ def edited_text(text: str, drawing: Mapping[str, Any], head: Iterable[str] = (),
     return site_text(wanted, head)
 
 
-def _with_speeds(drawing: Any) -> Any:
+def _with_speeds(drawing: Json) -> Json:
     """Return a drawing whose streets have limits and curves in numbers: the rest are names."""
     if not isinstance(drawing, dict) or not _is_table(drawing.get('edges')):
         return drawing
 
-    def number(word: Any) -> Any:
+    def number(word: Json) -> Json:
         if isinstance(word, dict):
             return {key: number(value) for key, value in word.items()}
         if isinstance(word, list):
@@ -77,7 +78,7 @@ def _with_speeds(drawing: Any) -> Any:
     return {**drawing, 'edges': [[*row[:2], *map(number, row[2:])] for row in drawing['edges']]}
 
 
-def _told(drawing: Any) -> Any:
+def _told(drawing: Json) -> Json:
     """Return a drawing without the parts in which nothing stands."""
     return {key: value for key, value in drawing.items() if value not in (None, [], {})}
 
@@ -91,7 +92,7 @@ def _spliced(text: str, splices: Iterable[_Splice]) -> str:
     return ''.join([*parts, text[at:]])
 
 
-def _root(text: str, root: yaml.MappingNode, known: Dict[str, Any], wanted: Dict[str, Any],
+def _root(text: str, root: yaml.MappingNode, known: Document, wanted: Document,
           renamed: Dict[str, str]) -> Iterator[_Splice]:
     """Return what changes in a whole file."""
     if len(known) != len(root.value) or root.flow_style:
@@ -108,7 +109,7 @@ def _root(text: str, root: yaml.MappingNode, known: Dict[str, Any], wanted: Dict
                       + site_text(new, ()))
 
 
-def _value(text: str, node: yaml.Node, old: Any, new: Any,
+def _value(text: str, node: yaml.Node, old: Json, new: Json,
            renamed: Dict[str, str]) -> Iterator[_Splice]:
     """Return what changes in a value that becomes another one."""
     if isinstance(node, yaml.MappingNode) and old and isinstance(new, dict):
@@ -126,12 +127,12 @@ def _value(text: str, node: yaml.Node, old: Any, new: Any,
         yield _Splice(node.start_mark.index, _end(node), blank + plain(new))
 
 
-def _is_table(value: Any) -> bool:
+def _is_table(value: Json) -> bool:
     """Return whether a value is a list of lists: of streets, or of racks."""
     return isinstance(value, list) and bool(value) and all(isinstance(row, list) for row in value)
 
 
-def _items(text: str, node: yaml.MappingNode, old: Dict[str, Any], new: Dict[str, Any],
+def _items(text: str, node: yaml.MappingNode, old: Document, new: Document,
            renamed: Dict[str, str]) -> Iterator[_Splice]:
     """Return what changes in a mapping."""
     now = {before: name for name, before in renamed.items() if name in new and before in old}
@@ -155,7 +156,7 @@ def _rows(text: str, node: yaml.SequenceNode, old: List[list], new: List[list],
     """Return what changes in a list of streets or racks."""
     before = {name: renamed.get(name, name) for row in new for name in row
               if isinstance(name, str)}
-    left: Dict[Any, List[list]] = {}
+    left: Dict[Json, List[list]] = {}
     for row in new:
         left.setdefault(_ends(row, before), []).append(row)
     kept = []
@@ -171,7 +172,7 @@ def _rows(text: str, node: yaml.SequenceNode, old: List[list], new: List[list],
         plain(row) for rows in left.values() for row in rows])
 
 
-def _ends(row: list, before: Dict[str, str]) -> Any:
+def _ends(row: list, before: Dict[str, str]) -> Json:
     """Return what makes a row the same one: the two nodes of a street, or where a rack is."""
     if row and isinstance(row[0], str):
         return frozenset(before.get(name, name) for name in row[:2])

@@ -11,19 +11,22 @@ no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble}}`.
 """
 
 from dataclasses import replace
-from typing import Any, Dict, FrozenSet, List, Mapping, Tuple
+from typing import Dict, FrozenSet, List, Mapping, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
+
 _FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}; both keys are optional'
 _PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}'
 _KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}
 
 
-def panels_of(devices: Mapping[Any, Any]) -> Tuple[Dict[str, bool], Dict[Any, Any]]:
+def panels_of(devices: Mapping['Json', 'Json']) -> Tuple[Dict[str, bool], Dict['Json', 'Json']]:
     """
     Return the fire panels among the devices of a site file, and the other devices.
 
@@ -41,7 +44,7 @@ def panels_of(devices: Mapping[Any, Any]) -> Tuple[Dict[str, bool], Dict[Any, An
     return panels, others
 
 
-def with_escape(site: Site, drawn: Mapping[str, Any]) -> Site:
+def with_escape(site: Site, drawn: Mapping[str, 'Json']) -> Site:
     """Return a site with escape routes, and the refuges that are named, checked."""
     names, places = site.node_names, site.places
     if not set(drawn) <= {'keep_clear', 'refuges'}:
@@ -74,7 +77,7 @@ def with_escape(site: Site, drawn: Mapping[str, Any]) -> Site:
     return replace(site, escape=clear, named_refuges=refuges)
 
 
-def _nodes_of(key: str, drawn: Mapping[str, Any],
+def _nodes_of(key: str, drawn: Mapping[str, 'Json'],
               known: Mapping[str, FrozenSet[int]]) -> FrozenSet[int]:
     """Return all nodes that one list names."""
     told = drawn.get(key)

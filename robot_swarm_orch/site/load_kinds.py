@@ -10,12 +10,15 @@ They are the leader's policy, and no part of the site's hash.
 """
 
 from fnmatch import fnmatchcase
-from typing import Any, Dict, Iterable, List, Mapping, Tuple
+from typing import Dict, Iterable, List, Mapping, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import number_of, rows_of, some, told_names_of
 from robot_swarm_orch.site.model import LoadKind
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
 
 _KEYS = ('names', 'mass_kg', 'size_m', 'tools', 'places')
 _FORM = ("{names: 'PAL-*', mass_kg: 800, size_m: [1.2, 0.8, 1.5], tools: [fork], "
@@ -25,7 +28,7 @@ _SIZE = 'a size must be [length, width, height] in m'
 Size = Tuple[float, ...]
 
 
-def load_kinds_of(kinds: Mapping[Any, Any], largest: Mapping[Any, Any],
+def load_kinds_of(kinds: Mapping['Json', 'Json'], largest: Mapping['Json', 'Json'],
                   places: Iterable[str]) -> Tuple[LoadKind, ...]:
     """
     Return the kinds of load in the order of the file.
@@ -44,7 +47,7 @@ def load_kinds_of(kinds: Mapping[Any, Any], largest: Mapping[Any, Any],
                  for name, told in zip(told_names_of('load type', kinds), kinds.values()))
 
 
-def _size(what: str, told: Any) -> Size:
+def _size(what: str, told: 'Json') -> Size:
     """Return length, width and height [m]; raises SiteError."""
     rows = rows_of([told], 3, f'{what}: {_SIZE}').tolist()
     if len(rows) != 1 or min(rows[0]) <= 0.0:
@@ -58,7 +61,7 @@ def _lies_in(size_m: Size, room_m: Size) -> bool:
         side <= room for side, room in zip(sorted(size_m[:2]), sorted(room_m[:2])))
 
 
-def _kind(name: str, told: Any, known: Tuple[str, ...], rooms: Mapping[str, Size]) -> LoadKind:
+def _kind(name: str, told: 'Json', known: Tuple[str, ...], rooms: Mapping[str, Size]) -> LoadKind:
     if not isinstance(told, dict) or 'names' not in told or not set(told) <= set(_KEYS):
         raise SiteError(f'load type {name} is {told!r}: it must be like {_FORM}; only names is '
                         'required')

@@ -8,7 +8,7 @@ largest of these, so they may lie closer together there. All others keep out: th
 through, are sent to no place there, and the leader gives them no node there.
 """
 
-from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -18,13 +18,16 @@ from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
+
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
 
 
-def robot_kinds_of(kinds: Mapping[Any, Any], footprint_m: float) -> Tuple[RobotKind, ...]:
+def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[RobotKind, ...]:
     """Return the kinds in the order of the file; footprint_m: of the largest robot [m]."""
     result = []
     for name, told in zip(told_names_of('robot type', kinds), kinds.values()):

@@ -27,14 +27,14 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from functools import lru_cache
 from itertools import chain
-from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.lock_sets import Clearance, release_distances, Rooms
-from robot_swarm_orch.site.model import Place, Site
+from robot_swarm_orch.site.model import Place, RobotKind, Site
 from robot_swarm_orch.site.streets import bridges, junctions_of, neighbours_of, with_doorways
 from robot_swarm_orch.util.codec import register
 
@@ -155,7 +155,7 @@ class _Numbered:
 
     plain: Site
     ids: Tuple[int, ...]                         # of each node of `plain`, conflict nodes too
-    points: Dict[int, Tuple[Any, ...]]           # node -> what it is known by
+    points: Dict[int, tuple]           # node -> what it is known by
     crossings: Dict[Tuple[int, int, int, int], int]
     locks: Dict[Street, FrozenSet[int]]          # of streets, not of ways in free zones
     arcs: FrozenSet[Street]                      # (from, to), those in free zones too
@@ -194,7 +194,7 @@ def _arcs_of(site: Site) -> List[Street]:
     return [(a, b) for a in site.points for b in site.successors[a]]
 
 
-def _points_of(site: Site) -> List[Tuple[Any, ...]]:
+def _points_of(site: Site) -> List[tuple]:
     """Return what each node is known by: where it is and, in a free zone, all of that zone."""
     where = np.round(site.xy[:site.real_count] * _UM).astype(np.int64).tolist()
     zones = dict(zip((zone.name for zone in site.free_zones), _zones_of(site)))
@@ -202,7 +202,7 @@ def _points_of(site: Site) -> List[Tuple[Any, ...]]:
             for zone in (site.free_zone_at(node),)]
 
 
-def _zones_of(site: Site) -> Tuple[Any, ...]:
+def _zones_of(site: Site) -> tuple:
     """Return the free zones by all that robots in them rely on."""
     def place(point: Tuple[float, float]) -> Tuple[int, int]:
         return round(point[0] * _UM), round(point[1] * _UM)
@@ -210,7 +210,7 @@ def _zones_of(site: Site) -> Tuple[Any, ...]:
                   tuple(sorted(map(place, zone.points.values())))) for zone in site.free_zones)
 
 
-def _barred(site: Site) -> Dict[Tuple[Any, ...], FrozenSet[Any]]:
+def _barred(site: Site) -> Dict[tuple, FrozenSet[RobotKind]]:
     """Return for each node, by what it is known by, which robots may be there; none: all."""
     kinds = {kind.name: kind for kind in site.robot_kinds}
     return {point: frozenset(kinds[name] for name in site.only.get(node, ()))
@@ -354,7 +354,8 @@ class _Merged:
         return {name: place for name, place in places.items() if name in others
                 and (others[name].kind, others[name].node) == (place.kind, place.node)}
 
-    def _geometry(self, arcs: List[Street]) -> Tuple[Dict[Any, Any], ...]:
+    def _geometry(self, arcs: List[Street]
+                  ) -> Tuple[Dict[Street, float], dict, Dict[Street, Dict[int, float]]]:
         """Return lengths, lock sets and release distances of what may be driven, both ways."""
         lengths, locks, releases = {}, {}, {}
         for arc in arcs:

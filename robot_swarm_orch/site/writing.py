@@ -4,8 +4,9 @@
 
 import json
 import re
-from typing import Any, Iterable
+from typing import Iterable
 
+from robot_swarm_orch.util.documents import Json
 import yaml
 
 _WHAT = {
@@ -48,7 +49,7 @@ def site_text(mapping: dict, head: Iterable[str]) -> str:
     return '\n'.join(lines) + '\n'
 
 
-def plain(value: Any) -> str:
+def plain(value: Json) -> str:
     """Return a value as YAML in one line, whatever letters it holds."""
     if isinstance(value, list):
         return f'[{", ".join(map(plain, value))}]'

@@ -6,11 +6,14 @@ from collections import Counter
 from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from math import inf
-from typing import Any, Dict, Iterable, List, Optional, Tuple
+from typing import Dict, Iterable, List, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.stops.relay import FRESH_S, PERIOD_S, Stops, StopState
 from robot_swarm_orch.stops.stop_set import OVERFLOW, stop_id, STOPS_MAX
 from robot_swarm_orch.types import EmergencyStop, Report
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Document
 
 # A robot that reports a stop for this long without publishing its stops runs an older release [s].
 _OLDER_RELEASE_S = 2.0 * PERIOD_S
@@ -33,7 +36,7 @@ class HeldStop:
         """Return whether its scope is a robot, or the fleet ('')."""
         return not self.stop.is_fleet and robot in self.robots if robot else self.stop.is_fleet
 
-    def to_plain(self) -> Dict[str, Any]:
+    def to_plain(self) -> 'Document':
         """Return it as JSON can carry it."""
         stop = self.stop
         time = datetime.fromtimestamp(1e-9 * stop.sent_ns, timezone.utc)

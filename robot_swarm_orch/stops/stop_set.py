@@ -23,7 +23,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from hashlib import blake2b
 import json
-from typing import Any, Dict, Iterable, List, Optional, Tuple
+from typing import Dict, Iterable, List, Optional, Tuple, TypeVar
 
 from robot_swarm_orch.types import EmergencyStop
 
@@ -185,7 +185,11 @@ class StopSet:
         return True
 
 
-def _remember(memory: Dict[Any, Any], key: Any, value: Any, most: int) -> None:
+_Key = TypeVar('_Key')
+_Value = TypeVar('_Value')
+
+
+def _remember(memory: Dict[_Key, _Value], key: _Key, value: _Value, most: int) -> None:
     """Put an item last in a bounded memory, which forgets its first."""
     memory.pop(key, None)
     memory[key] = value

@@ -12,10 +12,13 @@ pushed out of its refuge, or whose way was closed, is sent again.
 """
 
 from heapq import heappop, heappush
-from typing import Any, Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Optional, Tuple
+from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import commands
+from robot_swarm_orch.coordinator.state.bars import Bar
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind
 
@@ -116,7 +119,8 @@ def clear_within_s(site: Site, robot: RobotConfig, coordinator: CoordinatorConfi
 class Evacuation:
     """For one leadership: who is sent where while there is an alarm."""
 
-    def __init__(self, state: Any, reports: Any, why_not_begin: Callable[[float, str], Any]):
+    def __init__(self, state: FleetState, reports: ReportBook,
+                 why_not_begin: Callable[[float, str], Optional[Bar]]):
         """
         Begin to watch.
 

@@ -9,7 +9,7 @@ back; which hour they fall into is said by ROS time.
 """
 
 from dataclasses import dataclass, field
-from typing import Any, Callable, Dict, Iterator, List, Mapping, NamedTuple, Tuple
+from typing import Callable, Dict, Iterator, List, Mapping, NamedTuple, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -53,7 +53,7 @@ class Applied:
     index: int
     time_ms: int
     ros_time_ms: int
-    events: Mapping[int, Any] = field(default_factory=dict)
+    events: Mapping[int, object] = field(default_factory=dict)
     changes: Tuple[Change, ...] = ()
     ended: Mapping[str, OrderRecord] = field(default_factory=dict)
 
@@ -175,7 +175,8 @@ class HourlySums:
         self._add('', '', figure, value)
         self._add('robot', name, figure, value)
 
-    def _add_for_order(self, order: Any, figure: str, value: int = 1, robot: str = '') -> None:
+    def _add_for_order(self, order: Union[OrderRecord, events.OrderPlaced], figure: str,
+                       value: int = 1, robot: str = '') -> None:
         """Add for an order; what it is (an OrderPlaced or OrderRecord) says for which rows."""
         self._add('', '', figure, value)
         self._add('kind', OrderKind(order.kind).name.lower(), figure, value)
@@ -185,7 +186,7 @@ class HourlySums:
 
     # Orders
 
-    def _change(self, change: Change, record: Any) -> None:
+    def _change(self, change: Change, record: Optional[OrderRecord]) -> None:
         """Take in what has become of an order; `record`: the whole order if that was its end."""
         order = self.orders.get(change.order_id)
         if order is None:
@@ -227,7 +228,7 @@ class HourlySums:
 
     # Robots
 
-    def _set(self, name: str, **changes: Any) -> None:
+    def _set(self, name: str, **changes: int) -> None:
         """Book what a robot did up to now, and change what it does from now on."""
         robot = self.robots.get(name)
         if robot is not None:
@@ -235,7 +236,7 @@ class HourlySums:
             for what, value in changes.items():
                 setattr(robot, what, value)
 
-    def _lay(self, event: Any) -> None:
+    def _lay(self, event: events.SlotsLaid) -> None:
         """Take in which places are storage: the site may have changed."""
         self.places = self.places._replace(storage=frozenset(event.places))
 
@@ -285,7 +286,7 @@ class HourlySums:
                     self._add_for_robot(name, figure, value)
 
 
-_ACTS: Mapping[Any, Callable[[HourlySums, Any], None]] = {
+_ACTS: Mapping[type, Callable[..., None]] = {
     events.OrderPlaced: HourlySums._place, events.BootRegistered: HourlySums._join,
     events.Cleared: HourlySums._clear, events.RobotLost: HourlySums._lose,
     events.RobotFound: HourlySums._find, events.ManualSet: HourlySums._take_over,
@@ -309,7 +310,7 @@ def _doing(robot: RobotNow, is_paused: bool) -> str:
     return 'working_ms' if robot.order else ''
 
 
-def _station(order: Any, places: Places) -> str:
+def _station(order: Union[OrderRecord, events.OrderPlaced], places: Places) -> str:
     """Return the place that an order counts for: no storage, where it ends before it begins."""
     last = legs_of(order)[-1]
     drop = getattr(order, 'target', '') or last.drop

@@ -8,7 +8,7 @@ the fleet's sight, as at a station: those are not in the fleet state any more.
 """
 
 from dataclasses import replace
-from typing import Any, Callable, Iterable, List, Optional
+from typing import Callable, Iterable, List, Optional
 
 from robot_swarm_orch.domain.loads import load_key, LoadPlace, LoadState
 
@@ -20,7 +20,7 @@ _NAMES_LOOKED_AT = 20_000
 class LoadHistory:
     """The part of `chronicle.Chronicle` that knows where loads were."""
 
-    _rows: Callable[..., List[Any]]
+    _rows: Callable[..., List[tuple]]
 
     def load_history(self, name: str, limit: int = HISTORY_MAX) -> List[LoadPlace]:
         """Return where a load was, the newest first; how it is written matters little."""

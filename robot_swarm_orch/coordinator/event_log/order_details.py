@@ -9,14 +9,16 @@ has the same content on every replica, however late it is read.
 
 from collections import OrderedDict
 from dataclasses import replace
-from typing import Any, Dict, Iterable, List, NamedTuple, Tuple
+from typing import Dict, Iterable, List, NamedTuple, Tuple
 
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.event_log.order_search import facts_at, with_facts
 from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.domain.orders import OrderStatus
 from robot_swarm_orch.util.codec import pack, unpack
+from robot_swarm_orch.util.documents import Document
 
 RECENT_MAX = 10_000
 """Number of statuses that are kept until the leader has published them."""
@@ -39,7 +41,7 @@ class Detail(NamedTuple):
                      *(getattr(facts, name) for name in _FACTS), int(facts.kind)))
 
 
-def unpacked(data: bytes) -> Dict[str, Any]:
+def unpacked(data: bytes) -> Document:
     """Return the values of `Detail.packed` by name."""
     return dict(zip((*_STATUS, *_FACTS, 'kind'), unpack(data)))
 
@@ -57,7 +59,7 @@ class OrderDetails:
         self._clock = clock
         self._recent: 'OrderedDict[Tuple[str, int], OrderStatus]' = OrderedDict()
 
-    def note(self, state: Any, effects: Effects, ros_time_ms: int) -> Tuple[Detail, ...]:
+    def note(self, state: FleetState, effects: Effects, ros_time_ms: int) -> Tuple[Detail, ...]:
         """Return the details of the orders that the entry just applied to a FleetState changed."""
         for mark, order_id in effects.marks:
             if mark == 'accepted':
@@ -65,9 +67,10 @@ class OrderDetails:
         details, now_s = [], 0.001 * ros_time_ms
         for order_id in dict.fromkeys(change.order_id for change in effects.changes):
             order = state.order(order_id)
+            assert order is not None  # the entry has just changed it
             accepted_s = (0.001 * self.accepted_ms.get(order_id, 0)
                           or self._clock.ros_s(order.placed_ms))
-            if order.state in saga.ENDED:
+            if saga.State(order.state) in saga.ENDED:
                 self.accepted_ms.pop(order_id, None)
             status = replace(state.status_of(order, 0), facts=facts_at(order, accepted_s, now_s))
             self._recent[order_id, status.seq] = status
@@ -76,13 +79,13 @@ class OrderDetails:
             self._recent.popitem(last=False)
         return tuple(details)
 
-    def forget_ended(self, state: Any) -> None:
+    def forget_ended(self, state: FleetState) -> None:
         """Forget the acceptance times of orders that ended in entries which were not applied."""
         for order_id in list(self.accepted_ms):
             if order_id not in state.live:
                 self.accepted_ms.pop(order_id, None)
 
-    def news(self, statuses: Iterable[OrderStatus], state: Any) -> List[OrderStatus]:
+    def news(self, statuses: Iterable[OrderStatus], state: FleetState) -> List[OrderStatus]:
         """Return a leader's statuses as the log has them, with the facts as of their entries."""
         found = []
         for status in statuses:

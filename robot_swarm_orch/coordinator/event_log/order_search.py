@@ -11,12 +11,13 @@ from dataclasses import replace
 from heapq import nsmallest
 from pathlib import Path
 from sqlite3 import Connection
-from typing import Any, Callable, Iterable, Iterator, List, Optional, Set, Tuple
+from typing import Callable, Iterable, Iterator, List, Optional, Set, Tuple, Union
 
 from robot_swarm_orch.coordinator.event_log.backfill import SHORT
 from robot_swarm_orch.coordinator.event_log.chronicle_file import told
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.loads import load_key
@@ -38,7 +39,7 @@ def facts_at(order: OrderRecord, accepted_s: float, changed_s: float) -> OrderFa
         changed_s)
 
 
-def with_facts(statuses: Iterable[OrderStatus], state: Any,
+def with_facts(statuses: Iterable[OrderStatus], state: FleetState,
                clock: LogClock) -> List[OrderStatus]:
     """Return the statuses of orders that a FleetState knows whole, with their facts."""
     known = ((status, state.order(status.order_id)) for status in statuses)
@@ -95,7 +96,7 @@ class OrderFinder:
         subjects = wanted_subjects(search)
         query = ('FROM named JOIN ended ON ended.order_id = named.order_id WHERE subject = ?'
                  if subjects or search.newest_first else 'FROM ended WHERE 1')
-        values: List[Any] = [*subjects, ''][:1] if 'named' in query else []
+        values: List[Union[str, int]] = [next(iter(subjects), '')] if 'named' in query else []
         for column, value in (('robot', search.robot), ('client', search.client)):
             if value:
                 query += f' AND ended.{column} = ?'

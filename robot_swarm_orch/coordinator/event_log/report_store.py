@@ -13,7 +13,7 @@ are missing, the fold goes on from the next snapshot, and counts the time betwee
 from dataclasses import astuple
 from pathlib import Path
 from sqlite3 import Connection
-from typing import Any, Iterable, List, Sequence, Tuple
+from typing import Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.event_log import chronicle_file
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
@@ -76,7 +76,7 @@ class ReportStore:
         """Return the sums."""
         return self
 
-    def __exit__(self, *_: Any) -> None:
+    def __exit__(self, *_: object) -> None:
         """Close the file."""
         self.close()
 
@@ -84,7 +84,7 @@ class ReportStore:
         """Close the file."""
         self._db.close()
 
-    def _rows(self, query: str, *values: Any) -> List[Any]:
+    def _rows(self, query: str, *values: object) -> List[tuple]:
         with chronicle_file.told(self.path):
             return self._db.execute(query, values).fetchall()
 

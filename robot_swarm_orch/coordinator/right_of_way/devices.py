@@ -18,15 +18,16 @@ another way, as they do where people have blocked one. It is asked on until it o
 
 from dataclasses import dataclass
 from math import hypot, inf
-from typing import Any, Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.right_of_way.lifts import (
     entry_of, level_for_comers, level_for_rider, owner_of)
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.model import Device
-from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT
+from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, Report, SHUT
 
 _ASK_S = 0.2
 """How often each device is asked, which also tells how old its answer is [s]."""
@@ -160,11 +161,12 @@ class Devices:
 
     # What they are asked for
 
-    def need(self, now_s: float, owner: Mapping[int, int], wishes: Iterable[Any]) -> None:
+    def need(self, now_s: float, owner: Mapping[int, int],
+             wishes: Iterable[ReservationRequest]) -> None:
         """
         Work out which devices have to be open.
 
-        owner: who owns which node. wishes: what robots want (wish.Wish).
+        owner: who owns which node. wishes: what robots want (their reservation requests).
         """
         if not self._doors:
             return
@@ -200,8 +202,8 @@ class Devices:
         return (door.asked == SHUT and self._is_fresh(now_s, door) and door.state is not None
                 and door.state.opening == SHUT and not door.state.moving)
 
-    def _level(self, now_s: float, name: str, owner: Mapping[int, int], reports: Mapping[int, Any],
-               comers: Iterable[Tuple[float, int]]) -> str:
+    def _level(self, now_s: float, name: str, owner: Mapping[int, int],
+               reports: Mapping[int, Report], comers: Iterable[Tuple[float, int]]) -> str:
         """Return at which level a lift is to be open that somebody needs."""
         lift, door = self._devices[name], self._doors[name]
         stands_at = door.asked or ('' if door.state is None else door.state.opening)
@@ -220,7 +222,7 @@ class Devices:
             patience_s = max(_PATIENCE_S, _PATIENCE * self._devices[name].slowest_s)
             door.is_late = door.is_late or now_s - door.asked_s > patience_s
 
-    def _coming_to(self, now_s: float, wish: Any) -> List[Device]:
+    def _coming_to(self, now_s: float, wish: ReservationRequest) -> List[Device]:
         """Return the devices that a robot will need soon, if it waits for nothing else first."""
         report, obstacle = wish.report, wish.obstacle
         if now_s - wish.heard_s > self._config.device_silent_s or (

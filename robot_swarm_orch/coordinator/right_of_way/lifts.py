@@ -11,11 +11,12 @@ would ride empty. Who has waited for long goes before all others.
 """
 
 from math import hypot
-from typing import Any, Iterable, Mapping, Optional, Tuple
+from typing import Iterable, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.doorways import Device
+from robot_swarm_orch.types import Report
 
 _IN_IT_M = 0.3
 """Who stands nearer than this to the node of a cabin is in it, clear of its door [m]."""
@@ -23,7 +24,7 @@ _IN_IT_M = 0.3
 _LONG_S = 60.0
 
 
-def level_for_rider(site: Site, lift: Device, report: Any) -> str:
+def level_for_rider(site: Site, lift: Device, report: Report) -> str:
     """Return where a lift is to be open for the robot that owns it, by its report."""
     at = {node: level for level, node in lift.levels}
     pose = report.pose

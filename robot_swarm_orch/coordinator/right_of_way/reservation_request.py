@@ -50,7 +50,7 @@ class ReservationRequest:
         self.priority = self.count = 0
         self.front = self.end = self.goal = self.aim = -1
         self.unit: Any = None
-        self.told: Optional[Tuple[Any, ...]] = None
+        self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
         self.obstacle: Optional[Obstacle] = None
         self.next_unit: Nodes = ()
         self.awaits: Tuple[Tuple[int, int], ...] = ()

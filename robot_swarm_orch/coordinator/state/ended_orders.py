@@ -15,7 +15,7 @@ the others, as a snapshot under way does, need not copy them.
 """
 
 from itertools import chain, islice
-from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Tuple
+from typing import Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.util.codec import pack, unpack
@@ -92,7 +92,11 @@ class EndedOrders:
     def _ended_ms(self, order_id: str) -> int:
         """Return the log time at which an order ended."""
         whole = self._whole.get(order_id)
-        return unpack(self._short(order_id))[_CHANGED_MS] if whole is None else whole.changed_ms
+        if whole is not None:
+            return whole.changed_ms
+        short = self._short(order_id)
+        assert short is not None  # callers pass only known ids
+        return unpack(short)[_CHANGED_MS]
 
     def time_of(self, number: int) -> Optional[int]:
         """Return the log time at which the order `number` ended, from 0, None if there is none."""
@@ -114,7 +118,7 @@ class EndedOrders:
         """Return those that are whole, oldest first."""
         return tuple(self._whole.values())
 
-    def _short(self, order_id: str) -> Any:
+    def _short(self, order_id: str) -> Optional[bytes]:
         """Return the short record of an order, None if there is none."""
         for part in reversed(self._parts):
             if order_id in part:

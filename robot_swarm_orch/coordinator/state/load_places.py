@@ -8,11 +8,13 @@ in the event log, for which each move is noted here.
 """
 
 from dataclasses import replace
-from typing import AbstractSet, Any, Dict, Iterator, Optional, Sequence, Set
+from typing import AbstractSet, Dict, Iterator, Optional, Protocol, Sequence, Set, Union
 
+from robot_swarm_orch.coordinator.state.events import LoadStranded, SlotSet
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.domain.loads import LoadPlace, LoadState
 from robot_swarm_orch.types import OrderKind
 
@@ -51,14 +53,26 @@ def note_step(order: OrderRecord, before: State, effects: Effects) -> None:
         effects.moves.append(moved)
 
 
-def note_claim(state: Any, order: OrderRecord, effects: Effects) -> None:
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    slots: Slots
+    waiting: dict
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+
+def note_claim(state: _Fleet, order: OrderRecord, effects: Effects) -> None:
     """Note where a load stands by the word of who has just ordered it moved."""
     said = load_of(order)
     if said is not None and state.slots.loads.get(said.place) != said.load_id:
         effects.moves.append(replace(said, who=order.client))
 
 
-def note_word(effects: Effects, load: str, how: LoadState, event: Any, order_id: str = '') -> None:
+def note_word(effects: Effects, load: str, how: LoadState, event: Union[SlotSet, LoadStranded],
+              order_id: str = '') -> None:
     """Note what a person says of a load, if it has a name."""
     if load:
         effects.moves.append(LoadPlace(load, how, event.place, getattr(event, 'robot', ''),
@@ -88,7 +102,7 @@ def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
                 yield LoadPlace(leg.load_id, LoadState.STANDS, leg.pick, '', order.order_id)
 
 
-def load_names(state: Any) -> Set[str]:
+def load_names(state: _Fleet) -> Set[str]:
     """Return the names of all loads that a FleetState knows."""
     names = set(state.slots.loads.values())
     for order in state.live.values():
@@ -96,7 +110,7 @@ def load_names(state: Any) -> Set[str]:
     return names - {''}
 
 
-def known_loads(state: Any, names: AbstractSet[str]) -> Dict[str, LoadPlace]:
+def known_loads(state: _Fleet, names: AbstractSet[str]) -> Dict[str, LoadPlace]:
     """
     Return where the loads of these names are, as far as a FleetState knows them.
 

@@ -12,8 +12,9 @@ counted here, for the newest groups.
 """
 
 from collections import deque
-from typing import Any, Deque, Dict, Iterable, List, Mapping, Tuple
+from typing import Container, Deque, Dict, Iterable, List, Mapping, Protocol, Tuple
 
+from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, PUBLIC, State, TRANSITIONS
 from robot_swarm_orch.domain.orders import OrderState
@@ -39,7 +40,7 @@ class Dependencies:
         self.are_used = False
         self._followers: Dict[str, Dict[str, None]] = {}
 
-    def add(self, order: OrderRecord, known: Mapping[str, OrderRecord]) -> None:
+    def add(self, order: OrderRecord, known: Container[str]) -> None:
         """Take in an order that lives; known: those that may end yet, and be waited for."""
         if order.group or order.after or order.not_before_s or order.appointment_s:
             self.are_used = True
@@ -97,17 +98,40 @@ class Dependencies:
         return ties
 
 
-def how_many(state: Any, group: str) -> List[int]:
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    ties: Dependencies
+    ended: EndedOrders
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+    def parts_of(self, order: OrderRecord) -> Tuple[OrderRecord, ...]:
+        """Return the live parts of an order that was split."""
+
+    def touch(self, order: OrderRecord, effects: Effects) -> None:
+        """Record that an order has changed."""
+
+    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
+        """Apply an event to an order's saga."""
+
+    def cancel(self, order: OrderRecord, why: str, effects: Effects) -> None:
+        """Cancel an order."""
+
+
+def how_many(state: _Fleet, group: str) -> List[int]:
     """Return how many orders of a group are in each OrderState, by its number."""
     counts = [0] * len(OrderState)
     for ended, count in state.ties.counts(group).items():
         counts[PUBLIC[ended]] += count
     for order_id in state.ties.groups.get(group, ()):
-        counts[PUBLIC[state.live[order_id].state]] += 1
+        counts[PUBLIC[State(state.live[order_id].state)]] += 1
     return counts
 
 
-def begin(state: Any, order: OrderRecord) -> None:
+def begin(state: _Fleet, order: OrderRecord) -> None:
     """Take in a new order; one that comes after what has failed meanwhile ends with it."""
     lost = [other for other in map(state.ended.get, order.after)
             if other is not None and other.state != State.DONE]
@@ -116,7 +140,7 @@ def begin(state: Any, order: OrderRecord) -> None:
     state.ties.ends.extend(lost)
 
 
-def tell_followers(state: Any, effects: Effects) -> None:
+def tell_followers(state: _Fleet, effects: Effects) -> None:
     """Let those go on, or end, that were to come after orders that have ended."""
     ends = state.ties.ends
     while ends:  # one by one, since they may stand in a long row
@@ -136,7 +160,7 @@ def tell_followers(state: Any, effects: Effects) -> None:
                       'failed', effects)
 
 
-def _fail(state: Any, order: OrderRecord, why: str, effects: Effects) -> None:
+def _fail(state: _Fleet, order: OrderRecord, why: str, effects: Effects) -> None:
     """Give an order up that waits, or its parts."""
     for one in state.parts_of(order) or (order,):
         if Event.GAVE_UP in TRANSITIONS[State(one.state)]:
@@ -144,7 +168,7 @@ def _fail(state: Any, order: OrderRecord, why: str, effects: Effects) -> None:
             state.move(one, Event.GAVE_UP, effects, why)
 
 
-def hand_on(state: Any, order: OrderRecord, rescue: OrderRecord) -> None:
+def hand_on(state: _Fleet, order: OrderRecord, rescue: OrderRecord) -> None:
     """Let those that come after an order come after its rescue."""
     for order_id in state.ties.followers(order.order_id):
         follower = state.live.get(order_id)

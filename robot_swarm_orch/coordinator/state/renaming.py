@@ -9,16 +9,33 @@ what is called otherwise now (`events.PlacesRenamed`), and decides nothing befor
 """
 
 from dataclasses import replace
-from typing import Any, Dict, Iterable, Optional
+from typing import Dict, Iterable, Optional, Protocol, Union
 
 from robot_swarm_orch.coordinator.state.events import PlacesRenamed
+from robot_swarm_orch.coordinator.state.legs import Leg
+from robot_swarm_orch.coordinator.state.pauses import Pauses
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.model import Area, Place
 
 _FIELDS = ('pick', 'drop', 'source', 'target', 'refuge')
 _LISTS = ('alternates', 'places')
 
 
-def renaming(site: Site, state: Any) -> Optional[PlacesRenamed]:
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    slots: Slots
+    pauses: Pauses
+    robots: Dict[str, RobotRecord]
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+
+def renaming(site: Site, state: _Fleet) -> Optional[PlacesRenamed]:
     """Return what a FleetState has to learn before anybody leads with it on a site, or None."""
     places, areas = _renamed(site.places.values()), _renamed(site.areas)
     if not (places or areas):
@@ -30,14 +47,14 @@ def renaming(site: Site, state: Any) -> Optional[PlacesRenamed]:
     return PlacesRenamed(tuple(places.items()), tuple(areas.items())) if is_due else None
 
 
-def _renamed(things: Iterable[Any]) -> Dict[str, str]:
+def _renamed(things: Iterable[Union[Place, Area]]) -> Dict[str, str]:
     """Return {name in the log: name} of places or areas that are called otherwise there."""
     names = {thing.name for thing in things}
     return {thing.before: thing.name for thing in things
             if thing.before and thing.before not in names}
 
 
-def rename(state: Any, event: PlacesRenamed, effects: Any) -> str:
+def rename(state: _Fleet, event: PlacesRenamed, effects: Effects) -> str:
     """Apply a PlacesRenamed."""
     places, areas = dict(event.places), dict(event.areas)
     state.slots.rename(places)
@@ -54,9 +71,9 @@ def rename(state: Any, event: PlacesRenamed, effects: Any) -> str:
     return ''
 
 
-def _changes(part: Any, names: Dict[str, str]) -> Dict[str, Any]:
+def _changes(part: Union[OrderRecord, Leg], names: Dict[str, str]) -> dict:
     """Return {field: value} of what an order or leg calls otherwise."""
-    changed: Dict[str, Any] = {}
+    changed: Dict[str, object] = {}
     for field in _FIELDS:
         if getattr(part, field, '') in names:
             changed[field] = names[getattr(part, field)]

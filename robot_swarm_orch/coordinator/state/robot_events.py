@@ -7,21 +7,48 @@ Each function takes the FleetState, the event and the Effects, and returns '' wh
 not; what is refused changes nothing. What happens to orders stands in `order_acts.py`.
 """
 
-from typing import Any, Set
+from typing import Dict, Protocol, Set
 
-from robot_swarm_orch.coordinator.state import commands, saga
-from robot_swarm_orch.coordinator.state.keeper import NOBODY
-from robot_swarm_orch.coordinator.state.records import RobotRecord
+from robot_swarm_orch.coordinator.state import commands, events, saga
+from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
+from robot_swarm_orch.coordinator.state.pauses import Pauses
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
 from robot_swarm_orch.coordinator.state.saga import Event
+from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.types import CommandKind
 
 
-def lay_site(state: Any, event: Any, effects: Any) -> str:
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    keeper: Keeper
+    versions: Versions
+    pauses: Pauses
+    robots: Dict[str, RobotRecord]
+    index: int
+    time_ms: int
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+    def tell_order(self, record: RobotRecord, event: Event, effects: Effects,
+                   reason: str = '') -> None:
+        """Apply an event to the robot's order, if it has one."""
+
+    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
+        """Apply an event to an order's saga."""
+
+    def refresh_due(self, name: str) -> None:
+        """Update whether a command is due for a robot."""
+
+
+def lay_site(state: _Fleet, event: events.SiteLaid, effects: Effects) -> str:
     """Apply a SiteLaid."""
     return state.keeper.lay_site(event.site_hash, event.node_count)
 
 
-def enrol(state: Any, event: Any, effects: Any) -> str:
+def enrol(state: _Fleet, event: events.Enrolled, effects: Effects) -> str:
     """Apply an Enrolled."""
     coming = state.versions.coming
     if coming is not None and (event.node >= coming.now.count or event.node in coming.gone):
@@ -36,7 +63,7 @@ def enrol(state: Any, event: Any, effects: Any) -> str:
     return why_not
 
 
-def clear(state: Any, event: Any, effects: Any) -> str:
+def clear(state: _Fleet, event: events.Cleared, effects: Effects) -> str:
     """Apply a Cleared."""
     why_not = state.keeper.clear(event.robot, event.occupied)
     if why_not:
@@ -50,7 +77,7 @@ def clear(state: Any, event: Any, effects: Any) -> str:
     return ''
 
 
-def register_boot(state: Any, event: Any, effects: Any) -> str:
+def register_boot(state: _Fleet, event: events.BootRegistered, effects: Effects) -> str:
     """Apply a BootRegistered."""
     number = state.keeper.numbers.get(event.robot)
     if number is not None and state.keeper.boots[number] == event.boot_id != NOBODY:
@@ -68,25 +95,25 @@ def register_boot(state: Any, event: Any, effects: Any) -> str:
     return why_not
 
 
-def change_authority(state: Any, event: Any, effects: Any) -> str:
+def change_authority(state: _Fleet, event: events.AuthorityChanged, effects: Effects) -> str:
     """Apply an AuthorityChanged."""
     keeper = state.keeper
     before = keeper.heirs.copy()
     counted = keeper.apply_rows(event.rows)
     keeper.name_heirs(state.index, counted, event.heirs, event.declining)
-    owners = {keeper.owner.get(node) for node, _ in before.items() ^ keeper.heirs.items()}
+    owners: set = {keeper.owner.get(node) for node, _ in before.items() ^ keeper.heirs.items()}
     effects.granted += (*counted, *sorted(owners.difference(counted, (None,))))
     return ''
 
 
-def lose(state: Any, event: Any, effects: Any) -> str:
+def lose(state: _Fleet, event: events.RobotLost, effects: Effects) -> str:
     """Apply a RobotLost."""
     record = state.robots.get(event.robot)
     if record is None or record.lost:
         return 'unknown or already lost'
     record.lost = True
     order = state.live.get(record.order_id)
-    if order is not None and Event.SILENT in saga.TRANSITIONS[order.state]:
+    if order is not None and Event.SILENT in saga.TRANSITIONS[saga.State(order.state)]:
         record.open = None
         state.move(order, Event.SILENT, effects, f'{event.robot} fell silent')
         state.refresh_due(event.robot)
@@ -96,7 +123,7 @@ def lose(state: Any, event: Any, effects: Any) -> str:
     return ''
 
 
-def find(state: Any, event: Any, effects: Any) -> str:
+def find(state: _Fleet, event: events.RobotFound, effects: Effects) -> str:
     """Apply a RobotFound."""
     record = state.robots.get(event.robot)
     if record is None or not record.lost:
@@ -105,19 +132,19 @@ def find(state: Any, event: Any, effects: Any) -> str:
     return ''
 
 
-def block(state: Any, event: Any, effects: Any) -> str:
+def block(state: _Fleet, event: events.WayBlocked, effects: Effects) -> str:
     """Apply a WayBlocked."""
     effects.ways = True
     return state.keeper.shut(event.nodes, event.edges)
 
 
-def unblock(state: Any, event: Any, effects: Any) -> str:
+def unblock(state: _Fleet, event: events.WayUnblocked, effects: Effects) -> str:
     """Apply a WayUnblocked."""
     effects.ways = True
     return state.keeper.reopen(event.nodes, event.edges)
 
 
-def pause(state: Any, event: Any, effects: Any) -> str:
+def pause(state: _Fleet, event: events.PauseSet, effects: Effects) -> str:
     """Apply a PauseSet."""
     if event.robot and event.robot not in state.robots:
         return f'{event.robot} is unknown'
@@ -129,19 +156,19 @@ def pause(state: Any, event: Any, effects: Any) -> str:
     return ''
 
 
-def drain(state: Any, event: Any, effects: Any) -> str:
+def drain(state: _Fleet, event: events.DrainSet, effects: Effects) -> str:
     """Apply a DrainSet."""
     why_not = _list(state, event.robot, state.pauses.drained, event.is_drained)
     effects.ways |= not why_not
     return why_not
 
 
-def take_over(state: Any, event: Any, effects: Any) -> str:
+def take_over(state: _Fleet, event: events.ManualSet, effects: Effects) -> str:
     """Apply a ManualSet."""
     return _list(state, event.robot, state.pauses.manual, event.is_manual)
 
 
-def _list(state: Any, robot: str, listed: Set[str], is_in: bool) -> str:
+def _list(state: _Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
     """Put a robot on a list, or take it off."""
     if robot not in state.robots:
         return f'{robot} is unknown'

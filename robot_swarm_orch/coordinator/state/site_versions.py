@@ -13,11 +13,14 @@ A robot that is silent, or can't leave what goes, holds the last step up, and is
 limit takes its place: a person clears it, or brings it out.
 """
 
-from typing import Any, Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Set, Tuple
+from typing import (
+    Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Protocol, Set, Tuple, Union)
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.coordinator.state.legs import Leg
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.site.versions import Drawing
 
 KEPT = 20
@@ -81,7 +84,20 @@ class Versions:
         return versions
 
 
-def propose(state: Any, event: events.SiteProposed, effects: Effects) -> str:
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    keeper: Keeper
+    versions: Versions
+    slots: Slots
+    robots: Dict[str, RobotRecord]
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+
+def propose(state: _Fleet, event: events.SiteProposed, effects: Effects) -> str:
     """Apply a SiteProposed."""
     versions = state.versions
     if versions.coming is not None:
@@ -98,7 +114,7 @@ def propose(state: Any, event: events.SiteProposed, effects: Effects) -> str:
     return ''
 
 
-def tell(state: Any, event: events.SiteTold, effects: Effects) -> str:
+def tell(state: _Fleet, event: events.SiteTold, effects: Effects) -> str:
     """Apply a SiteTold."""
     versions, keeper = state.versions, state.keeper
     coming = versions.coming
@@ -118,7 +134,7 @@ def tell(state: Any, event: events.SiteTold, effects: Effects) -> str:
     return str(keeper.shut((), coming.closing))
 
 
-def take(state: Any, event: events.SiteTaken, effects: Effects) -> str:
+def take(state: _Fleet, event: events.SiteTaken, effects: Effects) -> str:
     """Apply a SiteTaken."""
     if not state.versions.is_told:
         return 'no site change was announced'
@@ -126,7 +142,7 @@ def take(state: Any, event: events.SiteTaken, effects: Effects) -> str:
     return ''
 
 
-def open_up(state: Any, event: events.SiteOpened, effects: Effects) -> str:
+def open_up(state: _Fleet, event: events.SiteOpened, effects: Effects) -> str:
     """Apply a SiteOpened."""
     versions, keeper = state.versions, state.keeper
     coming, reasons = versions.coming, list(in_the_way(state))
@@ -145,7 +161,7 @@ def open_up(state: Any, event: events.SiteOpened, effects: Effects) -> str:
     return ''
 
 
-def orders_there(state: Any) -> Iterator[str]:
+def orders_there(state: _Fleet) -> Iterator[str]:
     """Yield the ids of orders that have not ended and name a place that the change concerns."""
     coming = state.versions.coming
     if coming is None or not coming.places:
@@ -159,13 +175,13 @@ def orders_there(state: Any) -> Iterator[str]:
 def places_of(order: OrderRecord) -> Set[str]:
     """Return all places that an order names, or that were chosen for it."""
     found = {order.source, order.target, order.refuge}
-    parts: Tuple[Any, ...] = (order, *order.legs)
+    parts: Tuple[Union[OrderRecord, Leg], ...] = (order, *order.legs)
     for part in parts:
         found.update((part.pick, part.drop, *part.alternates, *part.places))
     return found
 
 
-def in_the_way(state: Any) -> List[str]:
+def in_the_way(state: _Fleet) -> List[str]:
     """Return in sentences what keeps a change of the site from the next step."""
     versions = state.versions
     if versions.coming is None:
@@ -173,13 +189,13 @@ def in_the_way(state: Any) -> List[str]:
     if not versions.is_told:
         orders = list(orders_there(state))
         return [f'orders use affected places: {_named(orders)}'] if orders else []
-    return list(_robots_in_the_way(state))
+    return list(_robots_in_the_way(state, versions.coming))
 
 
-def _robots_in_the_way(state: Any) -> Iterator[str]:
+def _robots_in_the_way(state: _Fleet, coming: events.SiteProposed) -> Iterator[str]:
     """Yield whoever still keeps to the version in force, or lies where it ends."""
     keeper, versions = state.keeper, state.versions
-    gone = frozenset(versions.coming.gone)
+    gone = frozenset(coming.gone)
     for number, name in enumerate(keeper.names):
         boot_id = keeper.boots[number]
         if keeper.enrolled[number] and boot_id != NOBODY:

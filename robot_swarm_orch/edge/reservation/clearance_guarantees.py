@@ -9,7 +9,7 @@ grant shows that this succession is over. A boot that joins does not know what w
 it is bound on each node that has an heir, and has no way out of it.
 """
 
-from typing import Any, Dict, Optional, Tuple
+from typing import Dict, Hashable, Optional, Tuple
 
 from robot_swarm_orch.types import Grant, Vow
 
@@ -58,6 +58,6 @@ class ClearanceGuarantees:
         other.as_of, other.followed, other.bound = self.as_of, self.followed, dict(self.bound)
         return other
 
-    def key(self) -> Tuple[Any, ...]:
+    def key(self) -> Tuple[Hashable, ...]:
         """Return the whole state as one hashable value."""
         return self.as_of, frozenset(self.followed.items()), frozenset(self.bound.items())

@@ -21,6 +21,7 @@ from robot_swarm_orch.edge.track.rounded_track import locate_round, RoundTrack
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.corner_curves import drives_round
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.types import Nodes, Odometry
 
 _CREEP_MPS = 0.06
@@ -36,8 +37,8 @@ class RoadmapPosition:
     holds; `floor`, its part for free zones (`free_floor.FreeFloor`), None on a site without.
     """
 
-    def __init__(self, site: Site, floor: Any, config: RobotConfig, book: AuthorityBook,
-                 following: MovingBlock, guide: Optional[DriverLimits]):
+    def __init__(self, site: Site, floor: Any, config: RobotConfig,
+                 book: AuthorityBook, following: MovingBlock, guide: Optional[DriverLimits]):
         """Know nothing; guide: of a motion driver that is not our own follower."""
         self.roadmap, self.floor = roadmap_of(site), floor
         self.track: Optional[Track] = None
@@ -46,7 +47,7 @@ class RoadmapPosition:
         self._config, self._book, self._following, self._guide = config, book, following, guide
         self._drives_round = guide is None and drives_round(config)
 
-    def zone(self) -> Any:
+    def zone(self) -> Optional[FreeZone]:
         """Return the free zone that the robot is in, None on the roadmap."""
         return None if self.floor is None else self.floor.zone_of(self.track)
 

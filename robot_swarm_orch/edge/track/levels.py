@@ -17,10 +17,12 @@ first, and it changes in two ways only:
 
 from dataclasses import replace
 from math import inf
-from typing import Any, Dict, Iterable, NamedTuple, Optional
+from typing import Dict, FrozenSet, Iterable, NamedTuple, Optional, Protocol
 
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.track.nearest_node import locate
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Grant, Nodes, Odometry, Pose
 
@@ -33,6 +35,38 @@ class Move(NamedTuple):
 
     level: str
     pose: Optional[Pose] = None
+
+
+class _Clock(Protocol):
+    """The part of `LeaseClock` that is used here."""
+
+    until_s: float
+    open_nodes: FrozenSet[int]
+
+
+class _Book(Protocol):
+    """The part of `AuthorityBook` that is used here."""
+
+    boot_id: int
+
+
+class _Agent(Protocol):
+    """The part of `RobotAgent` that is used here; importing it would be circular."""
+
+    site: Site
+    config: RobotConfig
+
+    @property
+    def track(self) -> Optional[Track]:
+        """Return the robot's track, None before it has joined."""
+
+    @property
+    def clock(self) -> _Clock:
+        """Return its lease clock."""
+
+    @property
+    def book(self) -> _Book:
+        """Return its reservations."""
 
 
 class LevelMaps:
@@ -52,21 +86,21 @@ class LevelMaps:
         move, self._move = self._move, None
         return move
 
-    def place(self, agent: Any, seen: Odometry, grants: Iterable[Grant],
+    def place(self, agent: _Agent, seen: Odometry, grants: Iterable[Grant],
               now_s: float) -> Optional[Odometry]:
         """Return odometry with its pose in the plane, None while the level is in doubt."""
-        site: Site = agent.site
+        site = agent.site
         if not site.rides:
             return seen
         if agent.track is None:
             self._join(agent, seen, grants)
         else:
-            self._ride(agent, seen, now_s)
+            self._ride(agent, agent.track.nodes[0], seen, now_s)
         return None if self.trouble else _in_plane(site, self.level, seen)
 
-    def _ride(self, agent: Any, seen: Odometry, now_s: float) -> None:
+    def _ride(self, agent: _Agent, here: int, seen: Odometry, now_s: float) -> None:
         """Go over to another level where the lift stands open."""
-        site, here = agent.site, agent.track.nodes[0]
+        site = agent.site
         if now_s >= agent.clock.until_s or here not in site.guards:
             return
         at = site.guards[here].cabin & agent.clock.open_nodes
@@ -88,9 +122,9 @@ class LevelMaps:
             return
         self._move, self._told_s = self._last, now_s
 
-    def _join(self, agent: Any, seen: Odometry, grants: Iterable[Grant]) -> None:
+    def _join(self, agent: _Agent, seen: Odometry, grants: Iterable[Grant]) -> None:
         """Find the level by what the log says that the robot owns."""
-        site: Site = agent.site
+        site = agent.site
         for grant in grants:
             if grant.boot_id == agent.book.boot_id:
                 self._owned = grant.nodes
@@ -105,7 +139,7 @@ class LevelMaps:
         if self.level != before:
             self._move = Move(self.level)
 
-    def _fitting(self, agent: Any, seen: Odometry) -> Dict[str, Nodes]:
+    def _fitting(self, agent: _Agent, seen: Odometry) -> Dict[str, Nodes]:
         """Return the levels on which the robot is inside what it owns, with its track there."""
         site, room_m = agent.site, agent.config.position_error_m - seen.pose_error_m
         levels = dict.fromkeys(site.levels[node] for node in self._owned if node in site.levels)

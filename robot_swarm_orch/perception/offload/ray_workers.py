@@ -6,7 +6,7 @@ from collections import deque
 from dataclasses import replace
 import tempfile
 from time import perf_counter
-from typing import Any, Callable, Deque, List, Sequence
+from typing import Any, Callable, Deque, List, Optional, Sequence
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.offload.inference import Inference, InferenceJob
@@ -39,7 +39,7 @@ class Worker:
         """Return the model's name, once it is loaded."""
         return self._eye.name
 
-    def look(self, pictures: Sequence[bytes]) -> List[Any]:
+    def look(self, pictures: Sequence[bytes]) -> List[Optional[tuple]]:
         """Return what is in each picture, as plain values."""
         return [None if look is None else tuple(look) for look in self._eye.look(pictures)]
 

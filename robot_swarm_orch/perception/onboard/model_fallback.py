@@ -2,28 +2,29 @@
 # SPDX-License-Identifier: Apache-2.0
 """Model fallback: holds a robot's camera models and picks one for each image."""
 
-from typing import Any, Callable, Optional, Sequence
+from typing import Callable, Optional, Sequence
 
 from robot_swarm_orch.perception.onboard.cpu_budget import CpuBudget
+from robot_swarm_orch.perception.onboard.model_swap import Watch
 from robot_swarm_orch.types import Image, Odometry, Sight
 
 
 class ModelFallback:
     """Looks with the model that there is time for; `clock` is steady and times each look [s]."""
 
-    def __init__(self, watches: Sequence[Any], effort: CpuBudget, clock: Callable[[], float]):
+    def __init__(self, watches: Sequence[Watch], effort: CpuBudget, clock: Callable[[], float]):
         """Begin with the first of some watches (LaneWatch, LaneGuard), the best."""
         self._watches, self.effort, self._clock = list(watches), effort, clock
-        self.watch: Any = watches[0]
+        self.watch = watches[0]
         self.step = 0       # of the last look: 1 led a step down, -1 up, 0 nowhere
 
     @property
-    def best(self) -> Any:
+    def best(self) -> Watch:
         """Return the watch of the best model; another one may take its place."""
         return self._watches[0]
 
     @best.setter
-    def best(self, watch: Any) -> None:
+    def best(self, watch: Watch) -> None:
         if self.watch is self._watches[0]:
             self.watch = watch
         self._watches[0] = watch

@@ -8,8 +8,10 @@ trial, the old one goes on to look at one image in five: that tells how often th
 how late the old one would have been on the same images.
 """
 
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple, Optional, Protocol, Union
 
+from robot_swarm_orch.perception.onboard.detector import Detector
+from robot_swarm_orch.perception.onboard.perception import LaneModel
 from robot_swarm_orch.types import Image, Odometry, Sight
 
 LOOKS_ALONG = 10
@@ -18,6 +20,24 @@ LOOKS_ALONG = 10
 _EVERY = 5
 # Slower than this, a camera sees the same again and again [m/s].
 _MOVES_MPS = 0.05
+
+
+class Watch(Protocol):
+    """What judges the lane in camera images: `LaneWatch`, `LaneGuard` or `ModelSwap`."""
+
+    @property
+    def model(self) -> Union[LaneModel, Detector]:
+        """Return the model in use."""
+
+    @property
+    def wonders(self) -> bool:
+        """Return whether recent images contradict the current verdict."""
+
+    def resume(self, sight: Sight) -> None:
+        """Continue from the verdict of another model."""
+
+    def look(self, image: Image, seen: Optional[Odometry]) -> Sight:
+        """Return the verdict after one more image."""
 
 
 class SwapCriteria(NamedTuple):
@@ -37,15 +57,16 @@ class ModelSwap:
     goes by the old one again.
     """
 
-    def __init__(self, new: Any, old: Any, terms: Optional[SwapCriteria] = None):
+    def __init__(self, new: Watch, old: Watch, terms: Optional[SwapCriteria] = None):
         """Let `new` follow `old`, on trial if there are terms."""
-        self.new, self._old, self._terms = new, old, terms
+        self.new, self._terms = new, terms
+        self._old: Any = old  # None once the new one has passed, to free its memory
         self._looked = self.images = self.late = 0
         self._compared = self._differ = self._old_late = 0
         self.verdict: Optional[str] = None if terms else ''
 
     @property
-    def in_charge(self) -> Any:
+    def in_charge(self) -> Watch:
         """Return the one of both that the robot goes by."""
         return self._old if self.verdict or self._looked < LOOKS_ALONG else self.new
 
@@ -75,7 +96,8 @@ class ModelSwap:
 
     def _judge(self, image: Image, seen: Optional[Odometry], sight: Sight) -> None:
         """Count an image that tells something new; decide when it is clear how the trial ends."""
-        terms: Any = self._terms
+        terms = self._terms
+        assert terms is not None  # without terms there is a verdict from the start
         self.images += 1
         self.late += self.new.model.inference_s > terms.late_s
         if self.images % _EVERY:

@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that no order starts before its earliest start time or its predecessors."""
 
-from typing import Any, Dict, List, Mapping, Set
+from typing import Dict, List, Mapping, Set
+
+from robot_swarm_orch.sim.world import Happening
+from robot_swarm_orch.types import Order
 
 
 class SequenceChecker:
@@ -18,12 +21,12 @@ class SequenceChecker:
         self._begun: Set[str] = set()
         self.violations: List[str] = []
 
-    def feed(self, happening: Any) -> None:
+    def feed(self, happening: Happening) -> None:
         """Take in one `Happening` of the world."""
         if happening.kind == 'drop':
             self._dropped.setdefault(happening.order, set()).add(happening.place)
 
-    def begin(self, time_s: float, robot: str, order_id: str, orders: Mapping[str, Any]) -> None:
+    def begin(self, time_s: float, robot: str, order_id: str, orders: Mapping[str, Order]) -> None:
         """Judge that a robot took a command for an order; orders: all that were handed in."""
         order = orders.get(order_id)
         if order is None or order_id in self._begun:

@@ -17,7 +17,7 @@ from pathlib import Path
 import subprocess
 import sys
 import tempfile
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 import weakref
 
 import numpy as np
@@ -66,6 +66,8 @@ class Engine:
             path = Path(folder) / 'world.sdf'
             path.write_text(world, encoding='utf-8')
             self._server, self.generation = _start([drive, str(path), *robots], writer)
+        assert self._server.stdin is not None and self._server.stdout is not None
+        self._stdin, self._stdout = self._server.stdin, self._server.stdout
         self._shape = len(robots), FLOORS[drive].WIDTH
         self._finish = weakref.finalize(self, _end, self._server)
 
@@ -80,7 +82,7 @@ class Engine:
         """
         self._ask(b's', wrenches)
         size = 8 * self._shape[0] * self._shape[1]
-        data = self._server.stdout.read(size) if size else b''
+        data = self._stdout.read(size) if size else b''
         if len(data) < size:
             raise self._ended()
         return np.frombuffer(data).reshape(self._shape)
@@ -98,7 +100,7 @@ class Engine:
     def load(self, world: str, time_s: float = 0.0) -> None:
         """Replace the world by one with the same robots, in the same server process."""
         self._say(b'l', json.dumps({'world': world, 'time_s': time_s}))
-        if not self._server.stdout.read(1):
+        if not self._stdout.read(1):
             raise self._ended()
 
     def reset(self, world: str) -> None:
@@ -151,8 +153,8 @@ class Engine:
     def _send(self, letter: bytes, data: bytes) -> None:
         """Send a request."""
         try:
-            self._server.stdin.write(HEAD.pack(letter, len(data)) + data)
-            self._server.stdin.flush()
+            self._stdin.write(HEAD.pack(letter, len(data)) + data)
+            self._stdin.flush()
         except (BrokenPipeError, ValueError) as error:
             raise self._ended() from error
 
@@ -162,7 +164,7 @@ class Engine:
                               f'{self._server.poll()}); see its output for the cause')
 
 
-def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str]:
+def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[subprocess.Popen, str]:
     """Start a server that writes events to a file descriptor; return it and its Gazebo's name."""
     passed = {} if events is None else {EVENTS_FD: events}
     python = os.environ.get('SWARM_GAZEBO_PYTHON') or sys.executable
@@ -188,8 +190,9 @@ def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[Any, str
         f'(docs/how_to/simulate.md), or use physics kinematic ({said["error"]})')
 
 
-def _end(server: Any) -> None:
+def _end(server: subprocess.Popen) -> None:
     """Let a server end by itself, or else end it."""
+    assert server.stdin is not None and server.stdout is not None
     try:
         server.stdin.close()
     except BrokenPipeError:

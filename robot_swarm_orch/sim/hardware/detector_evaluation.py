@@ -3,12 +3,16 @@
 """Measures a detector's recall and false positives on rendered images."""
 
 from dataclasses import dataclass, field
-from typing import Any, Dict, Iterable, List, Sequence, Tuple
+from typing import Dict, Iterable, List, Optional, Sequence, Tuple, TYPE_CHECKING
 
 import numpy as np
 
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, Truth
 from robot_swarm_orch.types import Image
+from robot_swarm_orch.util.documents import Document
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.perception.onboard.detector import Detector, Thing
 
 # A box is right from this share of common area on; a thing was noticed from that on.
 _RIGHT, _NOTICED = 0.5, 0.3
@@ -26,7 +30,7 @@ class Tally:
     near_found: int = 0
     false_alarms: int = 0
 
-    def told(self) -> Dict[str, Any]:
+    def told(self) -> Document:
         """Return the counts and what they come to, for a card."""
         return {'there': self.there, 'found': self.found, 'near': self.near,
                 'near_found': self.near_found, 'false_alarms': self.false_alarms,
@@ -41,7 +45,7 @@ class Judgement:
     pictures: int = 0
     of: Dict[str, Tally] = field(default_factory=lambda: {name: Tally() for name in CLASSES})
 
-    def note(self, truths: Sequence[Truth], things: Sequence[Any]) -> None:
+    def note(self, truths: Sequence[Truth], things: Sequence['Thing']) -> None:
         """Count one picture: what is in it, and what a detector says."""
         self.pictures += 1
         free = list(things)
@@ -60,12 +64,13 @@ class Judgement:
         for thing in free:
             self.of[thing.label].false_alarms += 1
 
-    def told(self) -> Dict[str, Any]:
+    def told(self) -> Document:
         """Return all of it for a card."""
         return {'pictures': self.pictures, **{name: one.told() for name, one in self.of.items()}}
 
 
-def judge(detector: Any, samples: Iterable[Tuple[np.ndarray, Sequence[Truth]]]) -> Judgement:
+def judge(detector: 'Detector',
+          samples: Iterable[Tuple[np.ndarray, Sequence[Truth]]]) -> Judgement:
     """Return how a detector (`edge.sight.detector`) does on pictures with known contents."""
     found = Judgement()
     for picture, truths in samples:
@@ -73,7 +78,7 @@ def judge(detector: Any, samples: Iterable[Tuple[np.ndarray, Sequence[Truth]]]) 
     return found
 
 
-def _best(truth: Truth, things: List[Any]) -> Any:
+def _best(truth: Truth, things: List['Thing']) -> Optional['Thing']:
     """Return the thing of that class that shares most with the truth, None without one."""
     return max((thing for thing in things if thing.label == truth.label),
                key=lambda thing: overlap(truth.box, thing.box), default=None)

@@ -10,7 +10,7 @@ number; those from `HELD_OUT` on are never trained on.
 
 from dataclasses import dataclass
 from math import hypot, pi
-from typing import Any, Dict, Tuple
+from typing import List, Tuple
 
 import numpy as np
 
@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.hardware.scene_placement import (
     ahead_of, is_in_rack, RADII_M, stains, street_pose)
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.util.documents import Document
 
 CLASSES = ('person', 'pallet', 'box', 'forks', 'robot')
 HELD_OUT = 1000
@@ -46,7 +47,7 @@ class Truth:
 def hall(number: int) -> Site:
     """Return a hall of random measures."""
     rng = np.random.default_rng([41, number])
-    measures: Dict[str, Any] = {
+    measures: Document = {
         'columns': 2 * int(rng.integers(2, 6)), 'column_cells': int(rng.integers(2, 5)),
         'blocks': int(rng.integers(1, 4)), 'block_cells': int(rng.integers(3, 9)),
         'rack_margin_m': float(rng.uniform(1.0, 1.5)), 'spacing_m': float(rng.uniform(1.8, 2.6))}
@@ -82,9 +83,10 @@ class FloorSamples:
             self._truth(pose, ordered[number], seen)
             for number, seen in camera.outlines().items())
 
-    def _things(self, pose: Pose) -> list:
+    def _things(self, pose: Pose) -> List[Tuple[str, Obstacle]]:
         """Return things in view, as (class, where); none touches another or a rack."""
-        rng, found = self._rng, []  # type: Any, list
+        rng = self._rng
+        found: List[Tuple[str, Obstacle]] = []
         for _ in range(rng.integers(0, _MOST + 1)):
             label = _KINDS[rng.integers(len(_KINDS))]
             radius = _ROBOT_M if label == 'robot' else rng.uniform(*RADII_M[label])

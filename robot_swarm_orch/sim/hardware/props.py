@@ -3,7 +3,6 @@
 """The appearance of robots, people and dropped objects in simulated camera images."""
 
 from math import cos, sin
-from typing import Any
 
 import numpy as np
 
@@ -37,7 +36,7 @@ def draw_obstacle(stage: Stage, thing: Obstacle, seed: int) -> None:
     _DRAW[thing.kind](stage, thing, rng)
 
 
-def _draw_pallet(stage: Stage, thing: Obstacle, rng: Any) -> None:
+def _draw_pallet(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> None:
     """Add a wooden pallet: three skids and a deck of boards."""
     wood = rng.uniform(0.45, 0.95) * np.array([0.85, 0.65, 0.4]) \
         if rng.random() < 0.8 else rng.uniform(0.1, 0.8, 3)
@@ -51,7 +50,7 @@ def _draw_pallet(stage: Stage, thing: Obstacle, rng: Any) -> None:
                   (0.16 * along, across, 0.022), wood, thing.yaw_rad)
 
 
-def _draw_forks(stage: Stage, thing: Obstacle, rng: Any) -> None:
+def _draw_forks(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> None:
     """Add the two forks of a stacker that somebody left lowered in the lane."""
     steel = rng.choice([np.array([0.2, 0.2, 0.22]), np.array([0.8, 0.35, 0.05]),
                         np.array([0.55, 0.1, 0.1])]) * rng.uniform(0.7, 1.2)
@@ -63,7 +62,7 @@ def _draw_forks(stage: Stage, thing: Obstacle, rng: Any) -> None:
                   (along, 0.16 * thing.radius_m, 0.03), steel, thing.yaw_rad)
 
 
-def _draw_box(stage: Stage, thing: Obstacle, rng: Any) -> None:
+def _draw_box(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> None:
     """Add a carton or a crate."""
     colour = rng.uniform(0.4, 0.95) * np.array([0.75, 0.58, 0.38]) \
         if rng.random() < 0.6 else rng.uniform(0.05, 0.9, 3)
@@ -73,7 +72,7 @@ def _draw_box(stage: Stage, thing: Obstacle, rng: Any) -> None:
               colour, thing.yaw_rad)
 
 
-def _draw_person(stage: Stage, thing: Obstacle, rng: Any) -> None:
+def _draw_person(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> None:
     """Add somebody who stands, walks or kneels; legs, arms, a vest or a coat, a head."""
     wide, facing = 0.75 * thing.radius_m, np.array([cos(thing.yaw_rad), sin(thing.yaw_rad), 0.0])
     side = np.array([-facing[1], facing[0], 0.0])

@@ -3,7 +3,7 @@
 """Places cameras and objects in random scenes: on the lanes of a site, outside its racks."""
 
 from math import cos, pi, sin
-from typing import Any, Tuple
+from typing import Tuple
 
 import numpy as np
 
@@ -16,7 +16,7 @@ RADII_M = {'pallet': (0.35, 0.7), 'forks': (0.4, 0.7), 'box': (0.15, 0.45),
 """Radius of each kind of thing, from and to [m]."""
 
 
-def street_pose(site: Site, rng: Any) -> Pose:
+def street_pose(site: Site, rng: np.random.Generator) -> Pose:
     """Return a pose on a street, a little off and askew, now and then at any angle."""
     a = int(rng.integers(site.real_count))
     b = site.successors[a][rng.integers(len(site.successors[a]))]
@@ -43,7 +43,7 @@ def is_in_rack(site: Site, thing: Obstacle) -> bool:
     return bool((np.hypot(x, y) < 0.8 * thing.radius_m).any())
 
 
-def stains(pose: Pose, rng: Any) -> Tuple[Tuple[float, float, float], ...]:
+def stains(pose: Pose, rng: np.random.Generator) -> Tuple[Tuple[float, float, float], ...]:
     """Return stains on the floor ahead: x, y, radius [m]."""
     marks = []
     for _ in range(rng.integers(0, 3)):

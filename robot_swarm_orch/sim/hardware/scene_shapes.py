@@ -3,9 +3,10 @@
 """Primitive shapes in the scene that MuJoCo renders, and the object that each belongs to."""
 
 from math import cos, sin
-from typing import Any, Optional, Sequence
+from typing import Any, Iterable, Optional, Sequence
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 GEOMS_MAX = 4000
 SCENERY = -1
@@ -22,30 +23,31 @@ class Stage:
         self._mujoco, self._scene, self._shapes = mujoco, scene, mujoco.mjtGeom
         self.owner = SCENERY
 
-    def box(self, x: float, y: float, z: float, half: Sequence[float], colour: Any,
+    def box(self, x: float, y: float, z: float, half: Sequence[float], colour: Iterable[float],
             yaw: float = 0.0) -> None:
         """Add a box by its middle and half sizes [m]."""
         self._add(self._shapes.mjGEOM_BOX, half, (x, y, z), colour, _turn(yaw))
 
     def disc(self, x: float, y: float, z: float, radius: float, half_height: float,
-             colour: Any) -> None:
+             colour: Iterable[float]) -> None:
         """Add an upright cylinder by its middle [m]."""
         self._add(self._shapes.mjGEOM_CYLINDER, (radius, half_height, 0.0), (x, y, z), colour)
 
-    def egg(self, at: Sequence[float], half: Sequence[float], colour: Any,
+    def egg(self, at: ArrayLike, half: Sequence[float], colour: Iterable[float],
             yaw: float = 0.0) -> None:
         """Add an ellipsoid by its middle and half sizes [m]."""
         self._add(self._shapes.mjGEOM_ELLIPSOID, half, at, colour, _turn(yaw))
 
-    def limb(self, start: Sequence[float], end: Sequence[float], radius: float,
-             colour: Any) -> None:
+    def limb(self, start: ArrayLike, end: ArrayLike, radius: float,
+             colour: Iterable[float]) -> None:
         """Add a round bar from one point to another [m]."""
         body = self._add(self._shapes.mjGEOM_CAPSULE, (radius, radius, 0.0), start, colour)
         if body is not None:
             self._mujoco.mjv_connector(body, self._shapes.mjGEOM_CAPSULE, radius,
                                        np.asarray(start, float), np.asarray(end, float))
 
-    def _add(self, kind: Any, size: Any, at: Any, colour: Any, turn: Any = None) -> Optional[Any]:
+    def _add(self, kind: Any, size: ArrayLike, at: ArrayLike, colour: Iterable[float],
+             turn: Optional[np.ndarray] = None) -> Any:
         """Add one body to the scene and return it; None if that is full."""
         scene = self._scene
         if scene.ngeom >= GEOMS_MAX:

@@ -46,10 +46,22 @@ class PhysicsOptions(Protocol):
     """The fields of the dataclass `WorldOptions` that physics engines read."""
 
     __dataclass_fields__: ClassVar[Dict[str, Field]]
-    physics_step_s: float
-    wheel_error_ratio: float
-    slippery_patches: int
-    slippery_friction: float
+
+    @property
+    def physics_step_s(self) -> float:
+        """Return the engine's time step [s]."""
+
+    @property
+    def wheel_error_ratio(self) -> float:
+        """Return the largest relative error of a wheel's radius."""
+
+    @property
+    def slippery_patches(self) -> int:
+        """Return the number of slippery patches."""
+
+    @property
+    def slippery_friction(self) -> float:
+        """Return the friction coefficient on a patch."""
 
 
 @dataclass(frozen=True)

@@ -6,13 +6,14 @@ from copy import deepcopy
 import json
 from math import hypot
 from random import Random
-from typing import Any, Callable, Collection, Dict, List, Set, Tuple
+from typing import Callable, Collection, List, Set, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.named_areas import aisles_of
+from robot_swarm_orch.util.documents import Document
 
-Drawing = Dict[str, Any]
+Drawing = Document
 
 _TRIES = 60
 _POCKET_M = 2.0

@@ -8,12 +8,17 @@ Quirks last for the whole run. Faults come and go until everything heals.
 
 from dataclasses import replace
 import random
-from typing import Any, Dict, Iterable, List, Sequence
+from typing import Any, Dict, Iterable, List, Optional, Sequence
 
+from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
 from robot_swarm_orch.sim.checkers.word_checks import RestJudge
+from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.vda5050.pause import Owner
 from robot_swarm_orch.vda5050.virtual import Faults, QUIRKS
 
@@ -32,7 +37,7 @@ class VehicleCheckers(StrictJudges):
         super().__init__(cluster)
         self.rest = _NativeRestJudge(self.rest.bound_s, cluster)
 
-    def _judge_motion(self, robot: Any, inputs: Any, outputs: Any) -> None:
+    def _judge_motion(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         if robot.name in self.cluster.bought:
             self.lease.feed(self.cluster.now_s, robot.name, inputs.leases, False)
         else:
@@ -55,8 +60,8 @@ class _NativeRestJudge(RestJudge):
 class FaultyVehicles(MixedCluster):
     """A fleet in which every second robot is a vehicle; `log` gets what is done to them."""
 
-    def __init__(self, site: Any, robots: int, seed: int, options: Any, planner: Any,
-                 faulty_s: Sequence[float]):
+    def __init__(self, site: Site, robots: int, seed: int, options: ClusterOptions,
+                 planner: Optional[Planner], faulty_s: Sequence[float]):
         """Draw the quirks; faulty_s: when faults begin and end [s]."""
         rng = self._draws = random.Random(f'vehicles {seed}')
         names = [name for name, _ in site.place_robots(robots)][::2]
