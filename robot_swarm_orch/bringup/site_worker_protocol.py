@@ -13,10 +13,11 @@ import json
 import os
 import subprocess
 import sys
-from typing import Any, Dict, List
+from typing import Dict, List
 
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.codec import pack
+from robot_swarm_orch.util.documents import Document
 
 LEADER_MEMORY_MB, LEADER_TIME_S = 1500, 120.0
 """What it may take to work out a change of the site that a leader is asked to apply."""
@@ -38,7 +39,7 @@ def environment(memory_mb: int) -> Dict[str, str]:
     return {**os.environ, **_ONE_THREAD, **lean}
 
 
-def line_of(question: Dict[str, Any], within_s: float) -> bytes:
+def line_of(question: Document, within_s: float) -> bytes:
     """Return a question as a line. The worker ends itself soon after `within_s`, even orphaned."""
     return json.dumps({**question, 'within_s': within_s + _GRACE_S}).encode() + b'\n'
 
@@ -48,7 +49,7 @@ def refusal_in(line: bytes) -> str:
     return json.loads(line)['refused'] if line.startswith(_REFUSED) else ''
 
 
-def plan_question(now: Drawing, text: str) -> Dict[str, Any]:
+def plan_question(now: Drawing, text: str) -> Document:
     """Return the question what the text of a site file changes of the version in force."""
     return {'do': 'plan', 'text': text, 'now': b64encode(pack(now)).decode()}
 

@@ -4,10 +4,11 @@
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import Any, Iterable, Mapping, Tuple
+from typing import Iterable, Mapping, Tuple
 
 from robot_swarm_orch.insight.machine import Machine
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.util.documents import Json
 
 NAMED_MAX = 8
 
@@ -40,7 +41,7 @@ class Facts:
 
     machine: Machine
     picture: Picture
-    settings: Mapping[str, Any] = field(default_factory=dict)
+    settings: Mapping[str, Json] = field(default_factory=dict)
     sites_here: Tuple[str, ...] = ()
     elsewhere: Mapping[int, Tuple[str, ...]] = field(default_factory=dict)
 

@@ -12,11 +12,15 @@ import binascii
 from contextlib import ExitStack
 from hashlib import sha512
 from pathlib import Path
-from typing import Any, List, Tuple
+from types import ModuleType
+from typing import List, Tuple, TYPE_CHECKING, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.atomic_files import staged
 from robot_swarm_orch.util.missing_packages import pip_install
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 NAMESPACE = 'robot_swarm_orch'
 """What a signature is for: `ssh-keygen -Y sign -n robot_swarm_orch`."""
@@ -34,7 +38,7 @@ class Changed(ValueError):
     """A signature by one of the keys, but of something else."""
 
 
-def ed25519_of_cryptography() -> Any:
+def ed25519_of_cryptography() -> ModuleType:
     """Return the module that signs; raises ConfigError where it is not installed."""
     try:
         from cryptography.hazmat.primitives.asymmetric import ed25519
@@ -65,7 +69,7 @@ def _signed(content: bytes) -> bytes:
     return _MAGIC + _string(NAMESPACE.encode(), b'', _HASH, sha512(content).digest())
 
 
-def read_keys(path: Any) -> Tuple[bytes, ...]:
+def read_keys(path: Union[str, Path]) -> Tuple[bytes, ...]:
     """Return the public keys of a file, one a line as in `~/.ssh/id_ed25519.pub`; ConfigError."""
     try:
         lines = Path(path).read_text(encoding='utf-8').splitlines()
@@ -74,7 +78,7 @@ def read_keys(path: Any) -> Tuple[bytes, ...]:
     return keys_of(lines, path)
 
 
-def keys_of(lines: List[str], path: Any) -> Tuple[bytes, ...]:
+def keys_of(lines: List[str], path: Union[str, Path]) -> Tuple[bytes, ...]:
     """Return the public keys that stand in lines of a file, as `read_keys` does."""
     keys = []
     for number, line in enumerate(lines, 1):
@@ -96,7 +100,7 @@ def keys_of(lines: List[str], path: Any) -> Tuple[bytes, ...]:
     return tuple(keys)
 
 
-def private_key(path: Any) -> Any:
+def private_key(path: Union[str, Path]) -> 'Ed25519PrivateKey':
     """Return the private key of a file, one without a passphrase; raises ConfigError."""
     ed25519 = ed25519_of_cryptography()
     from cryptography.hazmat.primitives import serialization
@@ -113,16 +117,16 @@ def private_key(path: Any) -> Any:
     return key
 
 
-def public_line(key: Any) -> str:
+def public_line(key: 'Ed25519PrivateKey') -> str:
     """Return the public part of a private key as `~/.ssh/id_ed25519.pub` has it."""
     return f'{KIND.decode()} {base64.b64encode(_string(KIND, _public(key))).decode()}'
 
 
-def _public(key: Any) -> bytes:
+def _public(key: 'Ed25519PrivateKey') -> bytes:
     return key.public_key().public_bytes_raw()
 
 
-def signature_of(content: bytes, key: Any) -> str:
+def signature_of(content: bytes, key: 'Ed25519PrivateKey') -> str:
     """Return the signature of some bytes by a private key, as OpenSSH writes it."""
     blob = _MAGIC + (1).to_bytes(4, 'big') + _string(
         _string(KIND, _public(key)), NAMESPACE.encode(), b'', _HASH,
@@ -152,7 +156,7 @@ def check(content: bytes, signature: str, keys: Tuple[bytes, ...]) -> None:
         raise Changed('it does not match the content') from error
 
 
-def sign(path: Any, key_path: Any) -> Path:
+def sign(path: Union[str, Path], key_path: Union[str, Path]) -> Path:
     """Sign a file by a private key without a passphrase; return where the signature lies."""
     key = private_key(key_path)
     try:
@@ -164,7 +168,7 @@ def sign(path: Any, key_path: Any) -> Path:
     return signature
 
 
-def verify(path: Any, keys: Tuple[bytes, ...]) -> None:
+def verify(path: Union[str, Path], keys: Tuple[bytes, ...]) -> None:
     """Raise Unsigned unless one of the keys has signed a file as it is."""
     try:
         content, text = Path(path).read_bytes(), Path(f'{path}.sig').read_text(encoding='ascii')
@@ -178,7 +182,7 @@ def verify(path: Any, keys: Tuple[bytes, ...]) -> None:
         raise Unsigned(f'{path}.sig is rejected: {error}') from error
 
 
-def last_good(path: Any, keys: Tuple[bytes, ...], kept: Path) -> Tuple[Path, str]:
+def last_good(path: Union[str, Path], keys: Tuple[bytes, ...], kept: Path) -> Tuple[Path, str]:
     """
     Return a file that is signed, and what is wrong with the one that was asked for, '' if nothing.
 

@@ -16,7 +16,7 @@ from hashlib import blake2b
 from math import ceil, inf
 import os
 from pathlib import Path
-from typing import Any, Iterable, List, Tuple
+from typing import Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.file_signatures import (
@@ -60,7 +60,7 @@ def found(folder: Path, site: str) -> 'KeyAuthority':
 class KeyAuthority:
     """Issues, renews and revokes keys, and writes the roster after each act."""
 
-    def __init__(self, folder: Path, roster: Any = None):
+    def __init__(self, folder: Path, roster: Optional[Roster] = None):
         """Open a folder that `found` made; raises ConfigError."""
         path = folder / AUTHORITY
         if not path.exists():

@@ -2,11 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The keys of one process: its own, and the public keys of the members on the roster."""
 
-from typing import Any, Dict, FrozenSet, Optional, Sequence, Tuple
+from typing import Dict, FrozenSet, Optional, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.keys import HALF, Secret, verifier
 from robot_swarm_orch.security.roster import Member, Roster
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 COMMON_OVERLAPS_S = 30.0
 """Once a common key has been in use for so long, the one before does not count any more."""
@@ -25,7 +28,7 @@ class Keyring:
         self.version = 0
         self.fleet = f'{roster.site}/{roster.fleet}'
         self._pairs: Dict[Tuple[bytes, bytes], bytes] = {}
-        self._verifiers: Dict[bytes, Any] = {}
+        self._verifiers: Dict[bytes, 'Ed25519PublicKey'] = {}
         self._take(tuple(own), roster)
 
     def renew(self, own: Sequence[Secret], roster: Roster) -> None:

@@ -12,13 +12,16 @@ import base64
 from hashlib import blake2b
 import json
 from pathlib import Path
-from typing import Any, Tuple
+from typing import Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.file_signatures import ed25519_of_cryptography, keys_of
 from robot_swarm_orch.security.secret_files import is_private
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.text_files import read_text
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 SECRET_SIZE, PUBLIC_SIZE, HALF, ID_SIZE = 32, 64, 32, 4
 SUFFIX = '.key'
@@ -62,7 +65,7 @@ def _part(seed: bytes, purpose: bytes) -> bytes:
     return blake2b(seed, digest_size=SECRET_SIZE, person=purpose).digest()
 
 
-def verifier(public: bytes) -> Any:
+def verifier(public: bytes) -> 'Ed25519PublicKey':
     """Return what checks the signatures of a member: `verify(signature, content)`."""
     return ed25519_of_cryptography().Ed25519PublicKey.from_public_bytes(public[:HALF])
 

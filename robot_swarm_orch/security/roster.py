@@ -12,12 +12,17 @@ import base64
 from dataclasses import dataclass, field
 import json
 from math import inf
-from typing import Any, Dict, Mapping, Tuple
+from pathlib import Path
+from typing import Mapping, Tuple, TYPE_CHECKING, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.file_signatures import BEGIN, check, signature_of
 from robot_swarm_orch.security.keys import key_id, PUBLIC_SIZE, Secret
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import is_id
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 IN_COMMON = frozenset(('robot', 'coordinator'))
@@ -92,7 +97,7 @@ class Roster:
         return tuple(member for member in self.members if member.name == name)
 
 
-def write_roster(roster: Roster, key: Any) -> str:
+def write_roster(roster: Roster, key: 'Ed25519PrivateKey') -> str:
     """Return the text of a roster, signed by the private key of an authority."""
     text = json.dumps({
         'format': _FORMAT, 'site': roster.site, 'fleet': roster.fleet, 'number': roster.number,
@@ -107,7 +112,7 @@ def write_roster(roster: Roster, key: Any) -> str:
     return text + signature_of(text.encode(), key)
 
 
-def read_roster(text: str, keys: Tuple[bytes, ...], path: Any) -> Roster:
+def read_roster(text: str, keys: Tuple[bytes, ...], path: Union[str, Path]) -> Roster:
     """Return the roster in a text that one of the keys has signed; raises ConfigError."""
     content, begin, signature = text.partition(BEGIN)
     try:
@@ -127,7 +132,7 @@ def read_roster(text: str, keys: Tuple[bytes, ...], path: Any) -> Roster:
         raise ConfigError(f'the roster {path} cannot be read: {error}') from error
 
 
-def _member(told: Dict[str, Any]) -> Member:
+def _member(told: Document) -> Member:
     member = Member(told['name'], told['role'], _read(told['key']),
                     float(told.get('until_s', inf)))
     if member.role not in ROLES or not is_id(member.name) or len(member.public) != PUBLIC_SIZE:
@@ -135,7 +140,7 @@ def _member(told: Dict[str, Any]) -> Member:
     return member
 
 
-def _common(told: Dict[str, Any]) -> Common:
+def _common(told: Document) -> Common:
     return Common(int(told['number']), float(told['from_s']), _read(told['lock']),
                   {bytes.fromhex(name): _read(key) for name, key in told['locked'].items()})
 

@@ -18,7 +18,9 @@ import fcntl
 import json
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, NamedTuple, Optional
+from typing import List, Mapping, NamedTuple, Optional
+
+from robot_swarm_orch.util.documents import Document
 
 SUFFIX = '.running'
 _PAGE = 4096
@@ -32,8 +34,8 @@ _LINE_MAX = 2000
 class Left(NamedTuple):
     """What a process left behind; faults: where its threads were, '' if nothing noted that."""
 
-    who: Dict[str, Any]
-    state: Dict[str, Any]
+    who: Document
+    state: Document
     lines: List[str]
     faults: str
 
@@ -41,7 +43,7 @@ class Left(NamedTuple):
 class BlackBox:
     """The file of this process, from here until `close`."""
 
-    def __init__(self, path: Path, who: Mapping[str, Any]):
+    def __init__(self, path: Path, who: Mapping[str, object]):
         """Make the file, and have faults written there; raises OSError."""
         self.path, self._at, self._is_kept = path, 0, False
         # Not emptied before it is locked: it may be of another process with this name.
@@ -72,7 +74,7 @@ class BlackBox:
             self._write(start, marked[room:])
         self._at = (self._at + len(data)) % _LINES
 
-    def tell(self, state: Mapping[str, Any]) -> None:
+    def tell(self, state: Mapping[str, object]) -> None:
         """Keep how the process does, in place of what was told before."""
         self._put(_WHO, _STATE, state)
 
@@ -93,7 +95,7 @@ class BlackBox:
                 self.path.unlink()
         self._file.close()
 
-    def _put(self, start: int, size: int, content: Mapping[str, Any]) -> None:
+    def _put(self, start: int, size: int, content: Mapping[str, object]) -> None:
         data = json.dumps(content, default=str).encode()
         if len(data) < size:  # what is too long would be cut, and then be no JSON
             self._write(start, data + b'\0')
@@ -122,7 +124,7 @@ def _left(data: bytes) -> Left:
                 data[_SIZE:].rstrip(b'\0').decode(errors='replace'))
 
 
-def _json(data: bytes) -> Dict[str, Any]:
+def _json(data: bytes) -> Document:
     try:
         content = json.loads(data.partition(b'\0')[0])
     except ValueError:

@@ -14,10 +14,11 @@ import os
 from pathlib import Path
 import re
 import traceback
-from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Tuple
+from typing import Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.telemetry.black_box import Left, left_behind, SUFFIX
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.documents import Document, Json
 
 FOLDER = 'crashes'
 REPORTS_MAX = 20
@@ -50,7 +51,7 @@ def without_secrets(text: str) -> str:
     return text
 
 
-def report_of(left: Left, time_s: float, error: Optional[BaseException] = None) -> Dict[str, Any]:
+def report_of(left: Left, time_s: float, error: Optional[BaseException] = None) -> Document:
     """Return the report about a process; error: what ended it, else its fault handler says."""
     if error is None:
         what, trace = left.faults.partition('\n')[0], left.faults
@@ -65,7 +66,7 @@ def report_of(left: Left, time_s: float, error: Optional[BaseException] = None) 
     return _clean(told)
 
 
-def _clean(value: Any) -> Any:
+def _clean(value: Json) -> Json:
     if isinstance(value, str):
         return without_secrets(value)
     if isinstance(value, dict):
@@ -83,7 +84,7 @@ def _tail(path: str) -> List[str]:
         return []
 
 
-def write(folder: Path, report: Dict[str, Any]) -> Path:
+def write(folder: Path, report: Document) -> Path:
     """Keep a report, and no more than REPORTS_MAX; return its path. Raises OSError."""
     stamp = re.sub(r'\W', '', report['time'])
     path = folder / f'{stamp}-{report["node"]}.json'
@@ -117,7 +118,7 @@ def found_in(folder: Path) -> List[Crash]:
             for path, report in told]
 
 
-def _read(path: Path) -> Dict[str, Any]:
+def _read(path: Path) -> Document:
     try:
         content = json.loads(path.read_bytes())
     except (OSError, ValueError):
@@ -125,7 +126,7 @@ def _read(path: Path) -> Dict[str, Any]:
     return content if isinstance(content, dict) else {}
 
 
-def unsent(folder: Path) -> Iterator[Tuple[Path, Dict[str, Any]]]:
+def unsent(folder: Path) -> Iterator[Tuple[Path, Document]]:
     """Yield the reports that no service has taken yet."""
     for path in sorted(folder.glob('*.json')):
         report = _read(path)
@@ -133,10 +134,10 @@ def unsent(folder: Path) -> Iterator[Tuple[Path, Dict[str, Any]]]:
             yield path, report
 
 
-def note_sent(path: Path, report: Dict[str, Any]) -> None:
+def note_sent(path: Path, report: Document) -> None:
     """Note that a service has taken a report."""
     _write_json(path, {**report, 'sent': True})
 
 
-def _write_json(path: Path, report: Dict[str, Any]) -> None:
+def _write_json(path: Path, report: Document) -> None:
     write_whole(path, f'{json.dumps(report, indent=2)}\n'.encode())

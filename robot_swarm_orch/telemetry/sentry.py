@@ -11,11 +11,12 @@ from hashlib import blake2b
 import json
 from pathlib import Path
 import re
-from typing import Any, Dict, List, NamedTuple
+from typing import List, NamedTuple
 from urllib.parse import urlsplit
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.telemetry.crashes import note_sent, unsent
+from robot_swarm_orch.util.documents import Document
 
 TIMEOUT_S = 3.0
 _FRAME = re.compile(r'File "(?P<file>[^"]+)", line (?P<line>\d+),? in (?P<name>\S+)')
@@ -44,7 +45,7 @@ def service_of(dsn: str) -> Service:
                    str(parts.username))
 
 
-def envelope_of(report: Dict[str, Any]) -> bytes:
+def envelope_of(report: Document) -> bytes:
     """Return a report as an envelope with one event."""
     number = blake2b(json.dumps([report[name] for name in ('time', 'node', 'trace')]).encode(),
                      digest_size=16).hexdigest()
@@ -61,7 +62,7 @@ def envelope_of(report: Dict[str, Any]) -> bytes:
     return b'\n'.join([*(json.dumps(head).encode() for head in heads), body, b''])
 
 
-def _frames(trace: str) -> List[Dict[str, Any]]:
+def _frames(trace: str) -> List[Document]:
     """Return where the program was, the innermost place last."""
     frames = [{'filename': found['file'], 'lineno': int(found['line']), 'function': found['name']}
               for found in _FRAME.finditer(trace)]

@@ -2,13 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs jobs in the background that take too long for the control loop or for consensus."""
 
-from typing import Any, Callable, Dict, Optional
+from typing import Any, Callable, Dict, Hashable, Optional, TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
 
 
 class BackgroundJobs:
     """Things under way and things made, by keys."""
 
-    def __init__(self, run: Optional[Callable[[Callable[[], Any]], Any]] = None,
+    def __init__(self, run: Optional[Callable[[Callable[[], object]], 'Future']] = None,
                  screening: Optional['BackgroundJobs'] = None,
                  why_not_change: Callable[[Any, str], str] = lambda now, text: ''):
         """
@@ -20,18 +23,18 @@ class BackgroundJobs:
         """
         self._run = run
         self.screening, self.why_not_change = screening or self, why_not_change
-        self._made: Dict[Any, Any] = {}
+        self._made: Dict[Hashable, Any] = {}  # the key determines the type
 
-    def begin(self, key: Any, make: Callable[[], Any]) -> None:
+    def begin(self, key: Hashable, make: Callable[[], object]) -> None:
         """Have something made, unless it is made or under way."""
         if key not in self._made:
             self._made[key] = make() if self._run is None else self._run(make)
 
-    def is_ready(self, key: Any) -> bool:
+    def is_ready(self, key: Hashable) -> bool:
         """Return whether `take` need not wait."""
         return key in self._made and (self._run is None or self._made[key].done())
 
-    def take(self, key: Any, make: Callable[[], Any]) -> Any:
+    def take(self, key: Hashable, make: Callable[[], object]) -> Any:
         """Return what was made, and forget it; wait for it, or make it, if need be."""
         self.begin(key, make)
         made = self._made.pop(key)

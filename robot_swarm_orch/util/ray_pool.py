@@ -6,7 +6,7 @@ from collections import deque
 from contextlib import contextmanager
 import os
 from pathlib import Path
-from typing import Any, Callable, Deque, Dict, Iterable, Iterator, List
+from typing import Any, Callable, Deque, Dict, Iterable, Iterator, List, TypeVar
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.missing_packages import pip_install
@@ -18,6 +18,9 @@ LOCAL = 'local'
 # runs, and has no switch for that: a proxy without a host fails those requests before they leave.
 _LOCAL_ENVIRONMENT = {'RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER': '0', 'RAY_USAGE_STATS_ENABLED': '0',
                       'http_proxy': 'http://', 'no_proxy': 'localhost,127.0.0.1'}
+
+_Job = TypeVar('_Job')
+_Result = TypeVar('_Result')
 
 
 def connect(address: str) -> Any:
@@ -57,8 +60,8 @@ def _connect(address: str) -> Any:
     return ray
 
 
-def shared_out(address: str, run: Callable[[Any], Any], jobs: Iterable[Any],
-               workers: int) -> Iterator[Any]:
+def shared_out(address: str, run: Callable[[_Job], _Result], jobs: Iterable[_Job],
+               workers: int) -> Iterator[_Result]:
     """
     Yield `run(job)` of each job, in their order; processes of a cluster share them.
 
@@ -82,6 +85,6 @@ def shared_out(address: str, run: Callable[[Any], Any], jobs: Iterable[Any],
         ray.shutdown()
 
 
-def _do(run: Callable[[Any], Any], job: Any) -> Any:
+def _do(run: Callable[[_Job], _Result], job: _Job) -> _Result:
     """Do one job, in a process of the cluster."""
     return run(job)

@@ -5,9 +5,10 @@
 import json
 from pathlib import Path
 import re
-from typing import Any, Union
+from typing import Union
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.documents import Json
 
 TEXT_BYTES_MAX = 64_000_000
 """Size limit of a text file; a site of 100,000 nodes has about 10 MB."""
@@ -50,7 +51,7 @@ def is_text(data: bytes) -> bool:
     return not _NO_TEXT(data)
 
 
-def as_number(written: Any) -> float:
+def as_number(written: Json) -> float:
     """Return the number that a file means; TypeError or ValueError where it is none."""
     if isinstance(written, bool):
         raise TypeError('a boolean is not a number')
