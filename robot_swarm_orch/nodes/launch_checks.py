@@ -10,7 +10,9 @@ are the nodes' own: the settings in `kinds.KINDS`, filled in as ROS fills in par
 
 from dataclasses import fields
 import re
-from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Pattern, Tuple
+from typing import (
+    Any, Callable, Dict, Iterable, Iterator, Optional, Pattern, Tuple, Type, TYPE_CHECKING,
+    TypeVar)
 
 from rclpy.exceptions import InvalidTopicNameException
 from rclpy.validate_topic_name import validate_topic_name
@@ -24,11 +26,17 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_policies
 from robot_swarm_orch.nodes.params import check_files, check_ids, check_names, fits
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.yaml_files import read_yaml
+
+if TYPE_CHECKING:
+    from _typeshed import DataclassInstance
+
+_Settings = TypeVar('_Settings', bound='DataclassInstance')
 
 
 def judge(specs: Iterable[ProcessSpec],
-          check_more: Optional[Callable[[str, Dict[str, Any]], None]] = None) -> None:
+          check_more: Optional[Callable[[str, Document], None]] = None) -> None:
     """
     Raise ConfigError, which names the process, if one could not run as it is to be started.
 
@@ -51,7 +59,7 @@ def judge(specs: Iterable[ProcessSpec],
             raise type(error)(f'{spec.name}: {error}') from error
 
 
-def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type, Any]:
+def _judge(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]:
     """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
     check_policies(values)
@@ -77,10 +85,10 @@ def _judge(spec: ProcessSpec, values: Dict[str, Any], site_id: str) -> Dict[type
     return made
 
 
-def settings_in(path: str, config_class: Any) -> Any:
+def settings_in(path: str, config_class: Type[_Settings]) -> _Settings:
     """Return the settings of a class as a parameter file has them, whichever nodes it is for."""
     check_files(('--params-file', path))
-    values: Dict[str, Any] = {}
+    values: Document = {}
     for _, given in _sections(read_yaml(path, 'parameter file')):
         values.update(_flat(given))
     check_names(values, DEFAULT_SITE)
@@ -88,7 +96,7 @@ def settings_in(path: str, config_class: Any) -> Any:
                            for item in fields(config_class) if item.name in values})
 
 
-def _values(spec: ProcessSpec) -> Dict[str, Any]:
+def _values(spec: ProcessSpec) -> Document:
     """Return the parameters of a process as ROS will see them, strongest last."""
     values = {name: value for name, value in spec.parameters.items() if name in spec.yielding}
     node = f'{spec.namespace.rstrip("/")}/{spec.node_name}'
@@ -105,7 +113,7 @@ def _values(spec: ProcessSpec) -> Dict[str, Any]:
     return values
 
 
-def _sections(content: Any, name: str = '') -> Iterator[Tuple[str, dict]]:
+def _sections(content: object, name: str = '') -> Iterator[Tuple[str, dict]]:
     """Go through (name of nodes, parameters) of a parameter file."""
     for key, value in content.items() if isinstance(content, dict) else ():
         if key == 'ros__parameters':

@@ -4,16 +4,17 @@
 
 import os
 from pathlib import Path
-from typing import Any, Mapping
+from typing import Mapping
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.device_table import read_table
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
 from robot_swarm_orch.perception.onnx_runtime import model_file
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.roster import read_roster
 
 
-def check_inputs(kind: str, values: Mapping[str, Any], may_inherit: bool = False) -> None:
+def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = False) -> None:
     """
     Raise ConfigError if a node of a kind cannot use what its parameters name.
 
@@ -56,12 +57,12 @@ def _check_folder(name: str, folder: str) -> None:
           f'{name}: {nearest} is not a directory that this user can write to; choose another path')
 
 
-def _required(values: Mapping[str, Any], name: str, page: str) -> str:
+def _required(values: Mapping[str, Json], name: str, page: str) -> str:
     check(bool(values[name]), f'{name} is missing: give {name}:=FILE; see {page} for an example')
     return values[name]
 
 
-def _check_gateway(values: Mapping[str, Any]) -> None:
+def _check_gateway(values: Mapping[str, Json]) -> None:
     from robot_swarm_orch.gateway import packages
     check(packages.are_installed(), packages.HOW_TO_GET)
     if values['keys_file']:

@@ -46,7 +46,7 @@ def gazebo_window() -> ExecuteProcess:
                           additional_env=gazebo_environment())
 
 
-def warehouse_of(given: Dict[str, Any], **more: Any) -> FleetPlan:
+def warehouse_of(given: Dict[str, str], **more: Any) -> FleetPlan:
     """Return the plan: simulation, robots and coordinators; `more`: other fields of it."""
     common = common_of(given)
     # Robots are placed on this site: no parameter file may name another.

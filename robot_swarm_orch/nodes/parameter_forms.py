@@ -10,15 +10,16 @@ opened at the start. Nodes and launch files both check here.
 
 import re
 from types import MappingProxyType
-from typing import Any, Callable, Mapping, Tuple
+from typing import Callable, Mapping, Tuple
 
 from robot_swarm_orch.config import check, check_choice
 from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, TEXT_MAX
 from robot_swarm_orch.telemetry.sentry import service_of
+from robot_swarm_orch.util.documents import Json
 
 _NAME, _IPV6 = r'[\w.-]+', r'[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*(%[\w.-]+)?'
-_Form = Tuple[Callable[[str], Any], str]
+_Form = Tuple[Callable[[str], object], str]
 _FRAME: _Form = re.compile(r'\S+').fullmatch, 'a TF frame without spaces, such as map or base_link'
 _HOST: _Form = (re.compile(f'{_NAME}|{_IPV6}').fullmatch,
                 'a host name or IP address, without scheme, port or path')
@@ -45,7 +46,7 @@ QOS_CHOICES: Mapping[str, Tuple[str, ...]] = MappingProxyType({
     'durability': ('volatile', 'transient_local', 'best_available', 'system_default')})
 
 
-def check_form(name: str, value: Any) -> None:
+def check_form(name: str, value: Json) -> None:
     """Raise ConfigError unless a parameter's text, or each text of its list, is well formed."""
     plain = name.rpartition('.')[2]
     if plain == 'crash_dsn' and value:
@@ -58,7 +59,7 @@ def check_form(name: str, value: Any) -> None:
             check(bool(fits(text)), f'{name} {text[:80]!r} is invalid: expected {form}')
 
 
-def check_policies(values: Mapping[str, Any]) -> None:
+def check_policies(values: Mapping[str, object]) -> None:
     """Raise ConfigError for a wrong QoS override, even of a topic that is opened much later."""
     for name, value in values.items():
         policy = name.rpartition('.')[2] if name.startswith('qos_overrides.') else ''

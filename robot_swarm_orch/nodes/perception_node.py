@@ -14,6 +14,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import Answer, Asked, read_question, write_answer
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
+from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
@@ -49,7 +50,7 @@ class PerceptionNode(Host):
         self._crew = self._make_crew()
         self._placing = Scheduler(self._crew.workers, self._options.batch)
         self._given: Dict[int, List[Tuple[Asked, float]]] = {}  # by worker, with when it is due
-        self._outlets: Dict[str, Any] = {}  # robot -> where it hears answers
+        self._outlets: Dict[str, Outlet] = {}  # robot -> where it hears answers
         self._lost = 0
         self._asked_in = self.endpoints.inbox(self, topics.LOOK_REQUEST)
         self._took = self.metrics.histogram('look_s')

@@ -10,7 +10,7 @@ for it, or when its next report is due.
 
 import sys
 import time
-from typing import Any, Dict, Iterable, List, Optional
+from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
@@ -25,11 +25,14 @@ from robot_swarm_orch.vda5050.roster import read_roster
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 
+if TYPE_CHECKING:
+    from robot_swarm_orch.devices.mqtt_client import MqttClient
+
 # How often to look whether something came: a grant becomes an order update within this [s].
 LOOK_S = 0.025
 
 
-class Vda5050Node(RobotHost):
+class Vda5050Node(RobotHost[HostedVehicle]):
     """The lifecycle host of robots that speak VDA 5050."""
 
     def __init__(self, arguments: Iterable[str] = ()):
@@ -43,7 +46,7 @@ class Vda5050Node(RobotHost):
         self._entries = {entry.robot: entry for entry in read_roster(self._options.vehicles_file)}
         self._robots = tuple(self._entries)
         self._check_size()
-        self._broker: Any = None
+        self._broker: Optional['MqttClient'] = None
         self._by_topic: Dict[str, HostedVehicle] = {}
         self._leases: Dict[str, tuple] = {}
 
@@ -91,6 +94,7 @@ class Vda5050Node(RobotHost):
 
     def _due(self, shared: Shared, now_s: float) -> List[HostedVehicle]:
         """Return the robots for which something came, and those whose reports are due."""
+        assert self._broker is not None
         for came_s, topic, payload in self._broker.heard():
             robot = self._by_topic.get(topic)
             if robot is None:

@@ -11,7 +11,7 @@ from datetime import datetime, timezone
 import sys
 import time
 from types import SimpleNamespace
-from typing import Any, Iterable, List, Optional
+from typing import Iterable, List, Optional, TYPE_CHECKING
 
 from rclpy.node import Node
 from robot_swarm_orch.config import check
@@ -30,6 +30,9 @@ from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortO
 from robot_swarm_orch.types import Odometry, STANDSTILL
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, ObedienceConfig
 from robot_swarm_orch.vda5050.vehicle_agent import VehicleAgent
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.devices.mqtt_client import MqttClient
 
 # A broker that was silent for twice this long is lost [s].
 _KEEPALIVE_S = 2
@@ -54,7 +57,7 @@ class Vda5050RobotNode(RosBases):
               'a VDA 5050 master control needs the driver cmd_vel')
         self._robots = (namespace,)
         self._address = self._master.address(namespace)
-        self._broker: Any = None
+        self._broker: Optional['MqttClient'] = None
 
     def _open(self, io: Node) -> None:
         """Prepare to hear the fleet's emergency stop, and to speak with the broker."""
@@ -83,6 +86,7 @@ class Vda5050RobotNode(RosBases):
         with self._pace:
             self._glance.look()
             now_s, broker, robot = time.monotonic(), self._broker, self._hosted[0]
+            assert broker is not None
             agent: VehicleAgent = robot.agent
             agent.hear_broker(broker.is_there)
             for _, topic, payload in broker.heard():

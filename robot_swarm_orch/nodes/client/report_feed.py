@@ -4,7 +4,7 @@
 
 from collections import deque
 from math import inf
-from typing import Any, Deque, Dict, Iterable, List, Tuple
+from typing import Deque, Dict, Iterable, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
@@ -14,6 +14,7 @@ from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.types import Report
 
 
@@ -31,7 +32,7 @@ class ReportFeed:
         self.is_wanted = False  # any thread may set it
         self._node, self._endpoints, self._wire = node, endpoints, wire
         self._clock, self._standby = clock, standby
-        self._inbox: Any = None
+        self._inbox: Optional[Inbox] = None
         self._wanted_s = -inf
         self._undecoded: Deque[Tuple[float, List[bytes]]] = deque()
 

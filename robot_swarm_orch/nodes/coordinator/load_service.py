@@ -12,11 +12,12 @@ answers if it is alone, or is asked to.
 from dataclasses import dataclass
 from functools import partial
 from heapq import nsmallest
-from typing import Any, Callable, List, Optional, Set, Tuple
+from typing import Callable, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.load_history import present_place
+from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.load_places import known_loads, load_names
 from robot_swarm_orch.domain.loads import LoadPlace, LoadSearch
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
@@ -43,7 +44,7 @@ class _Call:
 class LoadService:
     """Answers who looks for loads; what the scribe finds is told by whoever lets it deliver."""
 
-    def __init__(self, replica: Any, scribe: Scribe, wire: Wire, desk: CallInbox):
+    def __init__(self, replica: Replica, scribe: Scribe, wire: Wire, desk: CallInbox):
         """Serve the service for a replica, whose event log the scribe keeps."""
         self._replica, self._scribe, self._wire, self._desk = replica, scribe, wire, desk
         self._calls: List[_Call] = []
@@ -68,7 +69,7 @@ class LoadService:
         leads = self._replica.leads
         return leads == search.by_leader or leads and len(self._replica.raft.members.voters) == 1
 
-    def _look(self, ticket: Any, search: LoadSearch) -> None:
+    def _look(self, ticket: object, search: LoadSearch) -> None:
         state = self._replica.state
         if search.slots:
             loads = state.slots.loads
@@ -86,14 +87,14 @@ class LoadService:
                                          for one in page],
                       partial(self._tell_page, ticket, len(names) > limit), page)
 
-    def _tell_page(self, ticket: Any, has_more: bool, loads: List[LoadPlace]) -> None:
+    def _tell_page(self, ticket: object, has_more: bool, loads: List[LoadPlace]) -> None:
         self._desk.answer(ticket, FindLoads.Response(
             loads=[self._wire.write_load(load) for load in loads],
             next=loads[-1].load_id if has_more and loads else ''))
 
     # One load
 
-    def _look_for(self, ticket: Any, name: str) -> None:
+    def _look_for(self, ticket: object, name: str) -> None:
         """Look for a load, also under a name that says the same."""
         state, names = self._replica.state, set()
         known = known_loads(state, {name}).get(name)
@@ -104,14 +105,14 @@ class LoadService:
         self._ask(partial(_history, known.load_id if known else name, known, names),
                   partial(self._tell_load, ticket), (known, [], []))
 
-    def _tell_load(self, ticket: Any, found: _Found) -> None:
+    def _tell_load(self, ticket: object, found: _Found) -> None:
         known, history, near = found
         load, write = present_place(known, history), self._wire.write_load
         self._desk.answer(ticket, FindLoads.Response(
             loads=[write(load)] if load else [], history=[write(one) for one in history],
             near=near))
 
-    def _ask(self, question: Callable, done: Callable, otherwise: Any) -> None:
+    def _ask(self, question: Callable, done: Callable, otherwise: object) -> None:
         """Ask the event log; where the disk refuses, `otherwise` is known all the same."""
         self._scribe.ask(question, lambda found: done(
             otherwise if isinstance(found, ChronicleRefused) else found))

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Caches the obstacles that robots report, for joining robots and for operators."""
 
-from typing import Any, Dict, List
+from typing import Dict, List
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
@@ -30,7 +30,7 @@ class ObstacleCache:
         """Take in what robots said."""
         is_asked = False
         for msg in self._in.all():
-            news: Any = self._wire.hear(self._wire.read_floor_news, msg)
+            news = self._wire.hear(self._wire.read_floor_news, msg)
             if news is not None:
                 self._board.hear(now_s, news)
                 is_asked = is_asked or news.asks

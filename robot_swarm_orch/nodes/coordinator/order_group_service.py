@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The service that returns the progress of an order group and the dependencies of an order."""
 
-from typing import Any
-
+from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.order_dependencies import how_many
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -14,7 +13,7 @@ from robot_swarm_orch.util.spelling import composed
 _PAGE, _MOST = 100, 500
 
 
-def look_group(replica: Any, wire: Wire, desk: CallInbox, ticket: Any,
+def look_group(replica: Replica, wire: Wire, desk: CallInbox, ticket: object,
                request: GetGroup.Request) -> None:
     """Answer a call from the state of a replica that leads."""
     state, group = replica.state, composed(request.group)

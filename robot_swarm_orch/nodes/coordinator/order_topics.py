@@ -8,8 +8,9 @@ reason, and does no harm to the others of its message, unless all or none are wa
 """
 
 import time
-from typing import Any, List, Optional
+from typing import Any, Iterable, List, Optional
 
+from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.orders import Order
 from robot_swarm_orch.msg import OrderBatch
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
@@ -25,8 +26,8 @@ _READING_S, _SLICE = 0.01, 10
 class OrderTopics:
     """Reads orders and hands them to the replica, while it leads."""
 
-    def __init__(self, replica: Any, wire: Wire, desk: FrontDesk, orders: Inbox, batches: Inbox,
-                 status_out: Outlet):
+    def __init__(self, replica: Replica, wire: Wire, desk: FrontDesk, orders: Inbox,
+                 batches: Inbox, status_out: Outlet):
         """Take orders from two topics; the desk words refusals."""
         self._replica, self._wire, self._desk = replica, wire, desk
         self._orders, self._batches, self._status_out = orders, batches, status_out
@@ -116,7 +117,7 @@ class OrderTopics:
                 self._replica.submit_together(now_s, self._together)
         return max(1, end - start)
 
-    def _refuse(self, msgs: Any) -> None:
+    def _refuse(self, msgs: Iterable[Any]) -> None:
         """Tell why orders are refused: the last that was read is malformed."""
         for msg in msgs:
             self._status_out.send(self._desk.why_malformed(msg))

@@ -9,7 +9,7 @@ the sums are the same everywhere.
 
 from functools import partial
 from itertools import chain
-from typing import Any, Union
+from typing import Union
 
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.report_store import ReportStore
@@ -32,7 +32,7 @@ class ReportService:
             if leads:
                 self._scribe.ask_sums(partial(_look, request), partial(self._tell, ticket))
 
-    def _tell(self, ticket: Any, found: Union[Report, ChronicleRefused]) -> None:
+    def _tell(self, ticket: object, found: Union[Report, ChronicleRefused]) -> None:
         if isinstance(found, ChronicleRefused):
             found = Report(reason=str(found))
         self._calls.answer(ticket, GetReport.Response(
@@ -42,7 +42,7 @@ class ReportService:
             oldest=found.oldest, newest=found.newest))
 
 
-def _look(request: Any, hours: ReportStore) -> Report:
+def _look(request: GetReport.Request, hours: ReportStore) -> Report:
     """Return the report that a request asks for."""
     if len(request.bounds) > SPANS_MAX + 1:
         return Report(reason=f'a report has at most {SPANS_MAX} intervals: request a shorter time '

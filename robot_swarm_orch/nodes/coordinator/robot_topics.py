@@ -3,9 +3,10 @@
 """The topics between the leader and its robots and doors."""
 
 import time
-from typing import Any, Dict, Iterable, Tuple
+from typing import Dict, Iterable, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -26,7 +27,7 @@ STRANGERS_MAX = 256
 class RobotTopics:
     """The topics between a coordinator and the robots of its site."""
 
-    def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, replica: Any,
+    def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, replica: Replica,
                  trail: CoordinatorTrail, robots: Iterable[str]):
         """Open them; those of robots that are known too, before they are needed."""
         self._node, self._endpoints, self._wire = node, endpoints, wire

@@ -2,19 +2,20 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts door and lift requests and states between messages and values."""
 
-from typing import Any
+from typing import Any, Callable
 
 from robot_swarm_orch.msg import DeviceRequest as RequestMsg, DeviceState as StateMsg
 from robot_swarm_orch.nodes.messages.wire_checks import a_name, an_id, count, short_text, told
 from robot_swarm_orch.types import DeviceRequest, DeviceState, SHUT
+from std_msgs.msg import Header
 
 
 class DeviceWire:
     """The part of `wire.Wire` that reads and writes the words to and of doors."""
 
     site_id: str
-    _header: Any
-    _site: Any
+    _header: Header
+    _site: Callable[[Any], None]
 
     def write_device_request(self, value: DeviceRequest) -> RequestMsg:
         """Return the message of what a door is asked for."""

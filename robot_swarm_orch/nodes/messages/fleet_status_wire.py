@@ -3,7 +3,7 @@
 """Converts FleetStatus between messages and values; a part of `wire.Wire`."""
 
 from array import array
-from typing import Any, Tuple
+from typing import Any, Callable, Tuple
 
 from robot_swarm_orch.msg import FleetStatus
 from robot_swarm_orch.nodes.messages.wire_checks import (
@@ -12,6 +12,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import (
     FleetView, LastPlace, Mode, WAY_NODES_MAX, WAY_START_MAX_S, Ways)
+from std_msgs.msg import Header
 
 
 class ViewWire:
@@ -20,10 +21,10 @@ class ViewWire:
     site_id: str
     group_id: int
     _node_limit: int
-    _header: Any
-    _site: Any
-    _nodes: Any
-    _edges: Any
+    _header: Header
+    _site: Callable[[Any], None]
+    _nodes: Callable[..., Tuple[int, ...]]
+    _edges: Callable[..., Tuple[Tuple[int, int], ...]]
 
     def write_view(self, value: FleetView) -> FleetStatus:
         """Return the message of the fleet's status."""

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that poses are in the expected TF frame."""
 
-from typing import Any, Optional
+from typing import Optional
 
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 
@@ -15,7 +15,7 @@ class ExpectedFrame:
     calls `r001/odom`.
     """
 
-    def __init__(self, message: Any, name: str, parameter: str):
+    def __init__(self, message: object, name: str, parameter: str):
         """Name the parameter that says which frame it is."""
         self._message, self.name, self._parameter = message, name, parameter
         self._known: Optional[str] = None

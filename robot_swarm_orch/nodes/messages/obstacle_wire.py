@@ -2,21 +2,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts robots' obstacle reports between messages and values."""
 
-from typing import Any
+from typing import Any, Callable
 
 from robot_swarm_orch.msg import FloorNews as NewsMsg, FloorSighting
 from robot_swarm_orch.nodes.messages.wire_checks import (
     count, refuse, robot_name, short_text, told, within)
 from robot_swarm_orch.routing.obstacle_reports import ANYWHERE, LASTS_S, SIGHTINGS_MAX
 from robot_swarm_orch.types import FloorNews, Sighting
+from std_msgs.msg import Header
 
 
 class FloorWire:
     """The part of `wire.Wire` that reads and writes news of the floor."""
 
     site_id: str
-    _header: Any
-    _site: Any
+    _header: Header
+    _site: Callable[[Any], None]
     _node_limit: int
 
     def write_floor_news(self, value: FloorNews) -> NewsMsg:

@@ -26,7 +26,7 @@ class Asked(NamedTuple):
     seq: int
     left_s: float
     picture: bytes
-    header: Any
+    header: Header
 
 
 class Answer(NamedTuple):

@@ -3,7 +3,7 @@
 """Emergency stops, releases and stop states: messages to plain values and back."""
 
 import re
-from typing import Any, Iterable, Tuple
+from typing import Any, Callable, Iterable, Tuple
 
 from robot_swarm_orch.msg import ActiveStop, EmergencyStop as StopMsg, StopState as StateMsg
 from robot_swarm_orch.nodes.messages.wire_checks import (
@@ -11,6 +11,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.stops.stop_set import ID_PATTERN, stop_id
 from robot_swarm_orch.types import EmergencyStop
+from std_msgs.msg import Header
 
 _IDS_MAX = 1024
 _NAMES_MAX = 10_000
@@ -21,8 +22,8 @@ class StopWire:
     """The part of `wire.Wire` that reads and writes emergency stops."""
 
     site_id: str
-    _header: Any
-    _site: Any
+    _header: Header
+    _site: Callable[[Any], None]
 
     def write_stop(self, value: EmergencyStop) -> StopMsg:
         """Return the message of a stop or release."""

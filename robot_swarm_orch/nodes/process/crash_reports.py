@@ -63,7 +63,7 @@ class CrashReports:
         if time.monotonic() >= self._retry_s:
             self._open()
 
-    def tell(self, state: Mapping[str, Any]) -> None:
+    def tell(self, state: Mapping[str, object]) -> None:
         """Keep how the process does."""
         if self._box is not None:
             self._box.tell(state)

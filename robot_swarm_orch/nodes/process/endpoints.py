@@ -10,7 +10,7 @@ them, and those of robots that share a process on a plain node in each robot's n
 """
 
 from functools import partial
-from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
+from typing import Any, Callable, Dict, List, Mapping, Optional, Protocol, Tuple, TYPE_CHECKING
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile
@@ -24,29 +24,57 @@ from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
 
+if TYPE_CHECKING:
+    from robot_swarm_orch.nodes.process.signed_endpoints import Guard
+
 Desk = CallInbox  # released under this name
+
+
+class Endpoint(Protocol):
+    """A publisher, subscription, service or client."""
+
+    def close(self, node: Node) -> None:
+        """Destroy it."""
+
+
+class Framing(Protocol):
+    """The interface of `frames.Frames`, which opens its own topics through `Endpoints`."""
+
+    def wrap(self, end: Endpoint, node: Node, topic: Topic, parts: Mapping[str, str]) -> Endpoint:
+        """Return an endpoint that uses frames too, or `end` itself if its topic has none."""
+
+    def exclude(self, topic: Topic) -> None:
+        """Open endpoints of a topic without frames from now on."""
+
+    def receive(self) -> None:
+        """Hand the messages of all new frames to their subscriptions."""
+
+    def discard(self) -> None:
+        """Throw all new frames away, unread."""
+
+    def flush(self) -> None:
+        """Publish what was sent since the last call."""
 
 
 class Endpoints:
     """
     Makes a process's endpoints by their row in the topic table, with the host's overrides.
 
-    Keeps what it made, so that `close` can end all of it. With a `guard` (`sealing.Guard`) words
-    are signed.
+    Keeps what it made, so that `close` can end all of it. With a `guard`, messages are signed.
     """
 
-    def __init__(self, host: Node, site: str, traffic: Traffic, guard: Any = None):
+    def __init__(self, host: Node, site: str, traffic: Traffic, guard: Optional['Guard'] = None):
         """Make endpoints for a site; the host node carries the QoS parameters."""
         self.traffic = traffic
         self.guard = guard
-        self.frames: Any = None  # a frames.Frames, in a simulated fleet that uses them
+        self.frames: Optional[Framing] = None  # in a simulated fleet that uses them
         self._host = host
         self._site = site
         self._profiles: Dict[Tuple[str, str, str], QoSProfile] = {}
         # Topics that parameters call by their full names, as `qos_overrides./r001/odom.`.
         self._given = {f'{name.rsplit(".", 2)[0]}.' for name in parameter_overrides(host)
                        if name.startswith('qos_overrides./')}
-        self._made: List[Tuple[Node, Any]] = []
+        self._made: List[Tuple[Node, Endpoint]] = []
 
     def _make(self, kind: Callable, direction: str, node: Node, topic: Topic,
               message: Optional[type], parts: Mapping[str, str]) -> Any:
@@ -93,7 +121,7 @@ class Endpoints:
         self._made.append((node, made))
         return made
 
-    def drop(self, made: Any) -> None:
+    def drop(self, made: Endpoint) -> None:
         """Close one endpoint."""
         for index, (node, known) in enumerate(self._made):
             if known is made:

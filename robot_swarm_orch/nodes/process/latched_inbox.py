@@ -9,15 +9,17 @@ what was said before it was there, one for what anybody says from then on.
 """
 
 from collections import deque
-from typing import Any, Callable, Deque, List, Tuple
+from typing import Any, Callable, Deque, List, Tuple, Union
 
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
+from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionHandle
 
 
-def heard_from_all(inbox: Callable, node: Node, message: type, name: str, qos: QoSProfile,
-                   traffic: Any) -> Any:
-    """Return what hears a topic of others; `inbox` opens a subscription (`ends.Inbox`)."""
+def heard_from_all(inbox: Callable[..., Inbox], node: Node, message: type, name: str,
+                   qos: QoSProfile, traffic: Traffic) -> Union[Inbox, 'LatchedInbox']:
+    """Return what hears a topic of others; `inbox` opens a subscription."""
     if qos.durability != DurabilityPolicy.TRANSIENT_LOCAL:
         return inbox(node, message, name, qos, traffic)
     live = QoSProfile(history=qos.history, depth=qos.depth, reliability=qos.reliability)
@@ -29,19 +31,19 @@ class LatchedInbox:
 
     __slots__ = ('_kept', '_live', '_known', '_newest_ns')
 
-    def __init__(self, kept: Any, live: Any):
+    def __init__(self, kept: Inbox, live: Inbox):
         """Take two inboxes on one topic: with history, and without."""
         self._kept, self._live = kept, live
         self._known: Deque[Tuple[int, int]] = deque(maxlen=4 * kept.qos.depth)
         self._newest_ns = 0
 
     @property
-    def handle(self) -> Any:
+    def handle(self) -> SubscriptionHandle:
         """Return rcl's subscription that hears every publisher."""
         return self._live.handle
 
     @property
-    def parts(self) -> tuple:
+    def parts(self) -> Tuple[Inbox, Inbox]:
         """Return the subscriptions that this consists of."""
         return self._kept, self._live
 

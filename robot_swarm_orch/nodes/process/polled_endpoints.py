@@ -28,15 +28,15 @@ SAMPLE_MASK = 63
 class Polled(CallbackGroup):
     """The group of all that is read when its reader has time: executors leave it alone."""
 
-    def can_execute(self, entity: Any) -> bool:
+    def can_execute(self, entity: object) -> bool:
         """Return False: nothing of it ever waits for an executor."""
         return False
 
-    def beginning_execution(self, entity: Any) -> bool:
+    def beginning_execution(self, entity: object) -> bool:
         """Return False."""
         return False
 
-    def ending_execution(self, entity: Any) -> None:
+    def ending_execution(self, entity: object) -> None:
         """Do nothing."""
 
 
@@ -124,7 +124,7 @@ class Outlet:
         self._traffic.opened(-1)
 
 
-def _nobody(_: Any) -> None:
+def _nobody(_: object) -> None:
     """Stand for the callback of a subscription that is polled."""
 
 

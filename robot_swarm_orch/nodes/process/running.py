@@ -10,6 +10,7 @@ import signal
 import sys
 import time
 import traceback
+from types import FrameType
 from typing import Any, Callable, List, Optional
 
 import rclpy
@@ -53,7 +54,7 @@ class _Stop:
         for number in (signal.SIGINT, signal.SIGTERM):
             signal.signal(number, self._ask)
 
-    def _ask(self, number: int, frame: Any) -> None:
+    def _ask(self, number: int, frame: Optional[FrameType]) -> None:
         now_s = time.monotonic()
         if not self.asked:
             self.asked, self._asked_s = True, now_s

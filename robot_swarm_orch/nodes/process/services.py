@@ -32,12 +32,12 @@ class CallInbox:
         """Return rcl's service, to wait for."""
         return self._handle
 
-    def requests(self, most: float = inf) -> List[Tuple[Any, Any]]:
+    def requests(self, most: float = inf) -> List[Tuple[object, Any]]:
         """Return (ticket, request) of all new calls, oldest first; no more than `most`."""
         if self.is_quiet:
             self.is_quiet = False
             return []
-        result: List[Tuple[Any, Any]] = []
+        result: List[Tuple[object, Any]] = []
         take = self._handle.take
         while len(result) < most:
             request, ticket = take(self._type.Request)
@@ -47,7 +47,7 @@ class CallInbox:
             result.append((ticket, request))
         return result
 
-    def answer(self, ticket: Any, response: Any) -> None:
+    def answer(self, ticket: object, response: Any) -> None:
         """Answer a call."""
         self._service.send_response(response, ticket)
         self._traffic.sent += 1
@@ -107,6 +107,6 @@ class Caller:
         self._traffic.opened(-2)
 
 
-def _no_answer(_: Any, response: Any) -> Any:
+def _no_answer(_: object, response: Any) -> Any:
     """Stand for the callback of a service that is polled."""
     return response

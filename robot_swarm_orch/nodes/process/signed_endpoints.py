@@ -19,7 +19,7 @@ import os
 import secrets
 import time
 from types import MappingProxyType
-from typing import Any, Callable, Iterator, List, Optional, Sequence, Tuple
+from typing import Any, Callable, Iterator, List, Mapping, Optional, Sequence, Tuple
 
 from rcl_interfaces.msg import SetParametersResult
 from rclpy.node import Node
@@ -33,7 +33,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traff
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
 from robot_swarm_orch.security.key_files import KeyFiles, KEYS
-from robot_swarm_orch.security.message_authentication import Signer, Verifier
+from robot_swarm_orch.security.message_authentication import Rule, Signer, Verifier
 
 DEPTH = 512
 """Queues are so deep at least: a thousand false words a second must not push out a true one."""
@@ -51,6 +51,8 @@ ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim
 NO_KEYS = ('this fleet accepts only signed calls: set SWARM_KEYS or the parameter `fleet_keys` to '
            'your key (docs/how_to/authentication.md)')
 
+_Parts = Mapping[str, str]
+
 
 class Guard:
     """Makes the endpoints of a process that has keys, and looks after these."""
@@ -67,19 +69,19 @@ class Guard:
             'key from `swarm keys rotate` to this machine')
         return [(1, text) for text in (self.files.trouble, ends) if text]
 
-    def _rule(self, topic: Topic, is_heard: bool) -> Any:
+    def _rule(self, topic: Topic, is_heard: bool) -> Optional[Rule]:
         """Return the rule of a topic if this process has to keep to it, else None."""
         rule = RULES.get(topic.key)
         if rule is None or self.files.ring.roles & (rule.listeners if is_heard else rule.senders):
             return rule
         return None
 
-    def _sealer(self, topic: Topic, parts: dict) -> Signer:
+    def _sealer(self, topic: Topic, parts: _Parts) -> Signer:
         own = _own_parts(topic, parts)
         return Signer(self.files.ring, _channel(topic, parts), RULES[topic.key],
                       own.get('robot') or own.get('coordinator') or '', secrets.randbits(32))
 
-    def _open(self, topic: Topic, parts: dict) -> Callable[[bytes], Optional[bytes]]:
+    def _open(self, topic: Topic, parts: _Parts) -> Callable[[bytes], Optional[bytes]]:
         """Return what makes a word of sealed bytes, or None of those that do not count."""
         kind = topic.type_name.rsplit('/', 1)[1]
         opener = Verifier(self.files.ring, _channel(topic, parts), RULES[topic.key], kind,
@@ -87,20 +89,20 @@ class Guard:
         read, hear, now_ns = opener.open, self._wire.hear, time.time_ns
         return lambda data: hear(read, data, now_ns())
 
-    def signer(self, topic: Topic, parts: dict) -> Optional[Callable[[bytes], bytes]]:
+    def signer(self, topic: Topic, parts: _Parts) -> Optional[Callable[[bytes], bytes]]:
         """Return what signs messages of a topic in a session of its own, None if none are."""
         if self._rule(topic, False) is None:
             return None
         seal = self._sealer(topic, parts).seal
         return lambda data: seal(data, time.time_ns())
 
-    def outlet(self, topic: Topic, parts: dict) -> Callable[..., Outlet]:
+    def outlet(self, topic: Topic, parts: _Parts) -> Callable[..., Outlet]:
         """Return what opens a publisher of a topic."""
         if self._rule(topic, False) is None:
             return Outlet
         return partial(SignedOutlet, self._sealer(topic, parts))
 
-    def inbox(self, topic: Topic, parts: dict) -> Callable[..., Inbox]:
+    def inbox(self, topic: Topic, parts: _Parts) -> Callable[..., Inbox]:
         """Return what opens a subscription of a topic; each one remembers what it has heard."""
         if self._rule(topic, True) is None:
             return Inbox
@@ -119,12 +121,12 @@ class Guard:
         return partial(SignedServer, self._open(topic, {}))
 
 
-def _channel(topic: Topic, parts: dict) -> str:
+def _channel(topic: Topic, parts: _Parts) -> str:
     """Return what both ends call a topic, whatever it is remapped to."""
     return '/'.join((topic.key, *_own_parts(topic, parts).values()))
 
 
-def _own_parts(topic: Topic, parts: dict) -> dict:
+def _own_parts(topic: Topic, parts: _Parts) -> dict:
     """Return those parts of names that tell a topic from others of its kind."""
     return {name: part for name, part in parts.items() if f'{{{name}}}' in topic.template
             or name == 'robot' and not topic.is_fleet}
@@ -256,7 +258,7 @@ class SignedServer(CallInbox):
         """Return (ticket, request) of all new calls that count, oldest first."""
         return [call for call in super().requests(*most) if self._counts(*call)]
 
-    def _counts(self, ticket: Any, request: Any) -> bool:
+    def _counts(self, ticket: object, request: Any) -> bool:
         proof = _without_proof(request)
         if self._open(_filled(request) + proof) is not None:
             return True

@@ -4,8 +4,9 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
-from typing import Any, Optional
+from typing import Optional
 
+from rclpy.node import Node
 from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -27,7 +28,7 @@ def workshop() -> BackgroundJobs:
 class SiteWatch:
     """Says when the fleet has gone over to another version of its site, once that is made."""
 
-    def __init__(self, endpoints: Endpoints, node: Any, wire: Wire, site: Site):
+    def __init__(self, endpoints: Endpoints, node: Node, wire: Wire, site: Site):
         """Know the site that the process has."""
         self._inbox = endpoints.inbox(node, topics.SITE)
         self._wire, self._hash, self._workshop = wire, site.hash, workshop()

@@ -4,22 +4,23 @@
 
 from dataclasses import replace
 import time
-from typing import Any, List, Mapping, Tuple
+from typing import List, Mapping, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.types import EmergencyStop
 
 
-def _sent_ns(info: Mapping[str, Any]) -> int:
+def _sent_ns(info: Mapping[str, int]) -> int:
     """Return when a message was published; a middleware that does not say so gets the present."""
     return max(0, info.get('source_timestamp') or 0) or time.time_ns()
 
 
-def received_stops(inbox: Any, wire: Wire, is_fleet: bool) -> Tuple[EmergencyStop, ...]:
+def received_stops(inbox: Inbox, wire: Wire, is_fleet: bool) -> Tuple[EmergencyStop, ...]:
     """
     Return the new stops and releases on a topic of operators, in their order of publication.
 
@@ -36,7 +37,7 @@ def received_stops(inbox: Any, wire: Wire, is_fleet: bool) -> Tuple[EmergencySto
     return tuple(sorted(acts, key=lambda act: act.sent_ns)) if acts else ()
 
 
-def received_states(of_robots: Any, of_coordinators: Any, wire: Wire) -> List[StopState]:
+def received_states(of_robots: Inbox, of_coordinators: Inbox, wire: Wire) -> List[StopState]:
     """Return the new states in the two subscriptions."""
     states = [wire.hear(wire.read_stop_state, msg, inbox is of_coordinators, _sent_ns(info))
               for inbox in (of_robots, of_coordinators) for msg, info in inbox.all_told()]

@@ -10,9 +10,10 @@ so.
 from collections import Counter
 from dataclasses import replace
 import os
-from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple
+from typing import Any, Dict, Generic, Iterable, List, Mapping, Optional, Tuple, TypeVar
 
 from rclpy.node import Node
+from rclpy.timer import Timer
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
 from robot_swarm_orch.insight.machine import hides_others
@@ -23,9 +24,11 @@ from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
+from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
 from robot_swarm_orch.nodes.robot.settings import STRICTER, stricter
 from robot_swarm_orch.simtime.state import run_folder
+from robot_swarm_orch.util.documents import Json
 
 # Simulation time waits for a tick that is later than this share of its period.
 SLACK = 0.8
@@ -33,8 +36,10 @@ REAL_ROBOTS = ('simulation_time is only for simulated robots (the parameter `rob
                "node): a real robot's lease must not depend on an external clock. Set it to "
                'false, and start the simulation with real_time:=true')
 
+Robot = TypeVar('Robot', bound=FleetRobot)
 
-class BodyHost(Host):
+
+class BodyHost(Host, Generic[Robot]):
     """
     The lifecycle host of one or several robots: one timer for all.
 
@@ -42,7 +47,7 @@ class BodyHost(Host):
     is made of, and lets them tick in `_tick`.
     """
 
-    _config: Any = None  # a RobotConfig, once the parameters are declared
+    _config: RobotConfig  # missing until the parameters are declared
     _robots: Tuple[str, ...] = ()
     _data_dir = ''
     pulse: Any
@@ -59,11 +64,11 @@ class BodyHost(Host):
         self._config = self._limits_now = declare(self, RobotConfig, sides=STRICTER)
         check(self.follows_simulation or not self.shared.simulation_time, REAL_ROBOTS)
         self._arguments = list(arguments)
-        self._hosted: List[Any] = []
+        self._hosted: List[Robot] = []
         self._nodes: List[Node] = []
         self._journals: List[SharedJournal] = []
         self._memories: Dict[str, Journal] = {}  # without `_data_dir`: outlive a cleanup
-        self._timer: Any = None
+        self._timer: Optional[Timer] = None
         self._keeper: Optional[LatchKeeper] = None
         self._io: Optional[Node] = None
         self._glance: Any = None
@@ -75,7 +80,7 @@ class BodyHost(Host):
         """Open what the robots share."""
         raise NotImplementedError
 
-    def _host(self, robot: str) -> Any:
+    def _host(self, robot: str) -> Robot:
         """Return one robot with its agent."""
         raise NotImplementedError
 
@@ -166,10 +171,10 @@ class BodyHost(Host):
             journal.close()
         self._hosted, self._nodes, self._journals, self._glance = [], [], [], None
 
-    def change(self, values: Mapping[str, Any]) -> None:
+    def change(self, values: Mapping[str, Json]) -> None:
         """Let the safety limiters of all robots be more careful, or as careful as at the start."""
         asked = {name: value for name, value in values.items() if name in STRICTER}
-        if asked and self._config is not None:
+        if asked and hasattr(self, '_config'):
             now = {name: getattr(self._limits_now, name) for name in STRICTER}
             self._limits_now = stricter(self._config, {**now, **asked})
             for robot in self._hosted:

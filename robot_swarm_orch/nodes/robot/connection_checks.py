@@ -12,13 +12,18 @@ it without being heard.
 """
 
 from math import inf
-from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple, TYPE_CHECKING
 
 from geometry_msgs.msg import Twist
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.edge.task_runner import Phase
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
+    from robot_swarm_orch.nodes.robot.settings import EdgeParams
 
 # DDS needs a moment to find out who is there, longer in a large fleet [s].
 GRACE_S = 5.0
@@ -126,13 +131,13 @@ _MEANS = {topics.ODOM: 'the robot cannot move without odometry',
 _STOPS = (topics.ROBOT_STOP.key, topics.EMERGENCY_STOP.key)
 
 
-def wiring_of(hosted: Any, node: Node, site_id: str, stops: Any, options: Any,
+def wiring_of(hosted: 'HostedRobot', node: Node, site_id: str, stops: Inbox, options: 'EdgeParams',
               place: Tuple[int, int] = (0, 1)) -> 'ConnectionChecks':
     """
     Return the wiring of a robot whose topics stand on `node`.
 
-    stops: the inbox of the fleet's emergency stop. options: params.EdgeParams. place: the robot's
-    among so many of the process; they take turns to look for whom they cannot hear.
+    stops: the inbox of the fleet's emergency stop. place: the robot's among so many of the
+    process; they take turns to look for whom they cannot hear.
     """
     index, crowd = place
     lines = {}
@@ -148,7 +153,7 @@ def wiring_of(hosted: Any, node: Node, site_id: str, stops: Any, options: Any,
     return ConnectionChecks(hosted, lines, TURN_S * crowd, TURN_S * index)
 
 
-def wiring_troubles(hosted: Iterable[Any], now_s: float) -> List[Tuple[int, str]]:
+def wiring_troubles(hosted: Iterable['HostedRobot'], now_s: float) -> List[Tuple[int, str]]:
     """Return (level, sentence) of what the topics of hosted robots lack, one for each topic."""
     by_topic: Dict[str, List[str]] = {}
     for robot in hosted:
@@ -160,9 +165,9 @@ def wiring_troubles(hosted: Iterable[Any], now_s: float) -> List[Tuple[int, str]
 
 
 class ConnectionChecks:
-    """The topics of one hosted robot (hosted_robot.HostedRobot)."""
+    """The topics of one hosted robot."""
 
-    def __init__(self, hosted: Any, lines: Mapping[str, Line], period_s: float,
+    def __init__(self, hosted: 'HostedRobot', lines: Mapping[str, Line], period_s: float,
                  first_s: float = 0.0):
         """Watch lines by topic key; every `period_s` also for publishers that go unheard."""
         self.found: Dict[str, str] = {}

@@ -16,13 +16,15 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.latch_keeper import Keeping
+from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.stop_topics import received_stops
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
-    EmergencyStop, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
-from robot_swarm_orch.util.metrics import Metrics
+    EmergencyStop, Grant, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
+from robot_swarm_orch.util.metrics import Histogram, Metrics
 
 FROZEN = 'frozen: the odometry does not change although the base is commanded to move'
 
@@ -40,14 +42,14 @@ class FleetRobot:
     """
 
     def __init__(self, agent: RobotAgent, node: Node, endpoints: Endpoints, wire: Wire,
-                 metrics: Metrics, fleet: SimpleNamespace, host: Any, frame: str):
+                 metrics: Metrics, fleet: SimpleNamespace, host: Host, frame: str):
         """Open the robot's endpoints on its own node; `frame` is that of its base."""
         self.robot = agent.robot
         self.halted = ''
         self.place: Optional[Tuple[float, float]] = None
         self.stopped: Optional[Reason] = None  # why it is held; None: it was never let drive
-        self.keeping: Any = None  # a latch_keeper.Keeping, given by the host
-        self.wiring: Any = None  # a wiring.Wiring, given by the host
+        self.keeping: Optional[Keeping] = None  # given by the host
+        self.wiring: Any = None  # its ConnectionChecks, given by the host
         self.inputs: Any = None  # Inputs: what the agent was told last
         # Reason -> how often the limiter stopped the robot for it. What people are alarmed by is
         # told from 0, since a counter that begins with 1 has not grown.
@@ -57,9 +59,9 @@ class FleetRobot:
         self.agent, self._node, self._wire, self._fleet = agent, node, wire, fleet
         self._times = host.times
         self._decision = metrics.histogram('decision_s')
-        self.decision_cpu: Any = None  # a Histogram, given by a host on simulation time
+        self.decision_cpu: Optional[Histogram] = None  # given by a host on simulation time
         self._header = wire.header(frame)
-        self.ends: Dict[Any, Any] = {}  # topic -> what the robot has of it
+        self.ends: Dict[topics.Topic, Any] = {}  # topic -> what the robot has of it
         self._faults: Dict[Reason, str] = {}  # what is wrong with what the base says
         self._endpoints = endpoints
         self._grants_in, self._commands_in = (
@@ -166,7 +168,7 @@ class FleetRobot:
             view=shared.view, call=shared.call, active=shared.active,
             is_hushed=program.is_hushed(now_s), **senses)
 
-    def _read_grant(self, data: bytes) -> Any:
+    def _read_grant(self, data: bytes) -> Grant:
         """Return the movement authority in a serialized message."""
         return self._wire.read_grant_bytes(data)
 
@@ -178,7 +180,7 @@ class FleetRobot:
         """Return (level, sentence) of what is wrong with this robot and needs a person."""
         return self.program.troubles(now_s)
 
-    def _words(self, messages: list, read: Callable[[Any], Any], kind: str) -> tuple:
+    def _words(self, messages: list, read: Callable[[Any], object], kind: str) -> tuple:
         """Return the new words to this robot; one to another robot is refused."""
         if not messages:
             return ()

@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Subscriptions to fleet-wide topics, shared by all robots of a process."""
 
-from typing import Any, Dict, Iterable, Mapping, Optional, Tuple
+from typing import Dict, Iterable, Mapping, Optional, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.edge.cluster_binding import Leaders
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.peers import PeerTable
@@ -13,8 +14,9 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.robot.stop_link import StopLink
+from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
-from robot_swarm_orch.types import EmergencyStop, Lease
+from robot_swarm_orch.types import EmergencyStop, FleetView, Lease
 
 
 class Shared:
@@ -23,7 +25,8 @@ class Shared:
     __slots__ = ('active', 'leases', 'stops', 'view', 'call')
 
     def __init__(self, active: bool, leases: Mapping[str, Tuple[Lease, ...]],
-                 stops: Tuple[EmergencyStop, ...], view: Any, call: Any = None):
+                 stops: Tuple[EmergencyStop, ...], view: Optional[FleetView],
+                 call: Optional[CallForBids] = None):
         """Keep it; `leases` maps a robot to its new leases."""
         self.active = active
         self.leases = leases
@@ -36,11 +39,12 @@ class FleetSubscriptions:
     """Hears leaders and neighbours for some robots."""
 
     def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, robots: Iterable[str],
-                 zones: Any, peers: PeerTable, company: Optional[Company], atlas: SiteVersions):
+                 zones: ZoneTopics, peers: PeerTable, company: Optional[Company],
+                 atlas: SiteVersions):
         """
         Open the subscriptions on a node.
 
-        Neighbours speak in `zones` (zones.ZoneTopics), and are noted in `peers` and `company`.
+        Neighbours speak in `zones`, and are noted in `peers` and `company`.
         """
         self._wire, self._of_us = wire, frozenset(robots)
         self._zones, self._peers, self._company, self._atlas = zones, peers, company, atlas

@@ -10,19 +10,23 @@ goes over to a model that is loaded and warm.
 from contextlib import suppress
 from pathlib import Path
 import time
-from typing import Any, Dict, Mapping, Optional
+from typing import Dict, Mapping, Optional, Union
 
+from rclpy.node import Node
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
+from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.lane_camera import eye_of, LaneCamera, load_model
 from robot_swarm_orch.nodes.robot.model_store import ModelStore
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, name_of, read_plan, Rollout, Stage)
+from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.model_swap import ModelSwap, SwapCriteria
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
+from robot_swarm_orch.perception.onboard.perception import LaneModel
 from robot_swarm_orch.security.file_signatures import check, read_keys
 from robot_swarm_orch.telemetry.event_log import WARNING
 from robot_swarm_orch.util.atomic_files import write_whole
@@ -40,8 +44,9 @@ class ModelManager:
     A plan counts if one of the keys has signed it.
     """
 
-    def __init__(self, host: Any, node: Any, cameras: Mapping[str, LaneCamera], own: Any,
-                 eye: DetectorOptions, config: RobotConfig, folder: Path):
+    def __init__(self, host: Host, node: Node, cameras: Mapping[str, LaneCamera],
+                 own: Union[LaneModel, Detector], eye: DetectorOptions, config: RobotConfig,
+                 folder: Path):
         """
         Go on as the folder has it; own: the model with which the cameras have started.
 
@@ -108,7 +113,8 @@ class ModelManager:
 
     def _write(self) -> None:
         """Keep what is known, and of the models those that may be needed."""
-        rollout: Any = self.rollout
+        rollout = self.rollout
+        assert rollout is not None
         plan, self._is_unsaved = rollout.plan, True
         self._file.parent.mkdir(parents=True, exist_ok=True)
         write_whole(self._file, write_model_word(self._word).data.encode())
@@ -117,7 +123,8 @@ class ModelManager:
 
     def _lead(self, now_s: float, robot: str, camera: LaneCamera) -> None:
         """Bring a robot's camera to the model that it is to have, and hear how it does."""
-        rollout: Any = self.rollout
+        rollout = self.rollout
+        assert rollout is not None
         wanted = rollout.model_for(robot)
         if wanted != self._uses[robot]:
             if robot not in self._refused:
@@ -131,7 +138,8 @@ class ModelManager:
     def _go_over(self, now_s: float, robot: str, camera: LaneCamera,
                  wanted: Optional[Model]) -> None:
         """Let a camera look with another model, once that is there."""
-        rollout: Any = self.rollout
+        rollout = self.rollout
+        assert rollout is not None
         plan, old = rollout.plan, camera.eye
         try:
             model = self._own if wanted is None else self._store.get(now_s, wanted)
@@ -153,7 +161,8 @@ class ModelManager:
         """Say what came of a trial, once and for all."""
         if why_not:
             self._host.event_log.event('model_failed', WARNING, robot_id=robot, reason=why_not)
-        rollout: Any = self.rollout
+        rollout = self.rollout
+        assert rollout is not None
         self._know(rollout.with_word(robot, why_not))
 
     def _tell(self, now_s: float) -> None:

@@ -8,11 +8,17 @@ from hashlib import sha256
 import os
 from pathlib import Path
 from threading import Thread
-from typing import Any, Callable, Collection, Dict, Optional
+from typing import Callable, Collection, Dict, Optional, TYPE_CHECKING, Union
 from urllib.request import urlopen
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.model_rollout import Model
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.perception.onboard.detector import Detector
+    from robot_swarm_orch.perception.onboard.perception import LaneModel
+
+    LoadedModel = Union[LaneModel, Detector]
 
 # How long to wait for a server [s], and before the next try.
 _PATIENCE_S, _AGAIN_S = 10.0, 15.0
@@ -60,10 +66,10 @@ def _digest_of(path: Path) -> str:
 class _Job(Thread):
     """Fetches and loads one model."""
 
-    def __init__(self, model: Model, folder: Path, load: Callable[[str], Any]):
+    def __init__(self, model: Model, folder: Path, load: Callable[[str], 'LoadedModel']):
         super().__init__(name='model', daemon=True)
         self._model, self._folder, self._load = model, folder, load
-        self.loaded: Any = None
+        self.loaded: Optional['LoadedModel'] = None
         self.error: Optional[Exception] = None
         self.ended_s = 0.0
 
@@ -77,13 +83,13 @@ class _Job(Thread):
 class ModelStore:
     """The models of one process, by their digests."""
 
-    def __init__(self, folder: Path, load: Callable[[str], Any]):
+    def __init__(self, folder: Path, load: Callable[[str], 'LoadedModel']):
         """Keep files in a folder; `load` makes a model of one, or raises ConfigError."""
         self._folder, self._load = folder, load
         self._jobs: Dict[str, _Job] = {}
         self.trouble = ''  # why a model is not there yet
 
-    def get(self, now_s: float, model: Model) -> Any:
+    def get(self, now_s: float, model: Model) -> Optional['LoadedModel']:
         """Return a model, None while it is not there; ConfigError if it is none for robots."""
         job = self._jobs.get(model.digest)
         if job is None:

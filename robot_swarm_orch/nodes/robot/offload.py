@@ -5,11 +5,13 @@
 import random
 import secrets
 import time
-from typing import Any, Optional
+from typing import Optional
 
+from rclpy.node import Node
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import read_answer, write_question
+from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.perception.onboard.crop import Scissors
 from robot_swarm_orch.perception.onboard.offload_client import doubts, heeded, OffloadClient
 from robot_swarm_orch.perception.onboard.offload_rules import read_rules
@@ -26,7 +28,7 @@ class Offload:
     """What goes to perception nodes, and what comes back."""
 
     def __init__(self, robot: str, config: RobotConfig, eye: DetectorOptions, rules: str,
-                 node: Any, host: Any):
+                 node: Node, host: Host):
         """Open the topics; ConfigError for rules that are none. host: as LaneCamera has it."""
         self._robot, self._config, self._eye = robot, config, eye
         self._look = OffloadClient(
@@ -62,7 +64,7 @@ class Offload:
         self._note_circuit()
         return sight
 
-    def ask(self, image: Image, watch: Any, sight: Sight, before: Optional[Sight],
+    def ask(self, image: Image, watch: object, sight: Sight, before: Optional[Sight],
             header: Header) -> None:
         """Ask about an image, if a rule says so; `sight` is what `watch` made of it."""
         now_s = time.monotonic()

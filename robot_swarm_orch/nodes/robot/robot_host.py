@@ -6,7 +6,7 @@ import random
 import secrets
 from time import perf_counter, thread_time
 from types import SimpleNamespace
-from typing import Any, Optional, Sequence
+from typing import Any, Callable, Optional, Sequence, Tuple, TypeVar
 
 from rclpy.node import Node
 from robot_swarm_orch.bringup.plan import BATCH_ROBOTS
@@ -19,10 +19,11 @@ from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.site_watch import workshop
-from robot_swarm_orch.nodes.robot.body_host import BodyHost
+from robot_swarm_orch.nodes.robot.body_host import BodyHost, Robot
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
+from robot_swarm_orch.routing.look_ahead import Table
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S, ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
@@ -30,9 +31,11 @@ from robot_swarm_orch.telemetry.event_log import ERROR
 from robot_swarm_orch.util.metrics import Histogram
 
 # A robot has one goal at a time, and now and then looks for a way round something.
-_TABLES_PER_ROBOT = 8
+_AnyS_PER_ROBOT = 8
 # How often to look whether the site changes [s].
 _SITE_PERIOD_S = 0.5
+
+_Plan = TypeVar('_Plan')
 
 
 class TimedPlanner:
@@ -48,15 +51,15 @@ class TimedPlanner:
         """Return the planner for a robot, timed."""
         return TimedPlanner(self._planner.for_robot(robot), self._histogram, self._cpu)
 
-    def route(self, *args: Any, **kwargs: Any) -> Any:
+    def route(self, *args: object, **kwargs: object) -> Tuple[int, ...]:
         """Return the planner's route."""
         return self._timed(self._planner.route, *args, **kwargs)
 
-    def table_ahead(self, *args: Any) -> Any:
+    def table_ahead(self, *args: object) -> Table:
         """Return the planner's table for a route with a look ahead."""
         return self._timed(self._planner.table_ahead, *args)
 
-    def _timed(self, plan: Any, *args: Any, **kwargs: Any) -> Any:
+    def _timed(self, plan: Callable[..., _Plan], *args: object, **kwargs: object) -> _Plan:
         began, cpu_began = perf_counter(), thread_time()
         result = plan(*args, **kwargs)
         self._histogram.observe(perf_counter() - began)
@@ -69,7 +72,7 @@ class TimedPlanner:
         return getattr(self._planner, name)
 
 
-class RobotHost(BodyHost):
+class RobotHost(BodyHost[Robot]):
     """
     The lifecycle host of one or several robots of a fleet, with one table of neighbours for all.
 
@@ -85,7 +88,7 @@ class RobotHost(BodyHost):
         check(not too_large, f'this robot is {too_large}; correct the parameters if it is '
               'smaller, or use a site designed for its size')
 
-    def _due(self, shared: Shared, now_s: float) -> Sequence[FleetRobot]:
+    def _due(self, shared: Shared, now_s: float) -> Sequence[Robot]:
         """Return the robots that tick now, and hear what is shared."""
         return self._hosted
 
@@ -109,7 +112,7 @@ class RobotHost(BodyHost):
 
     def _planner_for(self, site: Site) -> Any:
         """Return a planner whose routes are timed."""
-        tables = _TABLES_PER_ROBOT * len(self._robots)
+        tables = _AnyS_PER_ROBOT * len(self._robots)
         return TimedPlanner(Planner(site, self._config, tables), self.metrics.histogram('route_s'),
                             self._cpu_histogram('route_cpu_s'))
 

@@ -4,10 +4,11 @@
 
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, Optional, Sequence, TYPE_CHECKING
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.node import Node
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
 from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers
 from robot_swarm_orch.nodes.robot.connection_checks import wiring_of, wiring_troubles
@@ -18,19 +19,24 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.topics import CMD_VEL
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
+if TYPE_CHECKING:
+    from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera
+    from robot_swarm_orch.nodes.robot.model_manager import ModelManager
+    from robot_swarm_orch.nodes.robot.model_store import LoadedModel
 
-class RosBases(BodyHost):
+
+class RosBases(BodyHost[Any]):
     """A host of such robots; `_options` are theirs."""
 
     _options: EdgeParams
     _eye: DetectorOptions
     _effort: EffortOptions
     _transforms: Any = None
-    _lane_model: Any = None
-    _lighter_models: Any = None
+    _lane_model: Optional['LoadedModel'] = None
+    _lighter_models: Sequence['LoadedModel'] = ()
     _model_trouble = ''
     _cmd_vel = ''  # its full name, if this node runs on one robot and publishes there
-    _models: Any = None  # a ModelKeeper, where models may be rolled out
+    _models: Optional['ModelManager'] = None  # where models may be rolled out
 
     def build(self) -> None:
         """Make the robots, and let models be rolled out to their cameras."""
@@ -38,19 +44,21 @@ class RosBases(BodyHost):
         if not (self._config.camera and self._eye.camera_signers and self._data_dir):
             return
         from robot_swarm_orch.nodes.robot.model_manager import ModelManager, PERIOD_S
+        assert self._lane_model is not None
         self._models = ModelManager(
             self, self._io, {robot.robot: robot.camera for robot in self._hosted},
             self._lane_model, self._eye, self._config,
             Path(self._data_dir) / f'{self._robots[0]}.models')
         self._models_timer = self.create_timer(PERIOD_S, self._models.step, clock=self.steady)
 
-    def _body(self, agent: Any, node: Node, fleet: SimpleNamespace, stops_in: Any) -> HostedRobot:
+    def _body(self, agent: Any, node: Node, fleet: SimpleNamespace,
+              stops_in: Inbox) -> HostedRobot:
         """Return a robot with its topics on a node; stops_in: hears the fleet's stops."""
         hosted: Any = HostedRobot(agent, node, self.endpoints, self.wire, self.metrics, fleet,
                                   self._options, self)
         hosted.wiring = wiring_of(hosted, node, self.site_id, stops_in, self._options,
                                   (len(self._hosted), len(self._robots)))
-        message: Any = TwistStamped if self._options.cmd_vel_stamped else Twist
+        message: type = TwistStamped if self._options.cmd_vel_stamped else Twist
         hosted.rivals = CompetingPublishers(node, message if agent.uses_cmd_vel else None,
                                             self._options.other_drivers, len(self._robots))
         if len(self._robots) == 1 and agent.uses_cmd_vel:
@@ -59,7 +67,7 @@ class RosBases(BodyHost):
             hosted.camera = self._camera(agent.robot, node)
         return hosted
 
-    def _camera(self, robot: str, node: Node) -> Any:
+    def _camera(self, robot: str, node: Node) -> 'LaneCamera':
         """Return one robot's camera; models are loaded once, and nothing of it without need."""
         from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera, load_model
         if self._lane_model is None:

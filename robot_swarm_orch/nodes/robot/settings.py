@@ -3,9 +3,10 @@
 """ROS parameters of the edge node, and the limits that can be tightened at run time."""
 
 from dataclasses import dataclass, replace
-from typing import Any, Mapping
+from typing import Mapping
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import is_ros_name
 
 STRICTER = {'speed_mps': 'lower', 'scan_margin_m': 'higher', 'peer_margin_m': 'higher',
@@ -18,7 +19,7 @@ and neighbours reckon with.
 """
 
 
-def stricter(config: RobotConfig, values: Mapping[str, Any]) -> RobotConfig:
+def stricter(config: RobotConfig, values: Mapping[str, Json]) -> RobotConfig:
     """Return a configuration with some values made stricter; ConfigError if one is not."""
     for name, value in values.items():
         start, side = getattr(config, name), STRICTER[name]

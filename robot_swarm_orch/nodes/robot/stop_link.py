@@ -3,16 +3,35 @@
 """The fleet's emergency stops for the robots of one process: received, relayed and reported."""
 
 from itertools import chain
-from typing import Any, Iterable, List, Sequence, Tuple
+from typing import Iterable, List, Protocol, Sequence, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.rclpy_internals import Handle
 from robot_swarm_orch.nodes.process.stop_topics import received_stops, StopStates
 from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.types import EmergencyStop
+
+
+class StoppableRobot(Protocol):
+    """The part of a `FleetRobot` that emergency stops need."""
+
+    robot: str
+    agent: RobotAgent
+
+    @property
+    def stop_inboxes(self) -> Tuple[Inbox, ...]:
+        """Return the subscriptions to the stops of this robot alone."""
+
+    def receive_own_stops(self) -> Tuple[EmergencyStop, ...]:
+        """Return this robot's new stops and releases between two ticks."""
+
+    def stand(self) -> None:
+        """Command standstill now."""
 
 
 class StopLink:
@@ -26,12 +45,12 @@ class StopLink:
         self.inbox = endpoints.inbox(node, topics.EMERGENCY_STOP)
         self._announcer = StopAnnouncer()
 
-    def handles(self, robots: Iterable[Any]) -> List[Handle]:
+    def handles(self, robots: Iterable[StoppableRobot]) -> List[Handle]:
         """Return the subscriptions on which a stop for one of the robots can arrive."""
         shared = [part for inbox in (self.inbox, *self._states.inboxes) for part in inbox.parts]
         return [inbox.handle for inbox in chain(shared, *(one.stop_inboxes for one in robots))]
 
-    def stop_between_ticks(self, now_s: float, robots: Sequence[Any]) -> None:
+    def stop_between_ticks(self, now_s: float, robots: Sequence[StoppableRobot]) -> None:
         """Stop robots and relay their stops now; a release takes effect in a later tick."""
         free = [robot for robot in robots if not robot.agent.latch.stops]
         of_fleet = self.receive()
@@ -49,7 +68,7 @@ class StopLink:
         return received_stops(self.inbox, self._wire, True) + tuple(dict.fromkeys(
             act for state in self._states.receive() for act in relayed(state)))
 
-    def publish(self, now_s: float, robots: Iterable[Any]) -> None:
+    def publish(self, now_s: float, robots: Iterable[StoppableRobot]) -> None:
         """Publish the stops of hosted robots if that is due; call it after they have ticked."""
         stopped = {robot.robot: robot.agent.latch.stops for robot in robots
                    if robot.agent.latch.stops}

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any, Callable, Optional
 
 from geometry_msgs.msg import Twist
+import numpy as np
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import (
@@ -13,11 +14,13 @@ from robot_swarm_orch.nodes.messages.robot_wire import (
     write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadStatus, Odometry
 from sensor_msgs.msg import BatteryState
+from std_msgs.msg import Header
 
 SENSOR_PERIOD_S = 0.1
 _EDGE_SUBSCRIPTIONS = 2  # to a latched topic: one with history, one without
@@ -27,7 +30,7 @@ class SimulatedRobot:
     """The topics of one simulated robot."""
 
     def __init__(self, index: int, robot: str, node: Node, endpoints: Endpoints,
-                 options: SimParams, header: Callable[[str], Any]):
+                 options: SimParams, header: Callable[[str], Header]):
         """Open them on the robot's own node; `header(frame_id)` makes headers."""
         self.index, self.robot, self.node = index, robot, node
         base = f'{robot}/{options.base_frame}'
@@ -38,7 +41,7 @@ class SimulatedRobot:
         self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL,
                                            None if options.cmd_vel_stamped else Twist)
         self._load_in = endpoints.inbox(node, topics.LOAD_COMMAND)
-        self._pose_out: Any = None
+        self._pose_out: Optional[Outlet] = None
         self._late_pose: Any = None
         frame = options.map_frame
         if options.wheel_odometry:
@@ -66,7 +69,7 @@ class SimulatedRobot:
             if motion is not None:
                 world.command(self.index, motion, sent_s)
 
-    def sense(self, world: World, ranges: Any) -> None:
+    def sense(self, world: World, ranges: np.ndarray) -> None:
         """Publish odometry and a scan; a load state too, if it changed."""
         if self._pose_out is None:
             self._odom_out.send(self._odometry.write(world.odometry(self.index)))
@@ -84,7 +87,7 @@ class SimulatedRobot:
 
     def _tell_pose(self, world: World) -> None:
         """Publish the pose of the turn before, whose odometry was heard meanwhile."""
-        if self._late_pose is not None:
+        if self._late_pose is not None and self._pose_out is not None:
             self._pose_out.send(self._late_pose)
         self._late_pose = write_pose(_on_its_map(world.site, world.odometry(self.index)),
                                      self._map_frame, self._header.stamp)

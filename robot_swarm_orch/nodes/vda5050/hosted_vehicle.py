@@ -14,9 +14,10 @@ from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
-from robot_swarm_orch.types import LoadRequest, Odometry
+from robot_swarm_orch.types import Grant, LoadRequest, Odometry
 from robot_swarm_orch.util.metrics import Metrics
 from robot_swarm_orch.vda5050.conditions import by_key
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
@@ -27,7 +28,7 @@ class HostedVehicle(FleetRobot):
     """Hands a vehicle what its mind decides, and the mind what the vehicle says."""
 
     def __init__(self, agent: RobotAgent, vehicle: Vehicle, node: Node, endpoints: Endpoints,
-                 wire: Wire, metrics: Metrics, fleet: SimpleNamespace, host: Any,
+                 wire: Wire, metrics: Metrics, fleet: SimpleNamespace, host: Host,
                  send: Callable[[MqttMessage], None]):
         """Open the robot's endpoints on its own node; `send` is the broker's."""
         super().__init__(agent, node, endpoints, wire, metrics, fleet, host,
@@ -83,7 +84,7 @@ class HostedVehicle(FleetRobot):
             self._send(letter)
         return letters
 
-    def _read_grant(self, data: bytes) -> Any:
+    def _read_grant(self, data: bytes) -> Grant:
         """Return the movement authority in a serialized message, and note when it was sent."""
         grant = super()._read_grant(data)
         self._granted_s = seconds_of(read_message(data, MovementAuthority).header.stamp)

@@ -12,7 +12,7 @@ and the caller then takes the path through the message, which also words the rej
 from functools import lru_cache
 from itertools import chain
 from struct import calcsize, error as StructError, Struct
-from typing import Any, Optional, Tuple
+from typing import Optional, Tuple
 
 from robot_swarm_orch.nodes.messages.packed.cdr import (
     aligned, behind_string, FRAME_AT, HEADER_AT, LENGTH, PLAIN, stamp_s)
@@ -20,6 +20,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import (
     COUNT_MAX, FAST_MPS, FAST_RADPS, is_robot_id, MODES, NODES_MAX, RADIUS_M, told, YAW_RAD)
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import Grant, GrantStatus, Motion, Peer, Pose, Report, Vow
+from std_msgs.msg import Header
 
 # One word for each field: codes of `struct`, `$` for a string, `[...]` for a sequence. `$0` and
 # `[]` are the fields key_id and signature, which are always empty.
@@ -54,14 +55,14 @@ def _layout(fields: str, *lengths: int) -> Struct:
 
 
 @lru_cache(maxsize=4096)
-def _names(frame: str, site: str, robot: str) -> Tuple[Tuple[int, ...], Tuple[Any, ...]]:
+def _names(frame: str, site: str, robot: str) -> Tuple[Tuple[int, ...], Tuple[object, ...]]:
     """Return the lengths of the three strings that all these messages begin with, and values."""
     texts = frame.encode(), site.encode(), robot.encode()
     return tuple(map(len, texts)), tuple(chain(*((len(text) + 1, text) for text in texts)))
 
 
-def _pack(fields: str, header: Any, site: str, robot: str, lengths: Tuple[int, ...],
-          *values: Any) -> Optional[bytes]:
+def _pack(fields: str, header: Header, site: str, robot: str, lengths: Tuple[int, ...],
+          *values: object) -> Optional[bytes]:
     sizes, names = _names(header.frame_id, site, robot)
     stamp = header.stamp
     try:
@@ -71,7 +72,7 @@ def _pack(fields: str, header: Any, site: str, robot: str, lengths: Tuple[int, .
         return None
 
 
-def report_bytes(header: Any, site: str, value: Report) -> Optional[bytes]:
+def report_bytes(header: Header, site: str, value: Report) -> Optional[bytes]:
     """Return a serialized RobotReport, None if it has errors to report."""
     if value.errors:
         return None
@@ -87,7 +88,7 @@ def report_bytes(header: Any, site: str, value: Report) -> Optional[bytes]:
         value.emergency_stop, 1, value.follows, len(heir_of), *heir_of, len(followed), *followed)
 
 
-def state_bytes(header: Any, site: str, value: Peer) -> Optional[bytes]:
+def state_bytes(header: Header, site: str, value: Peer) -> Optional[bytes]:
     """Return a serialized RobotState."""
     pose, motion, held, vows = value.pose, value.motion, value.held, value.vows
     return _pack(
@@ -97,7 +98,7 @@ def state_bytes(header: Any, site: str, value: Peer) -> Optional[bytes]:
         value.carrying, value.roster, 1, len(vows), *chain(*vows))
 
 
-def grant_bytes(header: Any, site: str, group_id: int, value: Grant) -> Optional[bytes]:
+def grant_bytes(header: Header, site: str, group_id: int, value: Grant) -> Optional[bytes]:
     """Return a serialized MovementAuthority."""
     nodes, successions = value.nodes, value.successions
     reason = told(value.reason).encode().partition(b'\0')[0]

@@ -15,6 +15,7 @@ from robot_swarm_orch.domain.orders import Order, OrderStatus
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.packed.flat import Flat
 from robot_swarm_orch.nodes.messages.wire_checks import time_parts, told
+from std_msgs.msg import Header
 
 _Time = namedtuple('_Time', 'sec nanosec')
 _Header = namedtuple('_Header', 'stamp frame_id')
@@ -43,7 +44,7 @@ ORDER = _Form(msg.TaskOrder, 'iI$$$$B$$000$BiI$f0$$0')
 STATUS = _Form(msg.TaskStatus, 'iI$$$$QQB$$BiI?QHH$0')
 
 
-def of_order(header: Any, site_id: str, value: Order) -> bytes:
+def of_order(header: Header, site_id: str, value: Order) -> bytes:
     """Return the bytes of the TaskOrder of an order without lists."""
     head = (*time_parts(value.created_s), '') if value.created_s else _head(header)
     return ORDER.write(
@@ -52,7 +53,7 @@ def of_order(header: Any, site_id: str, value: Order) -> bytes:
         value.load_mass_kg, 0, value.client, '', 0)
 
 
-def of_status(header: Any, site_id: str, value: OrderStatus) -> bytes:
+def of_status(header: Header, site_id: str, value: OrderStatus) -> bytes:
     """Return the bytes of a TaskStatus."""
     return STATUS.write(
         *_head(header), site_id, value.order_id, value.trace_id, value.term, value.seq,
@@ -61,6 +62,6 @@ def of_status(header: Any, site_id: str, value: OrderStatus) -> bytes:
         '', 0)
 
 
-def _head(header: Any) -> Tuple[int, int, str]:
+def _head(header: Header) -> Tuple[int, int, str]:
     stamp = header.stamp
     return stamp.sec, stamp.nanosec, header.frame_id
