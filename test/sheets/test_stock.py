@@ -112,6 +112,6 @@ def test_nothing_is_said_before_somebody_agrees(tmp_path, capsys):
     assert capsys.readouterr().out.splitlines()[:3] == [
         'row  place  load', '2    010    0081', '5    013    0082']
     assert main(['vacate', '--file', str(path)]) == 2
-    assert 'nothing was said: in a script give --yes' in capsys.readouterr().err
+    assert 'nothing was changed: in a script, pass --yes' in capsys.readouterr().err
     for wrong in (['occupy'], ['occupy', 'a', '--file', str(path)]):
         assert main(wrong) == 2
