@@ -139,6 +139,12 @@ def test_a_sourced_ros_keeps_its_search_paths_behind_ours(swarm, monkeypatch):
     assert environment['PYTHONPATH'].split(':')[-1] == '/opt/ros/jazzy/lib'
 
 
+def test_nodes_and_tests_may_cache_their_bytecode(swarm):
+    """CI systems often forbid that, which slows down the start of every process."""
+    assert 'PYTHONDONTWRITEBYTECODE' not in swarm.run_environment(
+        swarm.Workplace('jazzy-py3.12'), {'PYTHONDONTWRITEBYTECODE': '1'})
+
+
 def test_an_unknown_distribution_is_refused_in_one_line(swarm, monkeypatch):
     """A mistyped name must not end in a page of pip output."""
     monkeypatch.setenv('SWARM_ROS_DISTRO', 'jazy')
