@@ -25,13 +25,14 @@ KEEP_RUNNING = '# keep running'
 
 _BLOCK = re.compile(r'(?ms)^```console\n(.*?)^```')
 _STABLE = re.compile(r"""
-    "\w+":(?:"[^"]*"|true|false)            # JSON member
+    "\w+":\ ?(?:"[^"]*"|true|false)         # JSON member
   | ^(?:retry|data):                        # field of a server-sent event
   | ^\d{3}$                                 # HTTP status
+  | \b\d\ of\ \d\b                          # count
   | \b[a-z_]+\ +0$                          # counter in a report
   | \b[A-Za-z_]+-?\d+\b                     # ID
   | \b[a-z]+(?:_[a-z]+)+\b                  # field name
-  | \b(?:[A-Z]{4,}|done|emergency|voter)\b  # state
+  | \b(?:[A-Z]{4,}|done|emergency|voter|started)\b  # state
 """, re.VERBOSE)
 
 

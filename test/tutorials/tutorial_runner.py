@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs a tutorial's commands in a temporary folder, on a free ROS domain and free ports."""
 
-from contextlib import suppress
 import os
 from pathlib import Path
 import re
@@ -14,13 +13,14 @@ import sys
 import time
 from typing import Callable, List, Optional
 
+from robot_swarm_orch.bringup import tether
 from tutorial_page import INTERRUPT, KEEP_RUNNING, missing_lines, Step
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / 'test' / 'suite'))
 from free_domains import free_domain  # noqa: E402,I100
 
-DEADLINE_S = 240.0  # per step; only a failing test waits this long
+DEADLINE_S = 180.0  # per step; only a failing test waits this long
 _POLL_S = 0.05
 _RETRY_S = 0.3
 _ADDRESS = re.compile(r'http://127\.0\.0\.1:\d+')
@@ -29,7 +29,7 @@ _SWARM = '#!/bin/sh\n[ "$1" = env ] || exec python3 -m robot_swarm_orch.cli "$@"
 
 
 class Terminal:
-    """One command in its own process group, with its output in a file."""
+    """One command, with its output in a file. It dies with the test process."""
 
     def __init__(self, command: str, log: Path, environment: dict) -> None:
         """Start the command in the folder of `log`."""
@@ -37,9 +37,9 @@ class Terminal:
         # A test run in the background inherits an ignored SIGINT; a terminal does not.
         with open(log, 'w') as output:
             self.process = subprocess.Popen(
-                ['env', '--default-signal=INT', 'bash', '-c', command], cwd=log.parent,
-                env=environment, stdin=subprocess.DEVNULL, stdout=output,
-                stderr=subprocess.STDOUT, start_new_session=True)
+                [sys.executable, '-I', tether.__file__, str(os.getpid()), 'env',
+                 '--default-signal=INT', 'bash', '-c', command], cwd=log.parent, env=environment,
+                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT)
 
     @property
     def output(self) -> str:
@@ -49,12 +49,6 @@ class Terminal:
     def has_exited(self) -> bool:
         """Return whether the command has exited."""
         return self.process.poll() is not None
-
-    def send(self, number: int) -> None:
-        """Signal the process group, as a terminal does."""
-        if not self.has_exited():
-            with suppress(ProcessLookupError):
-                os.killpg(self.process.pid, number)
 
     def __str__(self) -> str:
         """Describe the command for a failure message."""
@@ -94,11 +88,11 @@ class TutorialRunner:
     def __exit__(self, *_: object) -> None:
         """End whatever still runs."""
         for terminal in reversed(self._terminals):
-            terminal.send(signal.SIGINT)
+            terminal.process.send_signal(signal.SIGINT)
             try:
                 terminal.process.wait(30.0)
             except subprocess.TimeoutExpired:
-                terminal.send(signal.SIGKILL)
+                terminal.process.send_signal(signal.SIGKILL)
                 terminal.process.wait()
 
     def run(self, steps: List[Step]) -> None:
@@ -165,7 +159,7 @@ class TutorialRunner:
         assert not self.exits(), self.exits()
         while self._running:
             terminal = self._running.pop()
-            terminal.send(signal.SIGINT)
+            terminal.process.send_signal(signal.SIGINT)
             self._wait(terminal.has_exited, terminal, 'Ctrl-C did not end it')
             if 'swarm' in terminal.command:
                 assert terminal.process.returncode in (0, 130), str(terminal)
