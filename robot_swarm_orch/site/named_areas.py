@@ -83,13 +83,14 @@ def ways_in(site: Site, nodes: FrozenSet[int]) -> Tuple[Tuple[int, int], ...]:
 
 
 def closed_parts(site: Site, shut: Iterable[Tuple[int, int]]) -> Tuple[Area, ...]:
-    """Return the parts of `named_parts` into which no way leads that is not among `shut`."""
+    """Return the parts of `named_parts` that have entry lanes, all of them among `shut`."""
     closed = set(shut)
     if not closed:
         return ()
     behind = {b for _, b in closed}
     return tuple(part for part in named_parts(site)
-                 if part.nodes & behind and closed.issuperset(ways_in(site, part.nodes)))
+                 if part.nodes & behind and (entries := ways_in(site, part.nodes))
+                 and closed.issuperset(entries))
 
 
 @lru_cache(maxsize=4)

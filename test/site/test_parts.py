@@ -131,3 +131,10 @@ def test_no_way_leads_into_a_closed_part_and_every_way_out_stays(name):
     for a in range(HALL.real_count):
         for b in HALL.successors[a]:
             assert ((a, b) in shut) == (a not in part.nodes and b in part.nodes)
+
+
+def test_an_area_without_entry_lanes_is_not_closed_by_a_blocked_lane_in_it():
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0]}, 'edges': [['a', 'b'], ['b', 'c']],
+        'areas': {'all': {'nodes': ['a', 'b', 'c']}, 'end': {'nodes': ['c']}}})
+    assert [part.name for part in closed_parts(site, [(1, 2)])] == ['end']
