@@ -112,7 +112,7 @@ def test_pods_and_units_make_one_fleet(tmp_path):
     try:
         started.append(Process(of_pod('coordinator', '1'), tmp_path / 'c1',
                                data_dir=tmp_path / 'c1' / 'log'))
-        started[0].until(READY, 'no leader is known')
+        started[0].until(READY, 'no leader')
         assert started[0].says(LIVE) == 'alive\n'
         started.append(Process(of_unit('swarm-coordinator', NODE_ID='c2'), tmp_path / 'c2'))
         started.append(Process(of_unit(  # tf2_ros may not be here
