@@ -50,7 +50,8 @@ def imported_modules(folder):
                 names |= {alias.name.partition('.')[0] for alias in node.names}
             elif isinstance(node, ast.ImportFrom) and not node.level:
                 names.add(node.module.partition('.')[0])
-    return names - set(sys.stdlib_module_names) - {'robot_swarm_orch'}
+    # _typeshed exists only for type checkers.
+    return names - set(sys.stdlib_module_names) - {'_typeshed', 'robot_swarm_orch'}
 
 
 def interfaces(kind):
