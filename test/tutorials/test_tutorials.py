@@ -14,7 +14,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from tutorial_page import parse_steps, read_page  # noqa: E402,I100
+from tutorial_page import parse_steps, read_page, Step  # noqa: E402,I100
 from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
 
 pytestmark = pytest.mark.dds
@@ -39,7 +39,12 @@ def test_first_fleet(tmp_path):
 
 @needs_curl
 def test_failover(tmp_path):
-    follow('failover', tmp_path)
+    steps = parse_steps(read_page('failover'))
+    index, = (index for index, step in enumerate(steps) if '"majority"' in step.command)
+    # The reader waits a few seconds between the faults.
+    steps[index:index] = [Step(f'./swarm sim {verb}') for verb in ('pause', 'step 3', 'resume')]
+    with TutorialRunner(tmp_path) as runner:
+        runner.run(steps)
     report = read_report(tmp_path)
     leader, majority = report['fault_figures']
     assert len(leader['victims']) == 1 and len(majority['victims']) == 2
