@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The ROS side of `swarm chaos --staging`: inject faults into a running fleet and report.
+The ROS side of `--staging` of `swarm chaos`: inject faults into a running fleet and report.
 
 It sends signals to coordinators of this machine, which it knows by what they tell on /diagnostics
 and by their command lines; so it can hit no other program.

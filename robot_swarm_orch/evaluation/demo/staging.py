@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The faults and confirmation prompts of `swarm chaos --staging`.
+The faults and confirmation prompts of `--staging` of `swarm chaos`.
 
 The schedules are those of the scenarios, as far as signals to coordinators go: a fleet that is not
 ours has no disk to empty and no words to forge. Who is killed is started again by whoever started
