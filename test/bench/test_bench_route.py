@@ -93,7 +93,7 @@ def test_a_report_has_every_group_and_the_peers():
     assert set(report['ratios']) == {'dijkstra', 'breadth_first_order'}
     assert report['mean_route_nodes'] > 5
     text = '\n'.join(report_lines(report))
-    assert 'ratio to dijkstra' in text and text.splitlines()[-1].startswith(('bounds', '  p99'))
+    assert 'ratio to dijkstra' in text and text.splitlines()[-1].startswith(('limits', '  p99'))
     assert json.loads(json.dumps(report)) == report
 
 
