@@ -52,17 +52,17 @@ WAY_NODES_MAX, WAY_START_MAX_S = 20, 60.0
 
 
 def first_seq(incarnation: int) -> int:
-    """Return the seq below every report of an incarnation; its reports count from one above."""
+    """Return the base `seq` of an incarnation; its first report has this value plus one."""
     return incarnation << COUNTER_BITS
 
 
 def incarnation_of(seq: int) -> int:
-    """Return the incarnation that a report's seq belongs to; 0 means none was given yet."""
+    """Return the incarnation in a report's `seq`; 0 means that none is assigned yet."""
     return seq >> COUNTER_BITS
 
 
 class Mode(IntEnum):
-    """What a robot is up to; only AUTOMATIC reports may free or want nodes."""
+    """A robot's operating mode; only AUTOMATIC reports may release or request nodes."""
 
     UNKNOWN = 0
     JOINING = 1
@@ -72,7 +72,7 @@ class Mode(IntEnum):
 
 
 class Reason(IntEnum):
-    """Why a robot's speed is limited; the same numbers as SafetyState.REASON_*."""
+    """Why a robot's speed is limited; the values match SafetyState.REASON_*."""
 
     NONE = 0
     AUTHORITY = 1
@@ -95,7 +95,7 @@ class Reason(IntEnum):
 
 
 class CommandKind(IntEnum):
-    """What a command asks for; the same numbers as TaskCommand.KIND_*."""
+    """The type of a command; the values match TaskCommand.KIND_*."""
 
     GO = 1
     PICK = 2
@@ -110,7 +110,7 @@ class CommandKind(IntEnum):
 
 
 class Outcome(IntEnum):
-    """A robot's answer to a command; the same numbers as CommandAck.OUTCOME_*."""
+    """The result of a command; the values match CommandAck.OUTCOME_*."""
 
     ACCEPTED = 1
     RETRY = 2
@@ -125,7 +125,7 @@ NO_PAYLOAD = 'no_payload'
 
 
 class LoadAction(IntEnum):
-    """What a payload device can do; the same numbers as LoadCommand.ACTION_*."""
+    """An action of a payload device; the values match LoadCommand.ACTION_*."""
 
     PICK = 1
     DROP = 2
@@ -138,7 +138,7 @@ class LoadAction(IntEnum):
 
 
 class LoadStatus(IntEnum):
-    """How far a payload device is; the same numbers as LoadState.STATUS_*."""
+    """The status of a payload action; the values match LoadState.STATUS_*."""
 
     IDLE = 0
     RUNNING = 1
@@ -148,7 +148,7 @@ class LoadStatus(IntEnum):
 
 
 class GrantStatus(IntEnum):
-    """What a movement authority says; the same numbers as MovementAuthority.STATUS_*."""
+    """The status of a movement authority; the values match MovementAuthority.STATUS_*."""
 
     VALID = 0
     FENCED = 1
@@ -160,7 +160,7 @@ class GrantStatus(IntEnum):
 @quick
 @dataclass(frozen=True)
 class Pose:
-    """A place and heading [m, rad; map frame]."""
+    """A position and heading [m, rad; map frame]."""
 
     x_m: float
     y_m: float
@@ -170,7 +170,7 @@ class Pose:
 @quick
 @dataclass(frozen=True)
 class Motion:
-    """A velocity of a differential drive: along the heading and about the vertical axis."""
+    """The velocity of a differential drive: linear along the heading, and yaw rate."""
 
     speed_mps: float
     yaw_rate_radps: float
@@ -182,7 +182,7 @@ STANDSTILL = Motion(0.0, 0.0)
 @quick
 @dataclass(frozen=True)
 class Odometry:
-    """A map pose and the velocity measured with it, and when it was taken [s]."""
+    """A pose in the map frame, the velocity measured with it, and the measurement time [s]."""
 
     pose: Pose
     motion: Motion
@@ -193,7 +193,7 @@ class Odometry:
 @quick
 @dataclass(frozen=True)
 class Report:
-    """What a robot tells the coordinators; the fields of RobotReport that logic rests on."""
+    """A robot's report to the coordinators: the RobotReport fields that the logic uses."""
 
     robot: str
     boot_id: int
@@ -224,10 +224,10 @@ class Report:
 
 class Vow(NamedTuple):
     """
-    A robot's word to the heir of one of its nodes, whom the log's `entry` named.
+    A clearance guarantee to the next holder of a node, which log entry `entry` named.
 
-    It is `along_m` on the street from `node` to `to`, and uses the node for nothing but to drive
-    on there. Infinitely far: it has left the node.
+    The robot is `along_m` along the lane from `node` to `to`, and uses the node only to continue
+    on that lane. An infinite distance means that it has left the node.
     """
 
     node: int
@@ -240,10 +240,10 @@ class Vow(NamedTuple):
 @dataclass(frozen=True)
 class Peer:
     """
-    What a robot tells its neighbours, and when it was heard [s].
+    The state that a robot publishes to its neighbors, and the time it was received [s].
 
-    sent_s: when it was sent, by a clock of the sender [s]. roster: in a free zone, the commit
-    index of the newest FleetView that the robot reckons with; 0 elsewhere.
+    sent_s: send time on the sender's clock [s]. roster: in a free zone, the commit index of the
+    latest FleetView that the robot takes into account; 0 elsewhere.
     """
 
     robot: str
@@ -266,11 +266,12 @@ class Peer:
 @dataclass(frozen=True)
 class Grant:
     """
-    A movement authority: what a robot owns in the log as of its report `ack_seq`.
+    A movement authority: the nodes reserved for a robot in the log, as of its report `ack_seq`.
 
-    stays: a person has just enrolled it; without a command it is to stand where it is.
-    successions: (node, the entry that named its heir) of those of `nodes` that have an heir, and
-    of other nodes, whose heir is this robot. queue_moves: it had better wait than go round.
+    stays: an operator has just enrolled the robot, which stays stopped until it gets a command.
+    successions: (node, log entry that named its next holder) for those of `nodes` that have a next
+    holder, and for other nodes whose next holder is this robot. queue_moves: the robot should wait
+    instead of taking a detour.
     """
 
     robot: str
@@ -295,10 +296,10 @@ class Grant:
 @dataclass(frozen=True)
 class Lease:
     """
-    The leader's word to one robot, or (with all pairs in `heard`) to the fleet.
+    The leader's time-limited permission to move, for one robot or for all robots in `heard`.
 
-    report_period_s: robots with nothing new report after this long; 0: after what they think.
-    open_nodes: those in doorways that robots may enter now; never by an older lease.
+    report_period_s: report interval for robots whose state is unchanged; 0: their own setting.
+    open_nodes: doorway nodes that robots may enter now; those of an older lease never apply.
     """
 
     term: int
@@ -321,10 +322,10 @@ ALARM, QUIET = 'alarm', 'quiet'
 @dataclass(frozen=True)
 class DeviceRequest:
     """
-    What the leader wants of a device on the way, repeated all the while.
+    The leader's request to a door, gate or lift, which is repeated continuously.
 
-    opening: OPEN or a level, or SHUT when nobody needs it. seq: grows from request to request,
-    also when another leader asks: it begins with the term.
+    opening: OPEN or a level, or SHUT when no robot needs the device. seq: increases with each
+    request, also across leaders, because it begins with the term.
     """
 
     device: str
@@ -336,11 +337,11 @@ class DeviceRequest:
 @dataclass(frozen=True)
 class DeviceState:
     """
-    What a device on the way says of itself.
+    The state that a door, gate or lift reports.
 
-    seq: of the newest request that it had heard by then: how old its word is, is counted from when
-    that was sent. opening: OPEN, or the level, only while all of the doorway is free. moving:
-    between two of these. fault: what is wrong, in words for people; '' while nothing is.
+    seq: that of the latest request received; the age of this state is counted from when that
+    request was sent. opening: OPEN or the level, only while the whole doorway is clear. moving:
+    the device is between two positions. fault: human-readable fault; '' if there is none.
     """
 
     device: str
@@ -353,9 +354,9 @@ class DeviceState:
 @dataclass(frozen=True)
 class Command:
     """
-    One step for one robot; `seq` is the robot's own command sequence, from 1.
+    One step for one robot; `seq` is a per-robot sequence number that starts at 1.
 
-    action_name: of an ACT. parameters: what the order says about the step
+    action_name: the custom action of an ACT. parameters: the order's parameters for this step
     (`domain/action_parameters.py`).
     """
 
@@ -382,7 +383,7 @@ class Command:
 
 @dataclass(frozen=True)
 class Ack:
-    """A robot's answer to the command with its `seq`; `ack_seq` is the newest accepted one."""
+    """A robot's reply to command `seq`; `ack_seq` is the latest command that it accepted."""
 
     robot: str
     boot_id: int
@@ -398,9 +399,9 @@ class Ack:
 @dataclass(frozen=True)
 class LoadRequest:
     """
-    Asks the payload device for one action; the same `action_id` is started once.
+    A request for one action of the payload device; each `action_id` is started only once.
 
-    action_name: what an ACT is to do. parameters: what the order says about the action.
+    action_name: the custom action of an ACT. parameters: the order's parameters for the action.
     """
 
     action_id: str
@@ -414,7 +415,7 @@ class LoadRequest:
 @quick
 @dataclass(frozen=True)
 class LoadReading:
-    """What the payload device says; reason: what is wrong, or what a finished action has found."""
+    """The payload device's state; `reason` is an error or the result of a finished action."""
 
     action_id: str
     status: LoadStatus
@@ -430,11 +431,11 @@ class Scan:
     """
     A laser scan in the base frame: ranges [m] at `angle_min_rad + i * angle_step_rad`.
 
-    view: (first angle, width) of what the laser looks at [rad]; None: all around. frozen: the
-    laser says the same for ever.
+    view: field of view as (first angle, width) [rad]; None: all around. frozen: the lidar keeps
+    sending the same data.
     """
 
-    ranges_m: 'np.ndarray'  # of float, inf where nothing was seen, NaN where nothing is known
+    ranges_m: 'np.ndarray'  # floats; inf: nothing detected, NaN: unknown
     angle_min_rad: float
     angle_step_rad: float
     range_max_m: float
@@ -445,7 +446,7 @@ class Scan:
 
 @dataclass(frozen=True)
 class Image:
-    """A camera's image: pixels (rows, columns[, channels]) uint8, and its ROS encoding."""
+    """A camera image: uint8 pixels (rows, columns[, channels]) and their ROS encoding."""
 
     pixels: 'np.ndarray'
     encoding: str
@@ -455,13 +456,13 @@ class Image:
 @dataclass(frozen=True)
 class Sight:
     """
-    What a camera says of the lane ahead, after its image of `taken_s` [s; ROS time].
+    The camera's assessment of the lane ahead, as of the image taken at `taken_s` [s; ROS time].
 
     `sure` is the model's probability that the lane is blocked, for that image alone; `blocked` is
-    the verdict after several. `clear_at` is the robot's pose when an image last showed the lane
-    clear, for `lane_m` ahead of its centre; None: never yet. `what`: the thing in the lane, if the
-    model tells. `trouble`: why the images since then show nothing, '' while they do. `people`:
-    where the last image shows some [m; map frame].
+    the result over several images. `clear_at` is the robot's pose when an image last showed the
+    lane clear for `lane_m` ahead of its center; None if none has. `what`: the object in the lane,
+    if the model identifies it. `trouble`: why later images are unusable; '' while they are usable.
+    `people`: positions of people in the latest image [m; map frame].
     """
 
     taken_s: float
@@ -482,9 +483,9 @@ BARS = ' blocks the lane from '
 @dataclass(frozen=True)
 class Sighting:
     """
-    What a robot saw on the way to a node, so long ago [s]; what '': the way there is clear.
+    An obstacle seen `age_s` ago [s] on the lane to `node`; an empty `what` means it is clear.
 
-    start: the neighbouring node from which that way leads; -1: from anywhere.
+    start: the neighboring node at which that lane starts; -1: any.
     """
 
     node: int
@@ -495,7 +496,7 @@ class Sighting:
 
 @dataclass(frozen=True)
 class FloorNews:
-    """All that one robot has seen of late; `asks`: it has just come, and wants to hear others."""
+    """One robot's recent sightings; with `asks`, a new robot requests those of the others."""
 
     robot: str
     seq: int
@@ -506,12 +507,12 @@ class FloorNews:
 @dataclass(frozen=True)
 class EmergencyStop:
     """
-    An emergency stop (`active`), or an operator's release.
+    An emergency stop (`active`), or its release by an operator.
 
-    ends: the ids of the stops that a release ends; None: it names none (`stops/stop_set.py`).
-    The receiver adds the rest. is_fleet: it came on the topic of all robots. sent_ns: when it was
-    published [Unix time of the publisher], 0 if unknown. is_replayed: it came from a publisher's
-    history or through a relay.
+    ends: the ids of the stops to release; None: the release lists none (`stops/stop_set.py`). The
+    receiver sets the remaining fields. is_fleet: it arrived on the fleet-wide topic. sent_ns:
+    publication time [Unix time of the publisher]; 0 if unknown. is_replayed: it came from a
+    publisher's history or through a relay.
     """
 
     source: str
@@ -527,7 +528,7 @@ class EmergencyStop:
 @quick
 @dataclass(frozen=True)
 class Safety:
-    """The safety limiter's word: the speed that it allows, the strictest reason, and a detail."""
+    """The safety limiter's output: the speed limit, the strictest reason, and a detail."""
 
     speed_limit_mps: float
     reason: Reason = Reason.NONE
@@ -537,7 +538,7 @@ class Safety:
 
 @dataclass(frozen=True)
 class LastPlace:
-    """Where a robot was last that the leader does not hear: node, and point [m; map frame]."""
+    """The last known node and position [m; map frame] of a robot that is offline."""
 
     robot: str
     node: int
@@ -547,11 +548,10 @@ class LastPlace:
 
 class Ways(NamedTuple):
     """
-    Where some robots go next: the `nodes` of all, one robot after another, `counts` of each.
+    Planned routes of robots: `nodes` concatenates them, and `counts` has the length of each.
 
-    A way begins with the node passed last; one whose robot stays at its end names that twice.
-    starts_s: when each robot would have passed its first node, had it come at full speed [s from
-    now].
+    A route starts with the node passed last. Its final node appears twice if the robot stays
+    there. starts_s: when each robot would have passed its first node at full speed [s from now].
     """
 
     nodes: Nodes = ()
@@ -562,15 +562,16 @@ class Ways(NamedTuple):
 @dataclass(frozen=True)
 class FleetView:
     """
-    The fleet at a glance, as the leader publishes it.
+    The fleet status that the leader publishes.
 
-    in_zones: (robot, spot) of each spot of a free zone that a robot holds, or its body blocks.
-    paused: robots and areas whose robots get no further nodes; '*' for the fleet. drained: robots
-    that get no new orders. queue_bound: waiting orders that are accepted at most; 0: unknown.
-    silent: enrolled robots that the leader does not hear, and where they were last. alarm: why all
-    robots go to refuges, in words, '' if there is none; in_escape_routes: who is not out yet.
-    street_loads: now and then, how full each street has been, from 0 to FULL_STREET.
-    ways: where each of `robots` goes next; none, if the leader does not tell that.
+    in_zones: (robot, place) for each place in a free zone that a robot has reserved or physically
+    blocks. paused: robots and areas that are granted no further nodes; '*' for the fleet. drained:
+    robots that get no new orders. queue_bound: maximum number of waiting orders; 0: unknown.
+    silent: enrolled robots that are offline, with their last positions. alarm: human-readable
+    cause of the alarm that sends all robots to refuges; '' if there is none. in_escape_routes:
+    robots that are still in an escape route. street_loads: occupancy of each lane from 0 to
+    FULL_STREET, sent only occasionally. ways: the planned route of each of `robots`; empty if the
+    leader publishes none.
     """
 
     term: int
@@ -600,10 +601,10 @@ class FleetView:
 
 @dataclass
 class Counters:
-    """Counts of what was refused, by reason; shells publish them."""
+    """Counts of rejections by reason, which the ROS nodes publish."""
 
     refused: dict = field(default_factory=dict)
 
     def refuse(self, reason: str) -> None:
-        """Count one refusal."""
+        """Count one rejection."""
         self.refused[reason] = self.refused.get(reason, 0) + 1

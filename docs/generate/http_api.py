@@ -9,6 +9,7 @@ from unittest.mock import MagicMock
 from docs.generate.markdown import code, fenced, inline, prose, table, wrapped
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.gateway.app import Gateway
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.site import load_site
 
@@ -23,6 +24,7 @@ webhooks, [Authentication](../how_to/authentication.md) for tokens and roles, an
 LIMITS = {'minimum': 'at least {}', 'exclusiveMinimum': 'above {}', 'maximum': 'at most {}',
           'exclusiveMaximum': 'below {}', 'maxItems': 'at most {} items',
           'maxLength': 'at most {} characters'}
+TAG_TITLES = {'sights': 'status and monitoring', 'acts': 'operator commands'}
 
 
 def document() -> Json:
@@ -67,7 +69,7 @@ def route(title: str, operation: Json) -> Iterator[str]:
     responses = sorted(operation['responses'].items())
     yield f'### {title}'
     yield prose(operation.get('description', operation['summary']))
-    yield f'Role: {operation["x-role"]}.'
+    yield f'Role: {"none required" if operation["x-role"] == ANYBODY else operation["x-role"]}.'
     yield table(('Parameter', 'Type', 'Default', 'Description', 'In'), (
         [*row(one['name'], one['schema'], one.get('required', False)), one['in']]
         for one in operation.get('parameters', ())))
@@ -91,7 +93,7 @@ def blocks() -> Iterator[str]:
             tags.setdefault(operation.get('tags', ['other'])[0], []).append(
                 (f'{method.upper()} {path}', operation))
     for tag, routes in tags.items():
-        yield f'## Routes: {tag}'
+        yield f'## Routes: {TAG_TITLES.get(tag, tag)}'
         for title, operation in routes:
             yield from route(title, operation)
     yield '## Schemas'
@@ -101,5 +103,5 @@ def blocks() -> Iterator[str]:
         yield table(('Field', 'Type', 'Default', 'Description'), (
             row(field, about, field in schema.get('required', ()))
             for field, about in schema.get('properties', {}).items())) or wrapped(type_of(schema))
-        if 'examples' in schema:
+        if schema.get('examples'):
             yield fenced('\n'.join(map(json.dumps, schema['examples'])), 'json')

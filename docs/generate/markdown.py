@@ -35,7 +35,7 @@ def inline(text: str) -> str:
 def sentence(text: str) -> str:
     """Return text with a capital first letter, unless it begins with a name, and a full stop."""
     text = text.strip()
-    if re.match(r'[a-z]+(-[a-z]+)?[ ,;]', text):
+    if re.match(r'(?!rclpy )[a-z]+(-[a-z]+)?[ ,;]', text):
         text = text[0].upper() + text[1:]
     return text if not text or text[-1] in '.:?' else f'{text}.'
 

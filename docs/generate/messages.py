@@ -24,11 +24,14 @@ def field_table(lines: List[str]) -> str:
         declaration, _, comment = line.partition('#')
         if declaration.strip():
             kind, name = declaration.split(maxsplit=1)
-            rows.append([name.strip(), kind, f'{above} {comment}'])
+            name, _, default = name.strip().partition(' ')
+            rows.append([name, kind, f'{above} {comment}{f" ({default})" if default else ""}'])
             above = ''
         elif declaration and rows:
+            if comment.startswith(' "'):  # a further special value
+                rows[-1][2] = rows[-1][2].rstrip(';') + ';'
             rows[-1][2] += comment
-        else:
+        elif not comment.startswith(' Appended last'):  # the introduction covers this
             above += comment
     return table(('Field', 'Type', 'Description'),
                  ([code(name), code(kind), inline(text)] for name, kind, text in rows))

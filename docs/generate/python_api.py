@@ -7,8 +7,9 @@ from copy import copy
 from importlib import import_module
 import inspect
 from types import ModuleType
-from typing import Iterator, List
+from typing import Dict, Iterator, List
 
+from docs.generate.api_descriptions import DESCRIPTIONS
 from docs.generate.markdown import code, fenced, prose, wrapped
 
 PACKAGE = 'robot_swarm_orch'
@@ -43,23 +44,25 @@ def signature(function: ast.FunctionDef) -> List[str]:
     return ast.unparse(bare).splitlines()[:-1]
 
 
-def outline(definition: ast.ClassDef, source: str) -> Iterator[str]:
-    """Yield the lines of a class: its public attributes and methods."""
+def outline(definition: ast.ClassDef, source: str, path: str,
+            unused: Dict[str, str]) -> Iterator[str]:
+    """Yield the public attributes and methods of the class `path`; pop the descriptions used."""
     bases = ', '.join(map(ast.unparse, definition.bases))
     yield f'class {definition.name}{f"({bases})" if bases else ""}:'
     for node in definition.body:
         if isinstance(node, ast.FunctionDef) and (node.name[0] != '_' or node.name == '__init__'):
             yield from (f'    {line}' for line in signature(node))
             first_line = (ast.get_docstring(node) or '').partition('\n')[0]
-            yield f'        """{first_line}"""'
+            yield f'        """{unused.pop(f"{path}.{node.name}", first_line)}"""'
         elif isinstance(node, (ast.Assign, ast.AnnAssign)):
             line = ast.unparse(node).partition(' = param(')[0]  # these are in parameters.md
             comment = source.splitlines()[node.lineno - 1].partition('  # ')[2]
             if line[0] != '_':
+                comment = unused.pop(f'{path}.{line.split()[0].rstrip(":")}', comment)
                 yield f'    {line}  # {comment}' if comment else f'    {line}'
 
 
-def section(module: ModuleType) -> Iterator[str]:
+def section(module: ModuleType, unused: Dict[str, str]) -> Iterator[str]:
     """Yield the classes and functions of a module, after a list of its other names."""
     defined, constants, imported = [], [], []
     for name in sorted(module.__all__, key=str.lower):
@@ -78,17 +81,23 @@ def section(module: ModuleType) -> Iterator[str]:
         value = getattr(module, name)
         source = inspect.getsource(value)
         definition, = ast.parse(source).body
+        path = f'{value.__module__}.{name}'.removeprefix(f'{PACKAGE}.')
         yield f'### {name}'
-        yield prose(summary(value))
-        yield fenced('\n'.join(outline(definition, source) if isinstance(definition, ast.ClassDef)
-                               else signature(definition)).removesuffix(':'), 'python')
+        yield prose(unused.pop(path, summary(value)))
+        lines = (outline(definition, source, path, unused) if isinstance(definition, ast.ClassDef)
+                 else signature(definition))
+        yield fenced('\n'.join(lines).removesuffix(':'), 'python')
 
 
 def blocks() -> Iterator[str]:
     """Yield the page."""
     yield '# Python API'
     yield wrapped(INTRODUCTION)
+    unused = dict(DESCRIPTIONS)
     for name, purpose in PUBLIC_MODULES.items():
         yield f'## {PACKAGE}.{name}'
         yield purpose
-        yield from section(import_module(f'{PACKAGE}.{name}'))
+        yield from section(import_module(f'{PACKAGE}.{name}'), unused)
+    if unused:
+        raise LookupError(f'{", ".join(unused)}: not in the public API; rename or remove the '
+                          'entry in docs/generate/api_descriptions.py')

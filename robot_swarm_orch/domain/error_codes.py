@@ -17,18 +17,18 @@ __all__ = ['ALSO', 'code_of', 'coded', 'cut', 'Fault', 'faults_of', 'Refusal', '
 
 
 class Refusal(Enum):
-    """All codes there are."""
+    """The error codes of rejected orders and operator commands."""
 
-    MALFORMED = 'malformed'    # the message holds what no such message can
-    INVALID = 'invalid'        # it can't be done on this site, whenever
+    MALFORMED = 'malformed'    # the message contains values that its type does not allow
+    INVALID = 'invalid'        # the request can never be executed on this site
     ID_REUSED = 'id-reused'    # another order has this id
-    TOO_OLD = 'too-old'        # it may have been carried out, and forgotten
-    QUEUE_FULL = 'queue-full'  # too many wait; later it may be taken
-    UNDECIDED = 'undecided'    # the leader changed meanwhile: it may be done or not
+    TOO_OLD = 'too-old'        # the order may have been executed, and its id has expired
+    QUEUE_FULL = 'queue-full'  # too many orders are waiting; retry later
+    UNDECIDED = 'undecided'    # the leader changed; the request may or may not have taken effect
 
 
 class Fault(NamedTuple):
-    """One thing that is wrong: in words, and the member of the order, as `legs/1/drop`, or ''."""
+    """One error: its description, and the order field concerned, such as `legs/1/drop`, or ''."""
 
     words: str
     where: str = ''
@@ -47,12 +47,12 @@ _EARLIER = {'malformed: ': Refusal.MALFORMED, 'id reused: ': Refusal.ID_REUSED,
 
 
 def coded(code: Refusal, words: str, where: str = '') -> str:
-    """Return a reason with its code; where: the member that is wrong, if it is one."""
+    """Return a reason with its error code appended; `where` names the invalid field, if any."""
     return f'{words} [{code.value}{" " if where else ""}{where}]'
 
 
 def code_of(reason: str) -> Optional[Refusal]:
-    """Return the code of a reason, None for one that programs need not tell from others."""
+    """Return the error code of a reason; None if programs need not distinguish the reason."""
     marks = _MARK.findall(reason)
     if marks:
         return Refusal(marks[-1][0])
@@ -60,12 +60,12 @@ def code_of(reason: str) -> Optional[Refusal]:
 
 
 def words_of(reason: str) -> str:
-    """Return a reason for people, without codes."""
+    """Return the human-readable text of a reason, without error codes."""
     return _MARK.sub('', reason)
 
 
 def faults_of(reason: str) -> Tuple[Fault, ...]:
-    """Return what is wrong, one by one."""
+    """Return the individual errors in a reason."""
     found, start = [], 0
     for mark in _MARK.finditer(reason):
         found.append(Fault(reason[start:mark.start()], mark[2] or ''))
@@ -74,7 +74,7 @@ def faults_of(reason: str) -> Tuple[Fault, ...]:
 
 
 def cut(reason: str, most: int) -> str:
-    """Return a reason of no more than so many characters: the faults that fit, or one cut."""
+    """Shorten a reason to `most` characters: keep the errors that fit, or truncate the first."""
     if len(reason) <= most:
         return reason
     marks = list(_MARK.finditer(reason))

@@ -8,17 +8,17 @@ __all__ = ['speeding_up_s', 'stop_distance_m', 'stoppable_speed_mps', 'wrap_rad'
 
 
 def wrap_rad(angle: float) -> float:
-    """Return the same angle in -pi to pi."""
+    """Return the angle normalized to the range -pi to pi."""
     return (angle + pi) % (2.0 * pi) - pi
 
 
 def stop_distance_m(speed_mps: float, react_s: float, brake_mps2: float) -> float:
-    """Return the way to standstill when braking begins after `react_s` [m]."""
+    """Return the stopping distance [m] when braking begins after the reaction time `react_s`."""
     return speed_mps * react_s + speed_mps * speed_mps / (2.0 * brake_mps2)
 
 
 def stoppable_speed_mps(room_m: float, react_s: float, brake_mps2: float) -> float:
-    """Return the highest speed whose stop distance is no more than `room_m`; 0 without room."""
+    """Return the highest speed whose stopping distance is within `room_m`; 0 without room."""
     if not room_m > 0.0:  # NaN is no room
         return 0.0
     lag = brake_mps2 * react_s
@@ -26,5 +26,5 @@ def stoppable_speed_mps(room_m: float, react_s: float, brake_mps2: float) -> flo
 
 
 def speeding_up_s(speed_mps: float, cruising_mps: float, acceleration_mps2: float) -> float:
-    """Return how much later a robot gets anywhere since it is not at cruising speed yet [s]."""
+    """Return the travel time lost by accelerating from `speed_mps` to cruising speed [s]."""
     return max(0.0, cruising_mps - speed_mps) ** 2 / (2.0 * acceleration_mps2 * cruising_mps)

@@ -11,7 +11,7 @@ Nodes = Tuple[int, ...]
 
 @dataclass(frozen=True)
 class Enrolment:
-    """An operator's act: `robot` stands at `node`; refused while somebody else holds it."""
+    """Operator command: enroll `robot` at `node`; rejected if another robot has reserved it."""
 
     robot: str
     node: int
@@ -21,9 +21,9 @@ class Enrolment:
 @dataclass(frozen=True)
 class Clearance:
     """
-    An operator's act: `robot` is switched off or gone.
+    Operator command: declare that `robot` is switched off or removed.
 
-    Its nodes are freed but for `occupied`, which become blocked, and its boot is fenced.
+    Its nodes are released, except for `occupied`, which become blocked. Its boot id is fenced.
     """
 
     robot: str
@@ -33,7 +33,7 @@ class Clearance:
 
 @dataclass(frozen=True)
 class Settlement:
-    """An operator's act: whether the pick or drop in doubt of `robot` took place."""
+    """Operator command: record whether the in-doubt pick or drop of `robot` took place."""
 
     robot: str
     happened: bool
@@ -43,9 +43,9 @@ class Settlement:
 @dataclass(frozen=True)
 class Blockage:
     """
-    An operator's act: nobody is to enter `nodes` or set out on `edges` (a, b), or may again.
+    Operator command: block or unblock entry to `nodes` and to `edges`, given as (a, b).
 
-    Who is in there finishes its way.
+    A robot that has already entered drives on.
     """
 
     nodes: Nodes
@@ -55,7 +55,7 @@ class Blockage:
 
 
 class GroupVerb(IntEnum):
-    """What an operator does to the group of coordinators; the values are those of Operate.srv."""
+    """An operation on the coordinator cluster; the values match Operate.srv."""
 
     ADD = 4
     REMOVE = 5
@@ -65,9 +65,9 @@ class GroupVerb(IntEnum):
 @dataclass(frozen=True)
 class GroupAct:
     """
-    An operator's act on the group: `coordinator` comes, goes, or is to lead.
+    Operator command: add `coordinator` to the cluster, remove it, or make it the leader.
 
-    TRANSFER without a coordinator means the one that is furthest.
+    TRANSFER without a coordinator selects the most up-to-date one.
     """
 
     verb: GroupVerb
@@ -77,7 +77,7 @@ class GroupAct:
 
 @dataclass(frozen=True)
 class Cancellation:
-    """An operator's or client's act: an order is to end; a load that was picked is set down."""
+    """Operator or client command: cancel an order; a load already picked up is set down."""
 
     order_id: str
     operator_id: str = ''
@@ -86,9 +86,9 @@ class Cancellation:
 @dataclass(frozen=True)
 class Amendment:
     """
-    An act on an order that has not ended: another priority or deadline.
+    Operator command: change the priority or deadline of an order that has not ended.
 
-    priority: 0 to 255, -1: as it is. deadline_s: ROS time [s], 0: none, negative: as it is.
+    priority: 0 to 255; -1: unchanged. deadline_s: ROS time [s]; 0: none; negative: unchanged.
     """
 
     order_id: str
@@ -99,7 +99,7 @@ class Amendment:
 
 @dataclass(frozen=True)
 class GroupCancellation:
-    """An act: all orders of a group of orders are to end, as by a Cancellation each."""
+    """Operator command: apply a Cancellation to every order of an order group."""
 
     group: str
     operator_id: str = ''
@@ -107,7 +107,7 @@ class GroupCancellation:
 
 @dataclass(frozen=True)
 class GroupAmendment:
-    """An act on all orders of a group that have not ended; fields as of an Amendment."""
+    """Operator command: apply an Amendment to every order of a group that has not ended."""
 
     group: str
     priority: int = -1
@@ -118,10 +118,10 @@ class GroupAmendment:
 @dataclass(frozen=True)
 class Pause:
     """
-    An operator's act: a robot, the robots in an area, or (with neither) all come to rest.
+    Operator command: pause or resume a robot, the robots in an area, or (with neither) all robots.
 
-    area: any part of the floor that has a name (`site.parts`).
-    They get no further nodes, keep what they have, and go on when it is taken back.
+    area: any named part of the site (`site.parts`). Paused robots are granted no further nodes,
+    keep their reservations, and continue when resumed.
     """
 
     robot: str = ''
@@ -132,7 +132,7 @@ class Pause:
 
 @dataclass(frozen=True)
 class Drain:
-    """An operator's act: `robot` finishes what it does and gets no new orders."""
+    """Operator command: let `robot` finish its current work and assign it no new orders."""
 
     robot: str
     is_drained: bool = True
@@ -142,9 +142,10 @@ class Drain:
 @dataclass(frozen=True)
 class Takeover:
     """
-    An operator's act: a person drives `robot` from now on (manual mode), or gives it back.
+    Operator command: switch `robot` to manual mode (a person drives), or back to automatic.
 
-    It keeps its order and what it holds, and drives on from the node where it is given back.
+    The robot keeps its order and reservations, and continues from the node where it is switched
+    back.
     """
 
     robot: str
@@ -155,10 +156,10 @@ class Takeover:
 @dataclass(frozen=True)
 class Alarm:
     """
-    A person's act, or a program's: every robot is to leave escape routes, for a refuge.
+    An alarm from an operator or program: all robots leave escape routes and go to refuges.
 
-    text: where, or what it is, in words. source: the program or fire panel that raises it, ''
-    for a person.
+    text: human-readable location or cause. source: the program or fire panel that raised it; ''
+    for an operator.
     """
 
     text: str
@@ -169,7 +170,7 @@ class Alarm:
 
 @dataclass(frozen=True)
 class AlarmEnd:
-    """A person's act: all alarms are over, and work goes on."""
+    """Operator command: end all alarms and resume work."""
 
     why: str = ''
     operator_id: str = ''
@@ -177,19 +178,19 @@ class AlarmEnd:
 
 @dataclass(frozen=True)
 class Together:
-    """The same act on several robots: done to all, in one entry of the log, or to none."""
+    """One command for several robots, applied to all or none in a single log entry."""
 
     acts: Tuple[Union[Pause, Drain, Takeover], ...]
 
     @property
     def operator_id(self) -> str:
-        """Return who acts."""
+        """Return the operator who issued the command."""
         return self.acts[0].operator_id
 
 
 @dataclass(frozen=True)
 class Stranding:
-    """A person's act: the load that `robot` had is not on it any more, it stands at `place`."""
+    """Operator command: record that the load was taken off `robot` and is now at `place`."""
 
     robot: str
     place: str
@@ -198,7 +199,7 @@ class Stranding:
 
 @dataclass(frozen=True)
 class Unloading:
-    """A person's act: `robot` is to bring the load that it carries, of no order, to `place`."""
+    """Operator command: have `robot` deliver a load that belongs to no order to `place`."""
 
     robot: str
     place: str
@@ -207,7 +208,7 @@ class Unloading:
 
 @dataclass(frozen=True)
 class SlotWord:
-    """A person's act: a storage place holds a load, or none."""
+    """Operator command: mark a storage place as occupied or empty."""
 
     place: str
     is_occupied: bool
@@ -218,9 +219,9 @@ class SlotWord:
 @dataclass(frozen=True)
 class SiteChange:
     """
-    An operator's act: the fleet is to go over to another version of its site while it drives.
+    Operator command: switch the running fleet to another version of its site.
 
-    text: the site file. note: why, for people.
+    text: the site file. note: human-readable reason.
     """
 
     text: str
@@ -230,7 +231,7 @@ class SiteChange:
 
 @dataclass(frozen=True)
 class AuditNote:
-    """What somebody tried to change, and what came of it, where no other entry says so."""
+    """An audit record of an attempted change and its result, if no other log entry covers it."""
 
     what: str
     result: str

@@ -26,40 +26,40 @@ TURNING_MPS = 0.02
 
 class MotionDriver(Protocol):
     """
-    Follows the base; owns nothing, decides nothing about where the robot may go.
+    Drives a robot along its base; it reserves nothing and does not decide where the robot may go.
 
-    The edge node sends the velocity that `drive` returns to `cmd_vel`, unless the driver has an
-    attribute `uses_cmd_vel` that is False: then it moves the robot by other means, and `cmd_vel`
-    is its own business.
+    The edge node publishes the velocity that `drive` returns on `cmd_vel`, unless the driver has
+    an attribute `uses_cmd_vel` that is False. Such a driver moves the robot by other means and is
+    responsible for `cmd_vel` itself.
 
-    A robot that can't be stopped short of what it was told, since its computer drives on when it
-    hears nothing more, has a driver with an attribute `committed`: the nodes of that way, from the
-    last one that it passed. They stay the robot's until it has left them.
+    Some robots cannot be stopped before the end of a commanded route, because their controller
+    continues when messages stop. Their driver has an attribute `committed`: the nodes of that
+    route, starting with the one passed last. They stay reserved until the robot has left them.
     """
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """
-        Follow the base from where the robot is, no faster than the limit; 0 means stop and stand.
+        Follow the base from the current pose within the speed limit; 0 means stop and hold.
 
-        Called in every tick, after the safety limiter has judged, with the pose now [m, rad; map
-        frame]. The base may have grown since, or been cut back to where the robot can still stop.
-        While there is no way to follow, its `edges` are empty and the limit is 0; while the pose
-        is not known, it is the last one. Return the velocity to command; a driver that moves the
-        robot by other means returns what it is about to do.
+        Called on every tick, after the safety limiter, with the current pose [m, rad; map frame].
+        Since the last call, the base may have grown, or been shortened to where the robot can
+        still stop. Without a route, its `edges` are empty and the limit is 0. While the pose is
+        unknown, the last known one is passed. Return the velocity to command; a driver that moves
+        the robot by other means returns its intended velocity.
         """
 
     def progress(self, body: Odometry, base: Base) -> Progress:
-        """Return how far the robot is along the base, and whether it stands at a node."""
+        """Return the robot's progress along the base, and whether it is stopped at a node."""
 
 
 class PayloadDriver(Protocol):
-    """Carries out one load action at a time and measures what is on board."""
+    """Executes one load action at a time and measures the load on board."""
 
     def request(self, request: LoadRequest) -> None:
-        """Start an action; one whose `action_id` was started before is not started again."""
+        """Start an action, unless its `action_id` has already been started."""
 
     def cancel(self, action_id: str) -> None:
-        """Stop an action if that can still be done without leaving the load in between."""
+        """Stop an action, unless that would leave the load partly transferred."""
 
     def reading(self) -> Optional[LoadReading]:
-        """Return the newest state, None before the first; it names the newest action started."""
+        """Return the latest state, which names the last action started; None before the first."""

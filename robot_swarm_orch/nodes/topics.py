@@ -404,6 +404,16 @@ def _shown(template: str) -> str:
     return template.replace('{', '<').replace('}', '>')
 
 
+_SHOWN_ENDS = {'anybody': 'any node', 'everybody': 'all nodes', 'all': 'all nodes',
+               'people': 'monitoring tools', 'localisation': 'localization', 'laser': 'lidar',
+               'base': 'mobile base', 'payload': 'payload device', 'panel': 'control panel'}
+
+
+def _shown_flow(topic: Topic) -> str:
+    """Return a topic's publishers and subscribers in the terms of the manual."""
+    return ' -> '.join(_SHOWN_ENDS.get(end, end) for end in topic.flow.split(' -> '))
+
+
 def _shown_qos(topic: Topic) -> str:
     """Return a topic's profile, and whether others need not keep to it."""
     return f'{topic.qos}' + ('; volatile publishers are accepted too'
@@ -414,7 +424,7 @@ def markdown_table() -> str:
     """Return the table of `docs/reference/topics.md`."""
     lines = ['| Topic | Type | From, to | QoS | Why |', '|---|---|---|---|---|']
     for topic in TOPICS:
-        lines.append(f'| `{_shown(topic.template)}` | `{topic.type_name}` | {topic.flow} '
+        lines.append(f'| `{_shown(topic.template)}` | `{topic.type_name}` | {_shown_flow(topic)} '
                      f'| {_shown_qos(topic)} | {topic.reason} |')
     return '\n'.join(lines) + '\n'
 

@@ -325,7 +325,7 @@ BEGIN, END = '<!-- metrics: begin -->', '<!-- metrics: end -->'
 
 def markdown_table() -> str:
     """Return the table of `docs/how_to/monitor.md`."""
-    lines = ['| Metric | Kind | Labels | Told by | Meaning |', '|---|---|---|---|---|']
+    lines = ['| Metric | Kind | Labels | Exported by | Meaning |', '|---|---|---|---|---|']
     for family in sorted(FAMILIES, key=lambda family: family.name):
         labels = ', '.join(f'`{label}`' for label in family.labels)
         lines.append(f'| `{family.full_name}` | {family.kind} | {labels} | {family.told_by} | '

@@ -8,7 +8,8 @@ import inspect
 from pathlib import Path
 import re
 
-from docs.generate.python_api import PACKAGE, PUBLIC_MODULES
+from docs.generate.api_descriptions import DESCRIPTIONS
+from docs.generate.python_api import blocks, PACKAGE, PUBLIC_MODULES
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -62,6 +63,12 @@ def test_a_private_import_is_noticed():
         f'from {PACKAGE}.types import (\n    Pose as P, dataclass)\nimport {PACKAGE}.util.codec\n'
         f'from {PACKAGE}.msg import Bid, Nothing  # remark\nfrom {PACKAGE}.nodes import topics'
     ) == [f'{PACKAGE}.types.dataclass', f'{PACKAGE}.util.codec', f'{PACKAGE}.msg.Nothing']
+
+
+def test_a_description_of_a_name_that_is_gone_is_rejected(monkeypatch):
+    monkeypatch.setitem(DESCRIPTIONS, 'site.model.Site.gone', 'Return nothing.')
+    with pytest.raises(LookupError, match=r'^site\.model\.Site\.gone: not in the public API'):
+        list(blocks())
 
 
 def test_the_package_is_marked_as_typed():

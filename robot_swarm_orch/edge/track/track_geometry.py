@@ -38,31 +38,30 @@ Run = Tuple[Tuple[Edge, ...], Optional[Edge]]
 
 @dataclass(frozen=True)
 class Progress:
-    """How far a robot is along its base."""
+    """A robot's progress along its base."""
 
-    node: int            # node that it stands at or passed last
-    along_m: float       # way driven since that node [m]
-    to_stop_m: float     # way left on the straight of the run [m]
-    at_node: bool        # whether it stands at `node`
+    node: int            # node that the robot is at or passed last
+    along_m: float       # distance driven since that node [m]
+    to_stop_m: float     # distance left on the straight section of the base [m]
+    at_node: bool        # whether the robot is stopped at `node`
 
 
 class Base:
     """
-    The run for one tick: where the robot may drive, and what comes next.
+    The reserved part of the route for one tick, and the edge that follows it.
 
-    `edges` are the edges of the run, the first being the one that the robot is on or about to
-    enter; `next_edge` is the edge after the run, None at the end of the route; `turn_edge` is the
-    edge that follows the straight part. `slack_m` is how far beyond the last node of the straight
-    the robot may come to rest.
+    `edges` are the edges that the robot may drive, starting with the one that it is on or about to
+    enter. `next_edge` follows them, and is None at the end of the route. `turn_edge` follows the
+    straight section. `slack_m` is how far beyond the last node of that section the robot may stop.
     """
 
     __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m')
 
-    corner: Any = None  # its first bend, if the robot drives round that (`rounded_track.py`)
+    corner: Any = None  # the first turn, if the robot drives it as a curve (`rounded_track.py`)
 
     def __init__(self, node: int, edges: Tuple[Edge, ...], next_edge: Optional[Edge],
                  slack_m: float):
-        """Measure the straight part of the run."""
+        """Measure the straight section at the start of the base."""
         self.node, self.edges, self.next_edge, self.slack_m = node, edges, next_edge, slack_m
         self.turn_edge = next_edge
         total, before = 0.0, None
@@ -75,7 +74,7 @@ class Base:
         self.straight_m = total
 
     def move_up(self, room_m: float) -> None:
-        """Let the straight go on by so much into the edge that is waited for, unless it bends."""
+        """Extend the straight section by `room_m` into the awaited edge, unless that turns."""
         edge = self.next_edge
         if edge is not None and self.waits and not (
                 self.edges and abs(wrap_rad(edge.yaw_rad - self.edges[-1].yaw_rad)) > BEND_RAD):
@@ -83,22 +82,22 @@ class Base:
             self.straight_m += room_m
 
     def has_moved_up(self, body: Odometry, within_m: float) -> bool:
-        """Return whether a robot is as far into the edge that it waits for as it may be."""
+        """Return whether the robot has advanced as far as permitted into the awaited edge."""
         return (self.edges[-1:] == (self.next_edge,)
                 and self.to_stop_m(body.pose.x_m, body.pose.y_m) <= within_m)
 
     @property
     def waits(self) -> bool:
-        """Return whether the straight ends for want of a node, not at a bend or at the goal."""
+        """Return whether the straight section ends for lack of a node, not at a turn or goal."""
         return self.next_edge is not None and self.turn_edge is self.next_edge
 
     @property
     def ahead(self) -> Optional[Edge]:
-        """Return the edge to face: the first of the run, else the one that is waited for."""
+        """Return the edge to face: the first edge of the base, or else the awaited edge."""
         return self.edges[0] if self.edges else self.next_edge
 
     def speed_mps(self, x_m: float, y_m: float, brake_mps2: float) -> float:
-        """Return how fast the site lets a robot be here, so that it is slow where it has to be."""
+        """Return the site's speed limit here, allowing for braking before slower edges."""
         fastest, way_m = inf, 0.0
         for number, edge in enumerate(self.edges):
             if edge.speed_mps < fastest:
@@ -107,14 +106,14 @@ class Base:
         return fastest
 
     def progress(self, body: Odometry, arrive_m: float) -> Progress:
-        """Return how far along a robot is; within arrive_m of a node it stands there."""
+        """Return the robot's progress; stopped within `arrive_m` of a node counts as at it."""
         x, y = body.pose.x_m, body.pose.y_m
         along = self.ahead.along_m(x, y) if self.ahead is not None else 0.0
         still = abs(body.motion.speed_mps) < STILL_MPS
         return Progress(self.node, along, self.to_stop_m(x, y), still and abs(along) <= arrive_m)
 
     def to_stop_m(self, x_m: float, y_m: float) -> float:
-        """Return the way left on the straight of the run [m]; not positive without a run."""
+        """Return the distance left on the straight section [m]; at most 0 for an empty base."""
         if self.edges:
             return self.straight_m - self.edges[0].along_m(x_m, y_m)
         if self.next_edge is not None:

@@ -126,7 +126,11 @@ def _add_robot_acts(app, gate, names):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'Switch a robot to {verb} mode')
         async def manual(request: Request, robot: Robot):
-            """In manual mode a person drives the robot and is responsible for its safety."""
+            """
+            Switch a robot to manual or automatic mode.
+
+            In manual mode a person drives the robot and is responsible for its safety.
+            """
             names.check_robot(robot)
             return await operate(gate, request, Takeover(robot, _ends_with(request, 'manual'),
                                                          _who(request)))

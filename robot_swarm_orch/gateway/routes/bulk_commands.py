@@ -20,7 +20,7 @@ class ToldArea(BaseModel):
     """An area of the site file, or an aisle."""
 
     area: str
-    places: int = Field(description='number of robots in it')
+    places: int = Field(description='number of places in it')
     is_closed: bool
     is_paused: bool
 
