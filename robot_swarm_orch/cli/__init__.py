@@ -9,8 +9,9 @@ ROS is imported inside the verbs, so that `--help` and mistakes are answered at 
 import argparse
 from io import TextIOWrapper
 import os
+import re
 import sys
-from typing import Callable, Optional, Sequence
+from typing import Any, Callable, List, NoReturn, Optional, Sequence, Tuple
 
 from robot_swarm_orch.about import release
 from robot_swarm_orch.cli.commands import (
@@ -18,6 +19,7 @@ from robot_swarm_orch.cli.commands import (
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
 from robot_swarm_orch.util.ros_environment import how_to_get_ros
+from robot_swarm_orch.util.spelling import did_you_mean
 
 USAGE_ERROR = 2
 _VERSION_HELP = 'print the version and exit'
@@ -62,8 +64,8 @@ def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
         'also has: setup (build what is missing), env (print the environment for other tools), '
         'test [PYTEST ARGUMENTS] (run the tests), docs (build the manual).')
     root.add_argument('--version', action=_Version, nargs=0, help=_VERSION_HELP)
-    verbs = root.add_subparsers(metavar='COMMAND', required=True,
-                                parser_class=argparse.ArgumentParser)
+    verbs: Subcommands = root.add_subparsers(metavar='COMMAND', required=True,
+                                             parser_class=_CommandParser)
     for name, (place, text) in COMMANDS.items():
         if name in verbs.choices:
             continue  # added along with another one
@@ -88,6 +90,27 @@ class _GroupedParser(argparse.ArgumentParser):
             for name in commands_in(group):
                 section.add_argument(name, help=help_of(name))
         return listing.format_help()
+
+    def error(self, message: str) -> NoReturn:
+        """Exit with the usage; for an unknown command, suggest similar ones instead of all."""
+        unknown = re.match(r"(.*invalid choice: '(.*)') \(choose from", message)
+        if unknown:
+            message = unknown[1] + (did_you_mean(unknown[2], COMMANDS)
+                                    or '; `swarm --help` lists the commands')
+        super().error(message)
+
+
+class _CommandParser(argparse.ArgumentParser):
+    """The parser of one command, which reports unknown arguments with its own usage."""
+
+    def parse_known_args(self, args: Any = None, namespace: Any = None) -> Tuple[Any, List[str]]:
+        """Parse all arguments; argparse would pass unknown ones up to the top-level parser."""
+        options, unknown = super().parse_known_args(args, namespace)
+        if unknown:
+            flags = set(re.findall(r'--[\w-]+', self.format_usage()))
+            self.error(f'unrecognized arguments: {" ".join(unknown)}' + (
+                did_you_mean(unknown[0], sorted(flags)) if unknown[0].startswith('--') else ''))
+        return options, unknown
 
 
 class _Version(argparse.Action):

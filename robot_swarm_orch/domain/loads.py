@@ -70,7 +70,7 @@ def in_words(one: LoadPlace) -> str:
     said = f', according to {one.who}' if one.who else ''
     if one.state == LoadState.GONE:
         return f'{one.load_id} is no longer at {one.place}{said}: its location is unknown'
-    how = 'was left' if one.state == LoadState.STRANDED else 'stands'
+    how = 'was left' if one.state == LoadState.STRANDED else 'is'
     next_ = f'; {one.robot} is fetching it{by_order}' if one.robot else (
         f'; order {one.order_id} is waiting to move it' if one.order_id else '')
     return f'{one.load_id} {how} at {one.place}{said}{next_}'

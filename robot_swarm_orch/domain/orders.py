@@ -22,7 +22,7 @@ BY_PEOPLE, BEHIND, HOLDS = (
 NO_ROBOT, CAN_TAKE = 'no robot can take it: ', ' can take it now'
 """How the leader's words on a waiting order begin if no robot can take it, and end if some can."""
 
-AT_WORK, CHARGING = ('carries out an order', 'carry out orders'), ('charges', 'charge')
+AT_WORK, CHARGING = ('is busy with an order', 'are busy with orders'), ('charges', 'charge')
 """How the leader says that a robot, or some, can't take an order yet, but will by themselves."""
 
 BEHIND_OTHERS = '; behind '

@@ -5,6 +5,7 @@
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
 
+from robot_swarm_orch.insight.blockages import blocked_ways, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
@@ -12,12 +13,16 @@ from robot_swarm_orch.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
 from robot_swarm_orch.insight.picture import is_obstacle, Picture
 from robot_swarm_orch.insight.robot_causes import no_lease
+from robot_swarm_orch.site.named_areas import closed_parts
 from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
 
 # Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
 CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
 QUEUE_BOUND, QUEUE_SHARE = 1000, 0.8
 _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
+_OVERLOADED = ('ticks were late', 'CPU usage is')  # as telemetry/health.py writes it
+_RELIEVE = ('the process is short of CPU time: if this persists, stop other programs on its '
+            'machine, give it a dedicated core, or host fewer robots per process')
 
 
 # -- who is heard --------------------------------------------------------------------------------
@@ -215,8 +220,18 @@ def signatures(facts: Facts) -> List[Finding]:
 
 
 def floor(facts: Facts) -> List[Finding]:
-    """Return what lies in robots' way."""
-    return [Finding(Level.WARN, thing, CLEAR_AWAY) for thing in facts.picture.obstacles]
+    """Return the obstacles, and as remarks what operators have blocked or closed."""
+    picture = facts.picture
+    found = [Finding(Level.WARN, thing, CLEAR_AWAY) for thing in picture.obstacles]
+    if any(ways := blocked_ways(picture)):
+        found.append(Finding(
+            Level.OK, f'blocked: {ways_in_words(picture.site, *ways)}',
+            f'to lift a block set by an operator, run {unblock_command(picture, *ways)}'))
+    if picture.site is not None and picture.view is not None:
+        found += [Finding(Level.OK, f'closed: {part.name}',
+                          f'to reopen it, run {picture.command("open", part.name)}')
+                  for part in closed_parts(picture.site, picture.view.blocked_edges)]
+    return found
 
 
 def processes(facts: Facts) -> List[Finding]:
@@ -226,6 +241,8 @@ def processes(facts: Facts) -> List[Finding]:
         state, *words = process.words
         others = [word for word in words if not is_obstacle(word)]
         if process.level > 0 and (others or not words):
-            found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: '
-                                 + '; '.join([state, *others]), 'see its log'))
+            text = '; '.join([state, *others])
+            remedy = _RELIEVE if any(sign in text for sign in _OVERLOADED) else 'see its log'
+            found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: {text}',
+                                 remedy))
     return found

@@ -6,6 +6,7 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import (
     AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HOLDS, NO_PLACE,
     NO_ROBOT, NOT_YET)
+from robot_swarm_orch.insight.blockages import cutting_off, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import alarm_of
 from robot_swarm_orch.insight.picture import Picture, some
@@ -17,6 +18,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 
 _BY_PEOPLE_OF_0_1 = ' is blocked by people'
 _BEHIND_OF_0_1 = ' is out of reach behind what is blocked'
+_AT_WORK = (*AT_WORK, 'carries out an order', 'carry out orders')  # as earlier releases write it
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
     OrderState.CARRYING: 'is carried by', OrderState.DROPPING: 'is being set down by',
@@ -140,10 +142,10 @@ def _waiting(picture, status):
         return Cause('waits', name, f'{start} for a robot{queue}')
     bars = told[len(NO_ROBOT):].split(', ')
     text = f'{start}: {told}{queue}'
-    if all(bar.endswith(AT_WORK) for bar in bars):
+    if all(bar.endswith(_AT_WORK) for bar in bars):
         return Cause('no_robot', name, text)
     ask = f'run {picture.command("why", "ROBOT")} for the robots that are not working'
-    if any(bar.endswith(AT_WORK + CHARGING) for bar in bars):  # one will come by itself
+    if any(bar.endswith(_AT_WORK + CHARGING) for bar in bars):  # one will come by itself
         return Cause('no_robot', name, f'{text}; {ask}')
     return Cause('no_robot', name, text, '', ask)
 
@@ -162,8 +164,16 @@ def _place_remedy(picture, reason):
         node = _place_meant(picture, reason)
         if is_cut_off and picture.obstacles and not closed_part(picture, node):
             return f'{some(picture.obstacles)}: {CLEAR_AWAY}'
-        opens = (unblocking(picture, node) if closed_part(picture, node)
-                 else picture.command('unblock', 'PLACE'))
+        if closed_part(picture, node):
+            opens = unblocking(picture, node)
+        elif not is_cut_off:
+            place = reason[len(NO_PLACE):].partition(BY_PEOPLE)[0].partition(_BY_PEOPLE_OF_0_1)[0]
+            opens = picture.command('unblock', place)
+        elif any(ways := cutting_off(picture, node)):
+            return (f'the block is at {ways_in_words(picture.site, *ways)}: open it with '
+                    f'{unblock_command(picture, *ways)} when it is clear')
+        else:
+            return f'run {picture.command("doctor")} to find what blocks it'
         return f'open it with {opens} when it is clear'
     if HOLDS in reason:
         return ('empty the place, or mark it as empty with '

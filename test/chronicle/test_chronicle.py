@@ -64,8 +64,9 @@ def test_lines_tell_events_in_words_and_name_who_acted(fold):
     assert told['Enrolled'].text == 'r1 is enrolled at node 1'
     assert told['Enrolled'].who == 'ann' and told['Enrolled'].robot == 'r1'
     assert told['OrderPlaced'].text == 'order o1 is accepted: GO d'
-    assert told['TaskAssigned'].text == 'order o1 is assigned to r0 (nearest); order o1 ASSIGNED'
-    assert told['CommandAcked'].text == 'r0 reports FAILED; order o1 ACCEPTED'
+    assert told['TaskAssigned'].text == (
+        'order o1 is assigned to r0 (nearest); state of order o1: ASSIGNED')
+    assert told['CommandAcked'].text == 'r0 failed its last command; state of order o1: ACCEPTED'
     assert told['CommandAcked'].order_id == 'o1'
     assert json.loads(told['CommandAcked'].json)['orders'][0]['state'] == 'ACCEPTED'
     assert 'AuthorityChanged' not in told
@@ -93,11 +94,16 @@ def test_acts_of_people_are_told_in_words(event, text):
     assert wording._sentence(event, '', (), None) == text
 
 
+def test_a_rejected_command_is_not_told_as_a_fact():
+    assert wording._sentence(ev.DrainSet('r01'), 'r01 is unknown', (), None) == (
+        'the request to drain r01 had no effect: r01 is unknown')
+
+
 def test_an_event_without_effect_says_why(fold):
     fold.begin().apply(ev.TaskAssigned('nobody', 'r0'))
     fold.write()
     line = fold.chronicle.lines(1)[0][0]
-    assert line.text.endswith('no effect, the order is not waiting')
+    assert line.text.endswith('" had no effect: the order is not waiting')
     assert json.loads(line.json)['why_not'] == 'the order is not waiting'
 
 

@@ -38,8 +38,9 @@ def test_log_tells_who_did_what_and_when(data, capsys):
 def test_log_of_one_order_or_robot(data, capsys):
     lines = said(capsys, 'log', '--data', data.folder, '--order', 'o1')
     assert [line.split('  ')[-1] for line in lines] == [
-        'order o1 is accepted: GO d', 'order o1 is assigned to r0 (nearest); order o1 ASSIGNED',
-        'r0 is sent the command GO at d', 'r0 reports DONE; order o1 DONE']
+        'order o1 is accepted: GO d',
+        'order o1 is assigned to r0 (nearest); state of order o1: ASSIGNED',
+        'r0 is sent the command GO at d', 'r0 completed its last command; state of order o1: DONE']
     lines = said(capsys, 'log', '--data', data.folder, '--robot', 'r1')
     assert not any('r0' in line for line in lines) and len(lines) == 5
 

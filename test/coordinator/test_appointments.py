@@ -34,5 +34,5 @@ def test_an_order_without_a_deadline_says_whom_it_waits_for():
     group.statuses.clear()
     group.submit(replace(move('mine'), drop=''))
     group.run(until=lambda: group.status('mine') is not None)
-    assert group.status('mine').reason == ('no robot can take it: 1 carries out an order; behind '
+    assert group.status('mine').reason == ('no robot can take it: 1 is busy with an order; behind '
                                            '1 more urgent order, due to its deadline')

@@ -56,6 +56,18 @@ def test_a_wrong_argument_ends_with_usage(arguments, capsys):
     assert 'usage: swarm' in capsys.readouterr().err
 
 
+@pytest.mark.parametrize('words, usage, end', [
+    ('robts', 'swarm [-h]', "'robts': did you mean 'robots'"),
+    ('juggle', 'swarm [-h]', "'juggle'; `swarm --help` lists the commands"),
+    ('order --pik x', 'swarm order', "--pik: did you mean '--pick'"),
+    ('coordinators add c4 c5', 'swarm coordinators', 'unrecognized arguments: c5')])
+def test_a_typing_error_gets_the_usage_of_its_command_and_a_hint(words, usage, end, capsys):
+    with pytest.raises(SystemExit, match='2'):
+        main(words.split())
+    said = capsys.readouterr().err
+    assert said.startswith(f'usage: {usage}') and end in said and 'choose from' not in said
+
+
 def heavy_modules_after(*words):
     """Return which modules that take long to import a command loads."""
     code = ('import sys; from robot_swarm_orch.cli import main\ntry: main(sys.argv[1:])\n'

@@ -48,7 +48,7 @@ def test_the_command_line_reads_it_off_the_message_and_prints_the_words(code):
     wire = Wire('ring')
     heard = wire.read_status(wire.write_status(refused(code)))
     assert heard.reason == coded(code, 'so it is')
-    assert sentence(heard) == 'o1 refused (so it is)'
+    assert sentence(heard) == 'o1 rejected (so it is)'
 
 
 def test_the_error_reference_lists_every_code():

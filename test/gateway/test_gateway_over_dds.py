@@ -131,7 +131,7 @@ def test_where_a_load_is_and_was_is_told_over_http_and_by_the_command_line(serve
     said = subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'where', 'pal7', '--site',
                            'ring'], capture_output=True, text=True, timeout=60.0, check=False,
                           env=bringup.one_host_environment(os.environ, fleet.domain))
-    assert said.stdout.splitlines()[0] == 'PAL 07 stands at desk', said
+    assert said.stdout.splitlines()[0] == 'PAL 07 is at desk', said
 
 
 def test_events_say_what_their_orders_ask_for(served):

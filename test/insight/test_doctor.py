@@ -6,7 +6,7 @@ from dataclasses import replace
 import os
 import socket
 
-from insight_values import machine, picture, report, safety
+from insight_values import machine, picture, RAMP, report, safety
 import pytest
 from robot_swarm_orch.insight import doctor
 from robot_swarm_orch.insight.group import is_discovered
@@ -15,7 +15,7 @@ from robot_swarm_orch.insight.machine import (
     participants_by_domain, read_machine, sync_times_s, udp_ports)
 from robot_swarm_orch.insight.picture import Process
 from robot_swarm_orch.telemetry.crashes import Crash
-from robot_swarm_orch.types import BARS, Reason
+from robot_swarm_orch.types import BARS, LastPlace, Reason
 
 
 def healthy(**fields):
@@ -225,6 +225,22 @@ def test_what_a_process_says_of_itself_is_passed_on():
     seen = picture(report('r1'), processes={'/sim': Process('/sim', 1, 'the world lost 3.0 s')})
     finding = found('processes', healthy(picture=seen))
     assert (finding.level, finding.text) == (doctor.Level.WARN, 'sim: the world lost 3.0 s')
+
+
+def test_late_ticks_come_with_a_remedy():
+    seen = picture(report('r1'), processes={
+        '/edge': Process('/edge', 1, '2.0 % of ticks were late; 2 robots')})
+    assert 'fewer robots per process' in found('processes', healthy(picture=seen)).remedy
+
+
+def test_blocks_are_remarks_and_the_node_of_an_offline_robot_is_not_among_them():
+    view = replace(picture(report('r1')).view, blocked=(1, 4), blocked_edges=((2, 3), *RAMP),
+                   silent=(LastPlace('r2', 1, 2.0, 0.0),))
+    results = doctor.examine(healthy(picture=picture(report('r1'), view=view)))
+    blocked, closed = results['floor']
+    assert blocked.text == 'blocked: n4, lane n2-n3' and 'unblock n4 n2-n3 ' in blocked.remedy
+    assert closed.text == 'closed: ramp' and 'swarm open ramp' in closed.remedy
+    assert doctor.is_healthy(results)
 
 
 BOX = f'something{BARS}a to b, seen 9 s ago by r2'

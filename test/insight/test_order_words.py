@@ -18,7 +18,8 @@ from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.types import OrderState, OrderStatus, Reason
 
 CHOSEN = 'nearest of 12 idle robots, 34 s away; runner-up r004 41 s'
-OPEN_IT = '; open it with `swarm unblock PLACE --site row` when it is clear'
+OPEN_IT = '; open it with `swarm unblock desk --site row` when it is clear'
+FIND_IT = '; run `swarm doctor --site row` to find what blocks it'
 
 
 def said(state, *reports, robot='', reason='', **fields):
@@ -72,13 +73,23 @@ def test_an_order_that_comes_after_another_one_names_it():
 
 @pytest.mark.parametrize('why, remedy', (
     (BY_PEOPLE, OPEN_IT),
-    (BEHIND, OPEN_IT),
+    (BEHIND, FIND_IT),
     (' is blocked by people', OPEN_IT),  # this and the next as release 0.1 writes them
-    (' is out of reach behind what is blocked', OPEN_IT),
+    (' is out of reach behind what is blocked', FIND_IT),
     (' is where order o2 sets its load down', '')))
 def test_what_helps_an_order_depends_on_what_is_wrong_with_its_place(why, remedy):
     told = f'{NO_PLACE}desk{why}'
     assert said(OrderState.ACCEPTED, report('r1'), reason=told) == f'order o1 {told}{remedy}'
+
+
+@pytest.mark.parametrize('nodes, edges, named, typed', [
+    ((4,), (), 'n4', 'n4'), ((1, 4), ((2, 3),), 'n4', 'n4'),
+    ((1,), ((3, 4), (4, 3)), 'lane n3-n4', 'n3-n4')])
+def test_an_order_behind_a_block_names_the_one_that_cuts_it_off(nodes, edges, named, typed):
+    view = replace(picture(report('r1')).view, blocked=nodes, blocked_edges=edges)
+    text = said(OrderState.ACCEPTED, report('r1'), reason=f'{NO_PLACE}desk{BEHIND}', view=view)
+    assert text.endswith(f'; the block is at {named}: open it with `swarm unblock {typed} --site '
+                         'row` when it is clear')
 
 
 def test_an_order_to_a_closed_part_is_told_how_to_open_that():
@@ -94,8 +105,9 @@ def test_a_waiting_order_says_in_the_leaders_words_what_keeps_the_robots():
     text = said(OrderState.ACCEPTED, report('r1'), reason=NO_ROBOT + '1 is without the tools')
     assert text == ('order o1 is waiting: no robot can take it: 1 is without the tools; run '
                     '`swarm why ROBOT --site row` for the robots that are not working')
-    busy = said(OrderState.ACCEPTED, report('r1'), reason=NO_ROBOT + '2 carry out orders')
-    assert busy == 'order o1 is waiting: no robot can take it: 2 carry out orders'
+    for words in (bars.WORKS.many, 'carry out orders'):  # the second is from earlier releases
+        busy = said(OrderState.ACCEPTED, report('r1'), reason=f'{NO_ROBOT}2 {words}')
+        assert busy == f'order o1 is waiting: no robot can take it: 2 {words}'
 
 
 def test_nobody_is_called_for_an_order_that_only_waits_its_turn():

@@ -12,6 +12,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import parser  # noqa: E402
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402,I100
+from robot_swarm_orch.nodes.client.fleet_client import NoAnswer  # noqa: E402
 from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
 from robot_swarm_orch.stops.overview import HeldStop  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
@@ -99,7 +100,8 @@ def test_a_release_of_what_is_no_robot_releases_nobody():
 
 @pytest.mark.parametrize('words, status, says, not_said', [
     ('--release r002', 0, 'still in force: stop of all robots by kim (drill)', 'repair'),
-    ('--release r001', 1, 'nothing was released: r001 had no stop of its own', 'repair'),
+    ('--release r001', 1, 'nothing was released: no individual stop is in force', 'repair'),
+    ('--release r01', 1, "for r01: did you mean 'r001'?", 'repair'),
     ('--release', 1, 'by sam (repair); to release it: swarm estop --release r002', 'drill'),
     ('--list r001', 0, f'{FLEET.stop_id}  stop of all robots by kim (drill)', 'repair')])
 def test_the_stops_that_remain_are_listed(words, status, says, not_said, capsys):
@@ -111,3 +113,12 @@ def test_the_stops_that_remain_are_listed(words, status, says, not_said, capsys)
 def test_a_release_of_a_stop_of_another_scope_is_rejected():
     with pytest.raises(ConfigError, match='nothing was released: add r002'):
         stop('--release', '--only', OWN.stop_id, held=(FLEET, OWN))
+
+
+def test_a_release_of_a_mistyped_robot_suggests_the_name(monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.cli.verbs.stop_verbs.on_domain', lambda node: 'here')
+    client = Client()
+    client.radio.listeners = lambda robot: 0
+    with pytest.raises(NoAnswer, match="or released: did you mean 'r001'"):
+        send_stop(client, parser().parse_args(['estop', '--release', 'r01']))
+    assert client.said == [('r01', False)]

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """How `swarm block` reads nodes and streets."""
 
+from types import SimpleNamespace
+
 import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.cli.verbs.way_verbs import read_ways  # noqa: E402, I100
+from robot_swarm_orch.cli.verbs.way_verbs import _unblocked, read_ways  # noqa: E402, I100
 
 SITE = load_site({
     'nodes': {'a': [0, 0], 'b-1': [4, 0], 'c': [4, 4]},
@@ -33,3 +35,9 @@ def test_without_a_site_numbers_are_known():
 def test_words_that_name_nothing_are_refused(word, says):
     with pytest.raises(ConfigError, match=says):
         read_ways([word], SITE)
+
+
+def test_unblock_says_what_was_not_blocked():
+    view = SimpleNamespace(blocked=(2,), blocked_edges=((1, 0),))
+    assert _unblocked(SITE, view, *read_ways(['a', 'dock', 'a-b-1', 'c-a'], SITE)) == (
+        'unblocked: dock, lane b-1-a; was not blocked: a, lane dock-a')

@@ -105,10 +105,12 @@ def test_who_comes_late_hears_the_present_leader_alone(fleet):
 
 def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     """The leader answers once it is in the log, and refuses what is no street."""
-    assert swarm(fleet, 'block', '2', '0-1', '--one-way') == (0, 'done\n')
+    status, blocked = swarm(fleet, 'block', '2', '0-1', '--one-way')
+    assert status == 0 and blocked.startswith('blocked: ') and ', lane ' in blocked
     status, said = swarm(fleet, 'block', '0-3', '--one-way')
     assert status == 1 and 'no lane' in said and 'node 0' not in said
-    assert swarm(fleet, 'unblock', '2', '0-1', '--one-way') == (0, 'done\n')
+    assert swarm(fleet, 'unblock', '2', '0-1', '--one-way') == (0, f'un{blocked}')
+    assert swarm(fleet, 'unblock', '2', '0-1', '--one-way') == (0, f'was not {blocked}')
 
 
 def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path):

@@ -158,12 +158,12 @@ def last_place_of(client, options) -> str:
                  for last in view.silent if last.robot == options.robot), '')
 
 
-def act(client, options, what) -> int:
+def act(client, options, what, success='done') -> int:
     """Call the leader with an operator's act until it answers; print what it says."""
-    return answer_to(client, client.port.operate(what))
+    return answer_to(client, client.port.operate(what), success)
 
 
-def answer_to(client, asked) -> int:
+def answer_to(client, asked, success='done') -> int:
     """Print what is answered to an act, a coroutine that returns (done, reason); 1 if refused."""
     try:
         done, reason = client.call(asked, _MEET_S)
@@ -172,5 +172,5 @@ def answer_to(client, asked) -> int:
     except NoAnswer as error:
         raise NoAnswer(f'{error} The outcome is unknown: check with `swarm coordinators` before '
                        'you retry') from error
-    print(words_of(reason) or 'done')
+    print(words_of(reason) or success)
     return 0 if done else 1

@@ -91,8 +91,10 @@ def _robot_line(row: dict) -> str:
                               '--timeout)')
     battery = '-' if row['battery'] is None else f'{100 * row["battery"]:.0f} %'
     if not row['enrolled']:
-        return (f'{line}{row["x_m"]:8.2f}{row["y_m"]:8.2f}  not enrolled: run `swarm enrol '
-                f'{row["robot"]}`')
+        # A robot reports AUTOMATIC only after it was enrolled; the leader's view may lag behind.
+        return f'{line}{row["x_m"]:8.2f}{row["y_m"]:8.2f}  ' + (
+            'not listed by the leader yet' if row['mode'] == Mode.AUTOMATIC.name
+            else f'not enrolled: run `swarm enrol {row["robot"]}`')
     return (line + f'{row["x_m"]:8.2f}{row["y_m"]:8.2f}{row["speed_mps"]:6.2f}  {battery:8}'
             f'{row["safety"].lower():12}{row["order"]}' + ''.join(f'  {e}' for e in row['errors']))
 

@@ -88,7 +88,8 @@ def place_orders(client: FleetClient, options, orders: Sequence[Order]
 
 def sentence(status) -> str:
     """Return what has become of an order, as a line for people."""
-    words = [status.order_id, status.state.name.lower()]
+    state = 'rejected' if status.state == OrderState.REFUSED else status.state.name.lower()
+    words = [status.order_id, state]
     if status.robot:
         words.append(f'{"to" if status.state == OrderState.ASSIGNED else "by"} {status.robot}')
     return ' '.join(words + [f'({words_of(status.reason)})'] * bool(status.reason))

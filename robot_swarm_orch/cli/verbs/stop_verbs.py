@@ -18,7 +18,7 @@ from robot_swarm_orch.nodes.client.probing import key_problem, online
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.stops.overview import affecting, HeldStop, naming, summary
 from robot_swarm_orch.types import EmergencyStop, FleetView, OrderStatus, Report
-from robot_swarm_orch.util.spelling import meant
+from robot_swarm_orch.util.spelling import did_you_mean, meant
 
 # Mistyped names are looked up among the robots that have reported, after each such round [s].
 ROUND_S = 1.0
@@ -100,8 +100,9 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
     confirmed = client.run(_publish(port, acts, options.timeout))
     remaining = affecting(port.last_stops(), acts)
     if remaining and not any(one.ends for one in acts.values()):
-        print(f'nothing was released: {", ".join(names) or "the fleet as a whole"} had no stop of '
-              'its own')
+        print('nothing was released: ' + (
+            f'no individual stop is in force for {", ".join(names)}{_suggestion(client, names)}'
+            if names else 'no fleet-wide stop is in force'))
         status = 1
     else:
         status = _print_result(client, names, confirmed, 'released')
@@ -200,7 +201,7 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
         topic = (topics.ROBOT_STOP.of_a_robot.name(robot=names[0]) if names
                  else topics.EMERGENCY_STOP.name(site=client.site_id))
         raise NoAnswer(f'no subscriber on {topic} {on_domain(client.node)}: nothing was stopped '
-                       'or released')
+                       f'or released{_suggestion(client, names)}')
     refusing = sorted(robot for robot, does in confirmed.items() if does is False)
     silent = sorted(robot for robot, does in confirmed.items() if does is None)
     is_counted = bool(names) or client.port.enrolled() is not None
@@ -219,6 +220,14 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
     if not any(confirmed.values()) and (problem := key_problem(client)):
         print(problem)
     return int(not is_complete)
+
+
+def _suggestion(client: FleetClient, names: List[str]) -> str:
+    """Return which robot may be meant by the first unknown name, '' if none is similar."""
+    if not names:
+        return ''
+    known = client.port.enrolled() or tuple(client.run(client.port.reports()))
+    return next((did_you_mean(name, known) for name in names if name not in known), '')
 
 
 def _listed(robots: List[str]) -> str:

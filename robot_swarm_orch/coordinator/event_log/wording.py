@@ -126,9 +126,11 @@ def _sentence(event, why_not, changes, site):
     words = (_ABOUT_NODES[type(event)](event, site) if type(event) in _ABOUT_NODES
              else _WORDS.get(type(event), _any_words)(event))
     if why_not:
-        return f'{words}: no effect, {rejection_text(event, why_not, site)}'
-    told = [f'order {change.order_id} {OrderState(change.state).name}' for change in changes
-            if not isinstance(event, events.OrderPlaced)]
+        what = (f'the request to {_REQUESTS[type(event)](event)}' if type(event) in _REQUESTS
+                else f'"{words}"')
+        return f'{what} had no effect: {rejection_text(event, why_not, site)}'
+    told = [f'state of order {change.order_id}: {OrderState(change.state).name}'
+            for change in changes if not isinstance(event, events.OrderPlaced)]
     return '; '.join([words, *told])
 
 
@@ -186,10 +188,35 @@ def _slot_set(event) -> str:
     return f'{event.place} holds ' + (f'a load{load}' if event.is_occupied else 'no load')
 
 
-def _pause_set(event) -> str:
-    whom = event.robot or (f'area {event.area}' if event.area else 'the fleet')
-    return f'{whom} is paused' if event.is_paused else f'{whom} is resumed'
+def _whom(event) -> str:
+    return event.robot or (f'area {event.area}' if event.area else 'the fleet')
 
+
+def _pause_set(event) -> str:
+    return f'{_whom(event)} is {"paused" if event.is_paused else "resumed"}'
+
+
+def _acked(event) -> str:
+    outcome = _OUTCOMES.get(event.outcome) or f'reports {_name(Outcome, event.outcome)}'
+    return f'{event.robot} {outcome}{_because(event.reason)}'
+
+
+def _counted(count, noun) -> str:
+    return f'{count} {noun}{"s" * (count != 1)}'
+
+
+_OUTCOMES = {
+    Outcome.DONE: 'completed its last command', Outcome.FAILED: 'failed its last command',
+    Outcome.REJECTED: 'rejected its last command',
+    Outcome.IN_DOUBT: 'cannot tell whether its last command was completed',
+}
+
+_REQUESTS = {
+    events.PauseSet: lambda e: f'{"pause" if e.is_paused else "resume"} {_whom(e)}',
+    events.DrainSet: lambda e: f'{"drain" if e.is_drained else "undrain"} {e.robot}',
+    events.ManualSet: lambda e: (
+        f'switch {e.robot} to {"manual" if e.is_manual else "automatic"} mode'),
+}
 
 _ABOUT_NODES = {
     events.Enrolled: lambda e, site: f'{e.robot} is enrolled at {node_label(site, e.node)}',
@@ -207,14 +234,14 @@ _WORDS = {
     events.TaskAssigned: lambda e: f'order {e.order_id} is assigned to {e.robot}{_because(e.why)}',
     events.CommandSent: lambda e: (
         f'{e.robot} is sent the command {_name(CommandKind, e.kind)} at {e.place}'),
-    events.CommandAcked: lambda e: (
-        f'{e.robot} reports {_name(Outcome, e.outcome)}{_because(e.reason)}'),
+    events.CommandAcked: _acked,
     events.Settled: lambda e: (
         f'settled: the step of {e.robot} {"happened" if e.happened else "did not happen"}'),
     events.OrdersForgotten: lambda e: 'ids of old orders have expired',
     events.OrderCancelled: lambda e: f'cancellation of order {e.order_id} is requested',
     events.OrderAmended: _amended,
-    events.SlotsLaid: lambda e: f'{len(e.places)} places take one load each',
+    events.SlotsLaid: lambda e: (
+        f'occupancy is tracked for {_counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
     events.OrderRedirected: lambda e: (
         f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}'),
@@ -241,8 +268,9 @@ _WORDS = {
     events.PanelsHeard: lambda e: f'fire panels are back online: {_named(e.panels)}',
     events.Noted: lambda e: f'attempted: {e.what}; {e.result}',
     events.RobotsDrove: lambda e: (
-        f'{len(e.robots)} robots drove {0.001 * sum(one[1] for one in e.robots):.1f} km in total '
-        f'since the last record, and stopped {sum(sum(one[2:]) for one in e.robots)} times'),
+        f'{_counted(len(e.robots), "robot")} drove '
+        f'{0.001 * sum(one[1] for one in e.robots):.1f} km in total since the last record, with '
+        + _counted(sum(sum(one[2:]) for one in e.robots), 'stop')),
     events.SiteProposed: lambda e: (
         f'site change proposed{_because(e.note)}: it removes {len(e.gone)} nodes and '
         f'{len(e.closing)} lanes' + (f', and the places {_named(e.places)}' if e.places else '')),

@@ -1,0 +1,75 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Finds and names the nodes and lanes that operators have blocked."""
+
+from collections import defaultdict
+from typing import Collection, List, Optional, Set, Tuple
+
+from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import closed_parts, ways_in
+from robot_swarm_orch.site.node_names import lane_name, node_label, node_name
+
+Edge = Tuple[int, int]
+
+
+def blocked_ways(picture: Picture) -> Tuple[Set[int], Set[Edge]]:
+    """
+    Return the nodes and edges that `swarm unblock` may reopen.
+
+    The leader's view does not say why a node is blocked. Nodes with another known cause are left
+    out: an offline robot, an alarm or a door. So are the entries of closed areas.
+    """
+    view, site = picture.view, picture.site
+    if view is None:
+        return set(), set()
+    nodes = set(view.blocked) - {last.node for last in view.silent}
+    edges = set(view.blocked_edges)
+    if site is not None:
+        nodes = set(filter(site.is_point, nodes)).difference(
+            site.guards, site.escape if view.alarm else ())
+        for part in closed_parts(site, view.blocked_edges):
+            edges.difference_update(ways_in(site, part.nodes))
+    return nodes, edges
+
+
+def cutting_off(picture: Picture, node: int) -> Tuple[Set[int], Set[Edge]]:
+    """Return those of `blocked_ways` that enclose a node, or all if that cannot be determined."""
+    nodes, edges = blocked_ways(picture)
+    site = picture.site
+    if site is None or node < 0:
+        return nodes, edges
+    regions = []
+    for is_outward in (False, True):  # on one-way lanes, the entry or the exit may be blocked
+        steps = defaultdict(list)
+        for a in range(site.real_count):
+            for b in site.successors[a]:
+                steps[a if is_outward else b].append((b if is_outward else a, (a, b)))
+        region, todo = {node}, [node]
+        while todo:
+            for other, edge in steps[todo.pop()]:
+                if other not in region and other not in nodes and edge not in edges:
+                    region.add(other)
+                    todo.append(other)
+        regions.append((len(region), [step for inside in region for step in steps[inside]
+                                      if step[0] not in region]))
+    border = min(regions)[1]
+    found = nodes & {other for other, _ in border}, edges & {edge for _, edge in border}
+    return found if any(found) else (nodes, edges)
+
+
+def ways_in_words(site: Optional[Site], nodes: Collection[int], edges: Collection[Edge]) -> str:
+    """Return nodes and lanes for use in a sentence, '' for none."""
+    return ', '.join([*(node_label(site, node) for node in sorted(nodes)),
+                      *(f'lane {lane}' for lane in _lanes(site, edges))])
+
+
+def unblock_command(picture: Picture, nodes: Collection[int], edges: Collection[Edge]) -> str:
+    """Return the command that unblocks nodes and lanes."""
+    return picture.command('unblock', *(node_name(picture.site, node) for node in sorted(nodes)),
+                           *_lanes(picture.site, edges))
+
+
+def _lanes(site: Optional[Site], edges: Collection[Edge]) -> List[str]:
+    """Return the names of lanes, one for both directions."""
+    return [lane_name(site, a, b) for a, b in sorted(edges) if a < b or (b, a) not in edges]
