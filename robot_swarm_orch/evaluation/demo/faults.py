@@ -335,6 +335,13 @@ class Injector:
         """Return what all processes have refused so far, by reason."""
         return with_prefix(self._evidence.observation.all_metrics().counters, 'refused.')
 
+    @property
+    def is_repairing(self) -> bool:
+        """Return whether an operator's command runs, or a restarted coordinator catches up."""
+        return any(not (operator.is_done or operator.failure) for _, operator in self._operators
+                   ) or any(record.fault.kind in _CAREFUL and record.ended_s is not None
+                            and record.caught_up_s is None for record in self._evidence.faults)
+
     def not_begun(self) -> List[str]:
         """Return the faults that there was no time for, unless somebody took it."""
         if any(record.by_hand for record in self._evidence.faults):

@@ -48,6 +48,7 @@ CALM_POLL_S = 0.2  # while no fault is near, nothing needs finer times
 FAULT_NEAR_S = 10.0
 SETTLE_S = 2.5  # for statuses under way, before the leader's counts are compared with ours
 AUDIT_S = 10.0  # for the leader to vouch for each open order
+REPAIR_S = 60.0  # real time that a run waits at its end for coordinators to rejoin
 
 
 class StartFailed(SwarmError):
@@ -351,6 +352,10 @@ class Demo:
         """Let the leader count and then name every order that has not ended."""
         evidence, desk = self.evidence, self.evidence.desk
         self._progress.tell('checking the orders that are still open')
+        # Processes start in real time, however fast the simulation runs.
+        until_s = self._unpaused_s() + REPAIR_S
+        while self._injector.is_repairing and self._unpaused_s() < until_s:
+            self._injector.turn(self._turn())
         closed_s = self._now_s()
         while self._turn() < closed_s + SETTLE_S:
             self._injector.turn(self._now_s())
