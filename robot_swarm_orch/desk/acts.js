@@ -80,7 +80,7 @@ export class Acts {
     }
     const { ending, remaining } = byScope(listed.stops, robot);
     if (!ending.length && remaining.length) {
-      note(`${robot ?? 'The fleet as a whole'} has no stop of its own. Still active: `
+      note(`No ${robot ? `stop of ${robot} alone` : 'fleet-wide stop'} is in force. Still active: `
         + remaining.map(describe).join('; '), true);
       return;
     }

@@ -41,8 +41,8 @@ def add_loads(verbs: Subcommands) -> None:
         command.add_argument('--load', default='', metavar='NAME', help='name of the load '
                              '(default: none)')
         add = command.add_argument
-        add('--file', default='', metavar='FILE', help='read the places that '
-            f'{"have a load" if name == "occupy" else "have none"} from a CSV or XLSX file, after '
+        add('--file', default='', metavar='FILE', help='read the '
+            f'{"occupied" if name == "occupy" else "empty"} places from a CSV or XLSX file, after '
             'a preview')
         add_asking(add, 'update the places')
         add_reading(add)
