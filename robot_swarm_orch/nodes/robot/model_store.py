@@ -75,9 +75,16 @@ class _Job(Thread):
 
     def run(self) -> None:
         try:
-            self.loaded = self._load(str(fetch(self._model, self._folder)))
+            self.loaded = self._load_file(str(fetch(self._model, self._folder)))
         except Exception as error:  # told by `ModelStore.get`
             self.error = error
+
+    def _load_file(self, path: str) -> 'LoadedModel':
+        try:
+            return self._load(path)
+        except ConfigError as error:
+            # The status of a rollout is short, and the cached file's path would fill it.
+            raise ConfigError(str(error).replace(path, 'the file')) from error
 
 
 class ModelStore:
