@@ -30,7 +30,7 @@ def listed(monkeypatch, capsys, *words, site=SITE):
 
 def test_all_areas_and_aisles_are_listed_with_what_was_done_to_them(monkeypatch, capsys):
     head, *lines = listed(monkeypatch, capsys).splitlines()
-    assert head.split() == ['area', 'places', 'now']
+    assert head.split() == ['area', 'places', 'state']
     now = {line.split()[0]: line.split()[-1] for line in lines}
     assert now == {'dock': 'paused', 'aisle_01': 'open', 'aisle_02': 'closed'}
     rows = json.loads(listed(monkeypatch, capsys, '--json'))
