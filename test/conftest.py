@@ -60,7 +60,9 @@ def pytest_configure(config):
 
 def pytest_collection_modifyitems(config, items):
     """Skip slow tests unless they were asked for, or named one by one; DDS comes first."""
-    items.sort(key=lambda item: _lane(item.path) != DDS_LANE)
+    # Then the other tests that mostly wait, so that no core idles through them at the end.
+    items.sort(key=lambda item: (_lane(item.path) != DDS_LANE,
+                                 item.path.name not in BESIDE_THE_LANE))
     if config.getoption('--slow') or any('::' in arg for arg in config.args):
         return
     for item in items:

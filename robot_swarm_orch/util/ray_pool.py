@@ -4,6 +4,7 @@
 
 from collections import deque
 from contextlib import contextmanager
+import logging
 import os
 from pathlib import Path
 from typing import Any, Callable, Deque, Dict, Iterable, Iterator, List, TypeVar
@@ -53,7 +54,7 @@ def _connect(address: str) -> Any:
     options: Dict[str, Any] = ({'include_dashboard': False} if address == LOCAL else
                                {'address': address, 'runtime_env': {'py_modules': [package]}})
     try:
-        ray.init(log_to_driver=False, logging_level='error', **options)
+        ray.init(log_to_driver=False, logging_level=logging.ERROR, **options)
     except Exception as error:  # its errors have no common class but this
         raise ConfigError(f'the Ray cluster {address} cannot be reached, or does not start: '
                           f'{" ".join(str(error).split())[:200]}') from error

@@ -30,7 +30,8 @@ def test_an_answer_arrives_as_it_was_sent():
 
 
 @pytest.mark.parametrize('wrong, word', [
-    ({'label': ''}, 'not a valid detection'), ({'x_max': 1.0}, 'not a valid detection'), ({'confidence': 1.5}, '1.5')])
+    ({'label': ''}, 'not a valid detection'), ({'x_max': 1.0}, 'not a valid detection'),
+    ({'confidence': 1.5}, '1.5')])
 def test_an_answer_that_means_nothing_is_refused(wrong, word):
     msg = write_answer(ANSWER, Header())
     for name, value in wrong.items():

@@ -87,7 +87,8 @@ def test_a_process_finds_its_key_or_says_which_one_is_missing(folder):
     assert KeyFiles(str(folder), 'hall', usual='ann').ring.own[0].name == 'ann'
     assert KeyFiles(str(folder / 'ann.key'), 'hall').ring.roles == {'operator'}
     for names, site, why in ((['r3'], 'hall', 'no key for the robot r3'),
-                             ([], 'hall', 'name the key file'), (['r1'], 'attic', "for site 'hall'")):
+                             ([], 'hall', 'name the key file'),
+                             (['r1'], 'attic', "for site 'hall'")):
         with pytest.raises(ConfigError, match=why):
             KeyFiles(str(folder), site, names)
 
