@@ -157,6 +157,7 @@ class World:
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
         self.bodies = make_bodies(site, config, options, poses, seed)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
+        self._unpowered = set()  # nodes of chargers that give no current
         self._chargers = self._chargers_of(site)
         self._at_chargers = self._find_at_chargers()
         self._target_v = np.zeros(count)
@@ -256,10 +257,20 @@ class World:
                 self._masses_kg[robot] = device.mass_kg
         self.bodies.carry(self._masses_kg)
 
-    @staticmethod
-    def _chargers_of(site):
-        """Return where the chargers are, as a tree to look the nearest one up in."""
-        return cKDTree(site.xy[[site.places[name].node for name in site.chargers]].reshape(-1, 2))
+    def _chargers_of(self, site):
+        """Return where the powered chargers are, as a tree to look the nearest one up in."""
+        nodes = [site.places[name].node for name in site.chargers]
+        return cKDTree(site.xy[[node for node in nodes
+                                if node not in self._unpowered]].reshape(-1, 2))
+
+    def set_charger_power(self, node: int, powered: bool) -> None:
+        """Switch the charger at a node off or on; raise SiteError if there is none."""
+        if node not in (self.site.places[name].node for name in self.site.chargers):
+            raise SiteError(f'site {self.site.name} has no charger at node {node}; its chargers '
+                            f'are: {", ".join(self.site.chargers) or "none"}')
+        (self._unpowered.discard if powered else self._unpowered.add)(node)
+        self._chargers = self._chargers_of(self.site)
+        self._at_chargers = self._find_at_chargers()
 
     def change_site(self, site: Site) -> None:
         """Rebuild the hall: places and racks are where another version of the site has them."""
@@ -326,12 +337,17 @@ class World:
         """
         Charge a robot's battery for a while; return whether it is full.
 
-        At a charger it fills up anyhow, and no faster for being told to.
+        At a charger it fills up anyhow, and no faster for being told to. At a charger without
+        power it gets nothing.
         """
-        if not self._at_chargers[robot]:
+        if not (self._at_chargers[robot] or self._is_at_unpowered_charger(robot)):
             self.battery[robot] = min(1.0, self.battery[robot]
                                       + seconds / (3600.0 * self.options.charge_hours))
         return bool(self.battery[robot] >= 1.0)
+
+    def _is_at_unpowered_charger(self, robot: int) -> bool:
+        gaps = self.site.xy[sorted(self._unpowered)] - (self.x[robot], self.y[robot])
+        return bool((np.hypot(*gaps.T) < 2.0 * self.config.position_error_m).any())
 
     def put(self, robot: int, pose: Pose) -> None:
         """Set a robot down elsewhere, at rest (a person pushed it; a test wants trouble)."""

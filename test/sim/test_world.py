@@ -191,6 +191,20 @@ def test_charging_fills_the_battery_and_driving_empties_it():
     assert made.battery[0] > 0.99 and made.load(0).status == LoadStatus.DONE
 
 
+def test_a_charger_without_power_charges_nothing_until_it_is_switched_on():
+    made = world(1, drive_hours=0.1, charge_hours=0.01)
+    made.battery[0] = 0.5
+    made.set_charger_power(1, False)
+    made.request_load(0, request(LoadAction.CHARGE))
+    made.step(5.0)
+    assert made.battery[0] < 0.5
+    made.set_charger_power(1, True)
+    made.step(5.0)
+    assert made.battery[0] > 0.6
+    with pytest.raises(SiteError, match='no charger at node 0; its chargers are: plug'):
+        made.set_charger_power(0, False)
+
+
 def ranges_by_hand(boxes, circles, radius, x, y, angle, reach):
     """Return one range by walking along the beam in small steps."""
     for step in range(int(reach / 0.005)):
