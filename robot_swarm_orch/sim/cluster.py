@@ -10,11 +10,11 @@ and when, is no concern of this file (`verification/injector.py`). `throughput.p
 faults.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
-from typing import Optional
+from typing import Mapping, Optional
 
 from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
@@ -60,6 +60,8 @@ class ClusterOptions:
     scans: bool = True        # False: robots without lasers, which a robot's config must allow
     disks: bool = False       # True: logs are files on simulated disks (`disk.py`)
     drift_ratio: float = 0.0  # clocks are fast or slow by up to this share
+    # Robots whose settings differ from `robot`, which is all that the coordinators know.
+    own: Mapping[str, RobotConfig] = field(default_factory=dict, hash=False)
 
     def __post_init__(self):
         """Check relations."""
@@ -82,17 +84,21 @@ class Cluster:
         observe: called with (name, processor time [s]) of each piece of work that coordinators
         time: virtual time knows no other, and other programs on the machine do not count.
         """
-        check_fleet(options.robot, options.coordinator)
+        configs = (options.robot, *options.own.values())
+        for config in configs:
+            check_fleet(config, options.coordinator)
         self.site, self.options, self.seed = site, options, seed
         self.placement = tuple(placement) or site.place_robots(robots)
-        self.world = World(site, self.placement, options.robot, seed, options.world)
-        self.doors = Doors(site, seen_m(options.robot, 2.0 * (
-            options.network.delay_s_min + 3.0 * options.network.delay_s_mean)))
+        self.world = World(site, self.placement, options.robot, seed, options.world,
+                           configs=options.own)
+        late_s = 2.0 * (options.network.delay_s_min + 3.0 * options.network.delay_s_mean)
+        self.doors = Doors(site, max(seen_m(config, late_s) for config in configs))
         self.network = Network(seed, options.network)
         self.coordinator_network = Network(seed + 1, options.coordinator_network
                                            or options.network)
         self.stops = StopTopics(self.network, self.world.robots)
         self.planner = planner or Planner(site, options.robot)
+        self._planners = {options.robot: self.planner}
         self.atlas = SiteVersions(SiteVersion(site, self.planner),
                                   lambda changed: Planner(changed, options.robot))
         self.peers = PeerTable(options.robot.peer_forget_s)
@@ -132,18 +138,29 @@ class Cluster:
         """Start a robot's program."""
         journal = journal or MortalJournal()
         agent, hardware = self._mind(
-            name, index, sized(self.options.robot, self.site, name), journal)
+            name, index, sized(self.config_of(name), self.site, name), journal)
         robot = SimRobot(name, index, agent, journal, Clock(self.now_s, self.now_s, self._drift()))
         robot.hardware = hardware
         OverheardDriver(robot)
         return robot
 
+    def config_of(self, robot: str) -> RobotConfig:
+        """Return the settings of a robot."""
+        return self.options.own.get(robot, self.options.robot)
+
+    def planner_of(self, robot: str) -> Planner:
+        """Return the planner of a robot; robots with equal settings share one."""
+        config = self.config_of(robot)
+        if config not in self._planners:
+            self._planners[config] = Planner(self.site, config)
+        return self._planners[config]
+
     def _mind(self, name, index, config, journal):
         """Return a robot's agent, and the hardware that it moves."""
-        company = (Company(self.site, self.options.robot, self.options.avoidance)
+        company = (Company(self.site, self.config_of(name), self.options.avoidance)
                    if self.site.free_zones else None)
         return RobotAgent(name, self.site, config, self._rng.getrandbits(62) | 1,
-                          journal, self.planner, self.peers, company=company,
+                          journal, self.planner_of(name), self.peers, company=company,
                           avoidance=self.options.avoidance), Wired(self.world, index)
 
     @property

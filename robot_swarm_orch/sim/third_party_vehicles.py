@@ -129,7 +129,7 @@ class MixedCluster(Cluster):
             self._post('fleet', name, letter)
         vehicle = Vehicle(name, here.address, self.site, config, self._options_of)
         agent = _VehicleAgent(name, self.site, config, self._rng.getrandbits(62) | 1, journal,
-                              self.planner, self.peers, driver=vehicle)
+                              self.planner_of(name), self.peers, driver=vehicle)
         agent.vehicle = vehicle
         return agent, Remote(vehicle, here.orders)
 

@@ -122,11 +122,12 @@ class World:
 
     def __init__(self, site: Site, placement: Sequence[Tuple[str, int]], config: RobotConfig,
                  seed: int = 0, options: WorldOptions = WorldOptions(),
-                 obstacles: Sequence[Obstacle] = ()):
+                 obstacles: Sequence[Obstacle] = (), configs=None):
         """
         Place robots, given as (robot id, node), at rest and facing the way out.
 
         `obstacles` may be changed while the world runs. Lasers see those that are high enough.
+        configs: {robot: RobotConfig} of those whose size, acceleration or battery differs.
         """
         if len({node for _, node in placement}) < len(placement):
             raise SiteError('two robots are placed on the same node')
@@ -134,8 +135,13 @@ class World:
         self.options = options
         self.robots = tuple(robot for robot, _ in placement)
         self.index_of = {robot: i for i, robot in enumerate(self.robots)}
-        self.radii_m = np.asarray([sized(config, site, robot).footprint_radius_m
-                                   for robot in self.robots])
+        check(not configs or options.physics == 'kinematic',
+              f'physics {options.physics} cannot simulate robots with different parameters')
+        own = [sized((configs or {}).get(robot, config), site, robot) for robot in self.robots]
+        self._configs = own if configs else None
+        self._capacities = np.asarray([one.battery_drive_h / config.battery_drive_h
+                                       for one in own])
+        self.radii_m = np.asarray([one.footprint_radius_m for one in own])
         if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
             raise SiteError(f'physics {options.physics} cannot simulate robots of different '
                             'sizes: omit --physics')
@@ -156,6 +162,8 @@ class World:
         out = np.asarray([site.xy[site.successors[node][0]] - site.xy[node] for node in nodes])
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
         self.bodies = make_bodies(site, config, options, poses, seed)
+        if self._configs:
+            self.bodies.limit_each(self._configs)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
         self._unpowered = set()  # nodes of chargers that give no current
         self._chargers = self._chargers_of(site)
@@ -328,7 +336,7 @@ class World:
         """Use up battery: full use while driving, a fifth at rest; at a charger it fills up."""
         share = np.where((np.abs(self.v) > _RESTS) | (np.abs(self.w) > _RESTS),
                          1.0, REST_SHARE)
-        left = self.battery - share * dt / (3600.0 * self.options.drive_hours)
+        left = self.battery - share * dt / (3600.0 * self.options.drive_hours * self._capacities)
         charging = self._at_chargers & (share < 1.0)
         left[charging] += dt / (3600.0 * self.options.charge_hours)
         self.battery = np.clip(left, 0.0, 1.0)

@@ -26,6 +26,7 @@ A backend with a user interface of its own (Gazebo) also offers:
 """
 
 from math import pi
+from types import SimpleNamespace
 
 import numpy as np
 
@@ -54,6 +55,12 @@ class KinematicBodies:
         self._limits = config
         self.x, self.y, self.yaw = np.array(poses, dtype=float).T.copy()
         self.v, self.w = np.zeros(len(poses)), np.zeros(len(poses))
+
+    def limit_each(self, configs) -> None:
+        """Give each base the acceleration and braking of its own RobotConfig."""
+        self._limits = SimpleNamespace(**{
+            name: np.asarray([getattr(config, name) for config in configs])
+            for name in ('acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2')})
 
     @property
     def wheel_v(self):
