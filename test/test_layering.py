@@ -40,7 +40,8 @@ ALLOWED = {
     'coordinator': {'raft', 'routing'},
     'gateway': {'bringup', 'client', 'security'},
     'vda5050': {'devices', 'edge'},
-    'sim': {'client', 'coordinator', 'edge', 'perception', 'raft', 'routing', 'vda5050', 'viz'},
+    'sim': {'client', 'coordinator', 'edge', 'insight', 'maps', 'perception', 'raft', 'routing',
+            'vda5050', 'viz'},
     'site_editor': {'maps', 'sim'},
     'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
               'perception', 'raft', 'routing', 'security', 'sim', 'telemetry', 'vda5050', 'viz'},
@@ -74,6 +75,7 @@ SIBLINGS = {
     'nodes.vda5050': {'messages', 'process', 'robot'},
     'perception.offload': {'onboard'},
     'sim.hardware': {'gazebo'},
+    'sim.scenarios': {'checkers', 'hardware'},
     'sim.verification': {'checkers'},
 }
 ROOT_MODULES_MAX, FOLDER_MODULES_MAX = 8, 27

@@ -25,6 +25,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
              'run a simulated warehouse with faults and write a report'),
     'chaos': ('simulate.demo.add_chaos',
               'inject faults into the demo fleet and check its guarantees'),
+    'simulate': ('simulate.scenario.add_simulate',
+                 'run a scenario file in virtual time and check its expectations'),
     'sim': ('simulate.simulation.add_sim',
             'pause, resume, step or reset a simulation, or set its speed'),
     'gazebo': ('simulate.gazebo.add_gazebo',

@@ -3,7 +3,7 @@
 """A site on paper as an image: streets, places, racks, and red rings around what is wrong."""
 
 from pathlib import Path
-from typing import Iterable, List, Optional, Tuple
+from typing import Iterable, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -15,6 +15,9 @@ from robot_swarm_orch.site.curves import is_curved, line_of
 from robot_swarm_orch.site.format import nodes_of
 from robot_swarm_orch.util.plotting import pyplot
 from robot_swarm_orch.util.spelling import as_name
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
 
 _COLOURS = {'storage': '#2e7d32', 'station': '#1565c0', 'charger': '#f9a825', 'parking': '#8e24aa'}
 _SIDE_IN, _DPI = 14.0, 110
@@ -30,6 +33,20 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     saying what to install.
     """
     plots = pyplot()
+    figure, axes = plots.subplots(dpi=_DPI, layout='constrained')
+    wide, high = draw_roadmap(axes, mapping, wrong, walls)
+    scale = _SIDE_IN / max(wide, high)
+    figure.set_size_inches(max(4.0, wide * scale), max(3.0, high * scale))
+    axes.set_title(title or str(mapping.get('name', '')))
+    if axes.get_legend_handles_labels()[1]:
+        axes.legend(loc='upper right')
+    figure.savefig(Path(path))
+    plots.close(figure)
+
+
+def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
+                 walls: Optional[Walls] = None) -> Tuple[float, float]:
+    """Draw a site's mapping as `draw_mapping` does; return the width and height shown [m]."""
     from matplotlib.collections import LineCollection
     from matplotlib.patches import Rectangle
     mapping, curves = _as_driven(mapping)
@@ -39,10 +56,6 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
              if str(edge[0]) in nodes and str(edge[1]) in nodes]
     xs, ys = zip(*nodes.values())
     shown = np.vstack([[*nodes.values(), *_corners(walls)], *curves])
-    wide, high = np.ptp(shown, axis=0) + 4.0
-    scale = _SIDE_IN / max(wide, high)
-    figure, axes = plots.subplots(figsize=(max(4.0, wide * scale), max(3.0, high * scale)),
-                                  dpi=_DPI, layout='constrained')
     if walls is not None:
         _draw_walls(axes, walls)
     for x0, y0, x1, y1 in mapping.get('racks', ()):
@@ -74,11 +87,8 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     axes.set_ylim(shown[:, 1].min() - 2.0, shown[:, 1].max() + 2.0)
     axes.set_xlabel('x [m]')
     axes.set_ylabel('y [m]')
-    axes.set_title(title or str(mapping.get('name', '')))
-    if axes.get_legend_handles_labels()[1]:
-        axes.legend(loc='upper right')
-    figure.savefig(Path(path))
-    plots.close(figure)
+    wide, high = np.ptp(shown, axis=0) + 4.0
+    return float(wide), float(high)
 
 
 def _as_driven(mapping: dict) -> Tuple[dict, List[np.ndarray]]:

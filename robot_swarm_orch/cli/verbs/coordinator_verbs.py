@@ -17,7 +17,7 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, op
 from robot_swarm_orch.nodes.client.fleet_site import known_site, site_with
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.node_names import node_label
+from robot_swarm_orch.site.node_names import node_called, node_label
 from robot_swarm_orch.types import Enrolment, GroupAct, GroupVerb
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -117,17 +117,6 @@ def site_of_fleet(client, options) -> Optional[Site]:
         raise ConfigError(f'{options.site_file} is not the site file that fleet {client.site_id} '
                           'uses')
     return site_with(client, options.site_file, site_hash)
-
-
-def node_called(word: str, site) -> Optional[int]:
-    """
-    Return the node that a word names, by its place, its own name or its number; None for none.
-
-    site: where names are looked up, None if only numbers are known. Names go first: a place may be
-    called 10.
-    """
-    node = None if site is None else site.node_named(word)
-    return int(word) if node is None and word.isascii() and word.isdigit() else node
 
 
 def node_numbers(nodes: Sequence[Union[int, str]], site: Optional[Site]) -> Tuple[int, ...]:

@@ -1,0 +1,125 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Carries out the orders and events of a scenario at their times."""
+
+from collections import deque
+from dataclasses import replace
+from heapq import heappop, heappush
+from math import inf
+from typing import Deque, Dict, List, Tuple
+
+from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
+from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
+from robot_swarm_orch.sim.scenarios.result import EventResult
+
+_ROUNDING_S = 1e-6
+
+
+class Director:
+    """Plays a script on a fleet; `log` has the events that took place."""
+
+    def __init__(self, fleet: ScenarioFleet, script: Script):
+        """Queue all orders and events."""
+        self._fleet = fleet
+        self._orders: Deque[TimedOrder] = deque(script.orders)
+        self._events = [(event.at_s, number, event) for number, event in enumerate(script.events)]
+        self._awaiting_leader: List[Tuple[float, int, Event]] = []
+        self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
+        self._disconnected: List[str] = []
+        self.log: List[EventResult] = []
+
+    @property
+    def skipped(self) -> int:
+        """Return how many events of the script have not taken place."""
+        return sum(number >= 0 for _, number, _ in (*self._events, *self._awaiting_leader))
+
+    def act(self) -> None:
+        """Carry out what is due."""
+        fleet = self._fleet
+        due_s = fleet.now_s + _ROUNDING_S
+        while self._orders and self._orders[0].at_s <= due_s:
+            fleet.submit(self._orders.popleft().order)
+        due, self._awaiting_leader = self._awaiting_leader, []
+        while self._events and self._events[0][0] <= due_s:
+            due.append(heappop(self._events))
+        for time_s, number, event in due:
+            if event.action in ('kill', 'disconnect') and event.target == LEADER and (
+                    fleet.leader() is None):
+                self._awaiting_leader.append((time_s, number, event))
+            else:
+                self._begin(number, self._resolved(event))
+        fleet.serve_client()
+
+    def _resolved(self, event: Event) -> Event:
+        """Return an event with a coordinator's id in the place of `leader`."""
+        if event.target != LEADER or event.command is not None or (
+                event.action in ('fail', 'repair')):
+            return event
+        if event.action in UNDONE_BY:
+            self._last_leader[UNDONE_BY[event.action]] = self._fleet.leader()
+            return replace(event, target=self._fleet.leader())
+        return replace(event, target=self._last_leader.pop(event.action, None)
+                       or self._fleet.leader() or next(iter(self._fleet.hosts)))
+
+    def _begin(self, number: int, event: Event) -> None:
+        index, now_s = len(self.log), self._fleet.now_s
+        self.log.append(EventResult(round(now_s, 2), f'{event.action} {event.target}'))
+
+        def on_answer(rejection: str) -> None:
+            self.log[index] = replace(self.log[index], rejection=rejection)
+        if event.command is None:
+            self._inject(event.action, event.target)
+        else:
+            self._fleet.command(event.command, on_answer)
+        if event.until_s is not None:  # negative numbers come before new events of the same time
+            heappush(self._events, (now_s + event.until_s - event.at_s, -1 - number,
+                                    self._undoing(event)))
+
+    def _undoing(self, event: Event) -> Event:
+        if event.action == 'message_loss':
+            return replace(event, until_s=None,
+                           target=repr(self._fleet.options.network.loss_ratio))
+        command = event.command
+        if isinstance(command, Blockage):
+            command = replace(command, is_blocked=False)
+        elif isinstance(command, Pause):
+            command = replace(command, is_paused=False)
+        elif isinstance(command, Drain):
+            command = replace(command, is_drained=False)
+        return replace(event, until_s=None, action=UNDONE_BY[event.action], command=command)
+
+    def _inject(self, action: str, target: str) -> None:
+        fleet = self._fleet
+        if action == 'message_loss':
+            for network in (fleet.network, fleet.coordinator_network):
+                network.options = replace(network.options, loss_ratio=float(target))
+        elif action in ('fail', 'repair'):
+            self._set_working(target, action == 'repair')
+        elif action in ('disconnect', 'reconnect'):
+            self._set_connected(target, action == 'reconnect')
+        elif target in fleet.robots:
+            (fleet.kill_robot if action == 'kill' else fleet.restart_robot)(target)
+        else:
+            fleet.kill_replica(target)
+            if action == 'restart':
+                fleet.start_replica(target)
+
+    def _set_working(self, name: str, works: bool) -> None:
+        fleet = self._fleet
+        device = fleet.doors.doors.get(name) or fleet.doors.lifts.get(name)
+        if device is None:
+            fleet.world.set_charger_power(fleet.site.places[name].node, works)
+        else:
+            device.faults.sticks_until_s = -inf if works else inf
+
+    def _set_connected(self, name: str, is_connected: bool) -> None:
+        fleet = self._fleet
+        self._disconnected = [one for one in self._disconnected if one != name] + (
+            [] if is_connected else [name])
+        for network in (fleet.network, fleet.coordinator_network):
+            network.heal()
+            for one in self._disconnected:
+                for other in (*fleet.robots, *fleet.hosts, 'doors', 'peers'):
+                    network.cut(one, other)

@@ -1,0 +1,166 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The simulated fleet of a scenario, with a client that submits, commands and asks why."""
+
+from collections import deque
+from math import inf
+from typing import Callable, Deque, Dict, List, Optional, Tuple
+
+import numpy as np
+from robot_swarm_orch.coordinator.outputs import Outputs
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.insight.orders import explain_order
+from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_json
+from robot_swarm_orch.insight.why import explain
+from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.processes import SimRobot
+from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
+from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
+from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.types import (
+    FleetView, Grant, Lease, Order, OrderKind, OrderState, OrderStatus, Safety)
+
+Checkers = Callable[['ScenarioFleet'], Judges]
+OnAnswer = Callable[[str], None]
+"""Takes why a command was rejected, '' if it was carried out."""
+
+_LISTENED_S = 3.0  # as long as `swarm why` listens
+
+
+class ScenarioFleet(MixedCluster):
+    """
+    A cluster as a scenario describes it.
+
+    The client reaches the leader without loss, and repeats to each new leader what is unanswered.
+    `history` has the (time, state, robot) of each change of each submitted order.
+    """
+
+    def __init__(self, scenario: Scenario, seed: int, checkers: Checkers = Judges):
+        """Place the robots; nothing has happened yet."""
+        robots = scenario.script.robots
+        super().__init__(scenario.site, len(robots), seed, scenario.script.options,
+                         judges=checkers, placement=[(one.name, one.node) for one in robots],
+                         bought=[one.name for one in robots if one.is_vda5050])
+        self.world.battery[:] = [one.battery for one in robots]
+        self.overhear = self._receive
+        self.statuses: Dict[str, OrderStatus] = {}
+        self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
+        self._open: Dict[str, Order] = {}
+        self._unsent: Deque[Order] = deque()
+        self._commands: Deque[Tuple[Command, OnAnswer]] = deque()
+        self._is_commanding = False
+        self._term = 0
+        self._view: Optional[FleetView] = None
+        self._lease: Optional[Lease] = None
+        self._lease_s = -inf
+        self._grants: Dict[str, Grant] = {}
+        self._report_s: Dict[str, float] = {}
+        self._safeties: Dict[str, Tuple[Safety, float]] = {}
+
+    @property
+    def finished_orders(self) -> int:
+        """Return how many of the submitted orders have ended."""
+        return len(self.history) - len(self._open)
+
+    def submit(self, order: Order) -> None:
+        """Submit an order as soon as there is a leader."""
+        self.history[order.order_id] = []
+        self._open[order.order_id] = order
+        self._unsent.append(order)
+
+    def command(self, command: Command, on_answer: OnAnswer) -> None:
+        """Send an operator command, after the earlier ones were answered."""
+        self._commands.append((command, on_answer))
+
+    def ask_about(self, order_id: str) -> None:
+        """Ask the leader for the status of an open order, which includes why it waits."""
+        leader = self.leader()
+        if leader is not None and order_id in self._open and order_id in self.statuses:
+            self._hand(leader, 'submit', Order(order_id, order_id, OrderKind.GO, '', ''))
+
+    def serve_client(self) -> None:
+        """Send the leader what it has not received yet."""
+        leader = self.leader()
+        if leader is None:
+            return
+        replica, steady_s = self.replicas[leader], self.hosts[leader].clock.at(self.now_s)
+        if replica.term != self._term:
+            if not all(name in replica.state.robots for name in self.robots):
+                return  # the first leader is still enrolling them
+            self._term, self._is_commanding = replica.term, False
+            self._unsent = deque(self._open.values())
+        if self._unsent:
+            for _ in range(min(len(self._unsent), replica.orders_at_once)):
+                replica.submit(steady_s, self._unsent.popleft())
+        elif self._commands and not self._is_commanding:
+            self._is_commanding = True
+            replica.operate(steady_s, self._commands[0][0], self._term)
+
+    def _receive(self, name: str, outputs: Outputs) -> None:
+        if outputs.view is not None:
+            self._view = outputs.view
+        if outputs.lease is not None:
+            self._lease, self._lease_s = outputs.lease, self.now_s
+        for grant in outputs.grants:
+            self._grants[grant.robot] = grant
+        for status in outputs.statuses:
+            self._receive_status(status)
+        for term, is_done, reason in outputs.answers:
+            # A leader that steps down rejects what is undecided; the next one is asked again.
+            if self._is_commanding and term == self._term == self.replicas[name].term:
+                self._is_commanding = False
+                self._commands.popleft()[1]('' if is_done else words_of(reason))
+
+    def _receive_status(self, status: OrderStatus) -> None:
+        name, before = status.order_id, self.statuses.get(status.order_id)
+        if status.state == OrderState.UNKNOWN or before is not None and status.seq < before.seq:
+            return
+        self.statuses[name] = status
+        if name in self._open and (before is None or (before.state, before.robot) != (
+                status.state, status.robot)):
+            self.history[name].append((self.now_s, status.state, status.robot))
+            if status.state in FINAL_STATES:
+                del self._open[name]
+
+    def _tick_robot(self, robot: SimRobot, ranges: Optional[np.ndarray]) -> None:
+        super()._tick_robot(robot, ranges)
+        outputs = robot.outputs
+        if outputs is not None and outputs.report is not None:
+            self._report_s[robot.name] = self.now_s
+        if outputs is not None and outputs.safety is not None:
+            self._safeties[robot.name] = outputs.safety, self.now_s
+
+    def nearest_place(self, robot: str) -> str:
+        """Return the name of the place or node that is nearest to a robot."""
+        index, points = self.world.index_of[robot], list(self.site.points)
+        away_m = np.hypot(*(self.site.xy[points] - (self.world.x[index], self.world.y[index])).T)
+        return node_name(self.site, points[int(away_m.argmin())])
+
+    def why(self, subject: str) -> str:
+        """Return what `swarm why` prints about a robot or an order now."""
+        if subject in self.robots:
+            return explain(self.picture(), subject).text
+        if subject not in self.history:
+            return f'order {subject} was not submitted yet'
+        return explain_order(self.picture(), subject).text
+
+    def picture(self) -> Picture:
+        """Return what `swarm why` would receive from the fleet."""
+        now_s, leader = self.now_s, self.leader()
+        waits, silent = ([], {}) if leader is None else self.replicas[leader].words()
+        ages_s = {name: now_s - time_s for name, time_s in self._report_s.items()
+                  if now_s - time_s <= _LISTENED_S and self.robots[name].report is not None
+                  and any(self.network.is_open(name, host) for host in self.hosts)}
+        safeties = {name: one for name, one in self._safeties.items() if name in ages_s}
+        is_led = now_s - self._lease_s <= _LISTENED_S
+        return Picture(
+            self.site.name, _LISTENED_S,
+            reports={name: self.robots[name].report for name in ages_s}, report_ages_s=ages_s,
+            safeties={name: safety for name, (safety, _) in safeties.items()},
+            safety_ages_s={name: now_s - time_s for name, (_, time_s) in safeties.items()},
+            grants=self._grants, statuses=self.statuses, view=self._view,
+            lease=self._lease if is_led else None,
+            lease_age_s=now_s - self._lease_s if is_led else 0.0,
+            waits=waits_from_json(waits_to_json(waits)), silent_s=silent,
+            alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.site,
+            doors={} if leader is None else self.replicas[leader].doors()[0])

@@ -1,0 +1,101 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Reads a scenario file, or a mapping of its form, and validates it against its site."""
+
+import json
+from os import PathLike
+from pathlib import Path
+from typing import Mapping, Union
+
+import numpy as np
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.scenarios.model import Scenario, Script
+from robot_swarm_orch.sim.scenarios.parse_events import ACTIONS, Names, parse_events
+from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
+from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
+from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
+from robot_swarm_orch.sim.scenarios.section import Section, shown
+from robot_swarm_orch.site import load_site, Site
+from robot_swarm_orch.site.loading import SITE_FORM
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.yaml_files import read_yaml
+
+SEED_MAX = 2 ** 63 - 1
+_DURATION_S = 600.0
+_KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
+         'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar')
+
+# Where a scenario file has names, which stay as written; see util/yaml_files.py.
+_LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
+                              'action'), str),
+             'parameters': {}, 'pick_parameters': {}, 'drop_parameters': {}}
+_FORM = {
+    'name': str, 'description': str, 'site': SITE_FORM, 'robot': {'tools': str},
+    'robots': {...: {'at': str, 'tools': str}},
+    'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
+                **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
+    'events': [{action: str for action in ACTIONS if action != 'message_loss'}],
+    'expect': [dict.fromkeys(('order', 'robot', 'state', 'at', 'why_contains'), str)]}
+
+
+def load_scenario(source: Union[str, PathLike, Mapping[str, object]]) -> Scenario:
+    """
+    Return the scenario in a YAML file or in a mapping; raise ConfigError if it is invalid.
+
+    The path of a site is relative to the file, or for a mapping to the working directory.
+    """
+    if isinstance(source, Mapping):
+        return _scenario(source, Path(), 'scenario')
+    path = Path(source)
+    document = read_yaml(path, 'scenario file', _FORM)
+    try:
+        return _scenario(document, path.parent, path.stem)
+    except ConfigError as error:
+        raise ConfigError(f'the scenario file {path}: {error}') from error
+
+
+def _scenario(document: Json, folder: Path, name: str) -> Scenario:
+    if not isinstance(document, Mapping):
+        raise ConfigError('it must contain a mapping such as `site: ..., robots: ...`')
+    if 'site' not in document and {'nodes', 'warehouse'} & set(document):
+        raise ConfigError('this is a site file: name it in a scenario, as `site: FILE`')
+    rest = _as_json({key: value for key, value in document.items() if key != 'site'})
+    top = Section(rest, '', _KEYS)
+    site = _site(document.get('site'), folder)
+    top.text('description', '')
+    duration_s = top.number('duration_s', _DURATION_S, 1.0)
+    options, robots = parse_fleet(top, site)
+    robot_names = tuple(robot.name for robot in robots)
+    orders = parse_orders(top, site, robot_names, duration_s,
+                          options.coordinator.inspect_places_max)
+    names = Names(site, robot_names, options.coordinator.voters,
+                  {timed.order.order_id: timed.at_s for timed in orders})
+    events = parse_events(top, names, duration_s)
+    script = Script(options, robots, orders, events,
+                    parse_expectations(top, names, events, duration_s))
+    source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
+    return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
+                    script, source)
+
+
+def _site(given: Json, folder: Path) -> Site:
+    if isinstance(given, (str, PathLike)):
+        return load_site(folder / str(given).replace('\\', '/'))
+    if not isinstance(given, Mapping):
+        raise ConfigError(f'site is {"missing" if given is None else shown(given)}: it must be '
+                          'the path of a site file, or its content')
+    try:
+        return load_site(given)
+    except ConfigError as error:
+        raise ConfigError(f'site: {error}') from error
+
+
+def _as_json(value: Json) -> Json:
+    """Return a copy with plain types only; a date becomes text, which the parsers reject."""
+    if isinstance(value, Mapping):
+        return {str(key): _as_json(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_as_json(item) for item in value]
+    if isinstance(value, (np.generic, np.ndarray)):
+        return value.tolist()
+    return value if value is None or isinstance(value, (bool, int, float)) else str(value)

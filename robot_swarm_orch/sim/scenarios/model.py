@@ -1,0 +1,133 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A validated scenario. All times are seconds of virtual time since the start."""
+
+from dataclasses import dataclass, field
+from enum import Enum
+import json
+from typing import FrozenSet, Optional, Tuple, Union
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.operator_commands import Blockage, Cancellation, Drain, Pause
+from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.loading import drawing_in, unpacked
+from robot_swarm_orch.site.writing import plain
+from robot_swarm_orch.types import Order, OrderState
+from robot_swarm_orch.util.documents import Document, Json
+
+LEADER = 'leader'
+"""In an event: the coordinator that leads at that time."""
+
+FINAL_STATES = frozenset((OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED,
+                          OrderState.REFUSED))
+
+Command = Union[Blockage, Cancellation, Drain, Pause]
+
+
+@dataclass(frozen=True)
+class RobotSetup:
+    """A robot at the start; `battery` is its state of charge, 0 to 1."""
+
+    name: str
+    node: int
+    battery: float
+    config: RobotConfig
+    is_vda5050: bool
+
+
+@dataclass(frozen=True)
+class TimedOrder:
+    """An order and the time of its submission."""
+
+    at_s: float
+    order: Order
+
+
+@dataclass(frozen=True)
+class Event:
+    """
+    Something that happens at `at_s`; `until_s` is when it is undone, None for never.
+
+    target: as written in the file. command: what is sent to the leader, if an operator acts.
+    """
+
+    at_s: float
+    until_s: Optional[float]
+    action: str
+    target: str
+    command: Optional[Command] = None
+
+
+class Condition(Enum):
+    """What an expectation checks; the values are the keys in the file."""
+
+    STATE = 'state'
+    AT = 'at'
+    BATTERY_ABOVE = 'battery_above'
+    BATTERY_NEVER_BELOW = 'battery_never_below'
+    WHY_CONTAINS = 'why_contains'
+
+
+@dataclass(frozen=True)
+class Expectation:
+    """
+    A condition on one robot or order between `from_s` and `by_s`; None: the end of the run.
+
+    BATTERY_NEVER_BELOW must hold throughout, every other condition at least once. Of `states`,
+    `level` and `text` (a place, or part of an explanation) each condition uses one.
+    """
+
+    condition: Condition
+    subject: str
+    from_s: float = 0.0
+    by_s: Optional[float] = None
+    states: FrozenSet[OrderState] = frozenset()
+    level: float = 0.0
+    text: str = ''
+
+
+@dataclass(frozen=True)
+class Script:
+    """What a scenario runs and checks; orders and events are sorted by time."""
+
+    options: ClusterOptions
+    robots: Tuple[RobotSetup, ...]
+    orders: Tuple[TimedOrder, ...]
+    events: Tuple[Event, ...]
+    expectations: Tuple[Expectation, ...]
+
+
+@dataclass(frozen=True, eq=False)
+class Scenario:
+    """A validated, immutable scenario; make one with `load_scenario`."""
+
+    name: str
+    seed: int
+    duration_s: float  # limit of virtual time
+    site: Site = field(repr=False)
+    script: Script = field(repr=False)  # internal
+    _source: str = field(repr=False)
+
+    def to_dict(self) -> Document:
+        """Return a new mapping that `load_scenario` accepts, with the site inline."""
+        return {'name': self.name, 'seed': self.seed, **json.loads(self._source),
+                'site': drawing_in(unpacked(self.site.source))}
+
+    def to_yaml(self) -> str:
+        """Return the text of a self-contained scenario file."""
+        return ''.join(_block(key, value, '') for key, value in self.to_dict().items())
+
+
+def _block(key: str, value: Json, indent: str) -> str:
+    """Return a key and its value as YAML, with one line for each item."""
+    head = f'{indent}{plain(key)}:'
+    if not value or not isinstance(value, (dict, list)):
+        return f'{head} {plain(value)}\n'
+    if isinstance(value, list):
+        lines = [f'{indent}  - {plain(item)}\n' for item in value]
+    elif key == 'site' and not indent:
+        lines = [_block(name, item, '  ') for name, item in value.items()]
+    else:
+        lines = [f'{indent}  {plain(name)}: {plain(item)}\n' for name, item in value.items()]
+    return f'{head}\n{"".join(lines)}'

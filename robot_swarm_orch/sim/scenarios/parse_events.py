@@ -1,0 +1,99 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Parses the timed events of a scenario."""
+
+from dataclasses import dataclass
+from typing import Dict, List, Optional, Tuple
+
+from robot_swarm_orch.domain.operator_commands import Blockage, Cancellation, Drain, Pause
+from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
+from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.sim.scenarios.section import Section
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.named_areas import part_named, part_names, ways_in
+from robot_swarm_orch.site.node_names import read_ways
+
+UNDONE_BY: Dict[str, str] = {
+    'block': 'unblock', 'close': 'open', 'pause': 'resume', 'drain': 'undrain', 'fail': 'repair',
+    'kill': 'restart', 'disconnect': 'reconnect'}
+ACTIONS = (*(action for pair in UNDONE_BY.items() for action in pair), 'cancel', 'message_loss')
+
+
+@dataclass(frozen=True)
+class Names:
+    """What events and expectations may refer to."""
+
+    site: Site
+    robots: Tuple[str, ...]
+    coordinators: Tuple[str, ...]
+    orders: Dict[str, float]  # id -> time of submission
+
+
+def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
+    """Return the events, sorted by time."""
+    events = [_event(section, names, duration_s)
+              for section in top.items('events', ('at_s', 'for_s', *ACTIONS))]
+    return tuple(sorted(events, key=lambda event: event.at_s))
+
+
+def _event(section: Section, names: Names, duration_s: float) -> Event:
+    action = section.one_of(ACTIONS)
+    at_s, until_s = section.moment('at_s', duration_s), None
+    if 'for_s' in section:
+        if action not in (*UNDONE_BY, 'message_loss'):
+            raise section.error(f'{action} cannot be undone: remove for_s')
+        until_s = at_s + section.number('for_s', 0.0, 0.01)
+    target, command = _target(section, action, names)
+    if action == 'cancel' and at_s < names.orders[target]:
+        raise section.error(f'{target} is not submitted until {names.orders[target]:g} s: cancel '
+                            'it later')
+    return Event(at_s, until_s, action, target, command)
+
+
+def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[Command]]:
+    """Return the checked value of an action's key, and the operator command if it is one."""
+    site, begins = names.site, action in UNDONE_BY
+    if action in ('block', 'unblock'):
+        return ', '.join(section.texts(action)), _blockage(section, action, site)
+    if action in ('close', 'open'):
+        name = _area(section, section.text(action), site, [], 'area or aisle')
+        area = part_named(name, site)
+        lanes = ways_in(site, area.nodes) if area else ()
+        if not lanes:
+            raise section.error(f'{name} covers the whole site: pause the fleet instead')
+        return name, Blockage((), lanes, begins)
+    if action in ('pause', 'resume'):
+        name = _area(section, section.text(action), site, [FLEET, *names.robots], 'robot or area')
+        return name, (Pause(name, '', begins) if name in names.robots
+                      else Pause('', '' if name == FLEET else name, begins))
+    if action in ('drain', 'undrain'):
+        name = section.name(action, names.robots, 'robot')
+        return name, Drain(name, begins)
+    if action == 'cancel':
+        name = section.name(action, names.orders, 'order')
+        return name, Cancellation(name)
+    if action in ('fail', 'repair'):
+        devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
+        return section.name(action, [*devices, *site.chargers], 'device or charger'), None
+    if action == 'message_loss':
+        return repr(section.number(action, 0.0, 0.0, 1.0)), None
+    return section.name(action, [LEADER, *names.coordinators, *names.robots],
+                        'robot or coordinator'), None
+
+
+def _area(section: Section, name: str, site: Site, others: List[str], what: str) -> str:
+    """Return a name if it is a part of the site, or one of some others."""
+    if name in others or part_named(name, site) is not None:
+        return name
+    return section.known(name, [*others, *part_names(site)], what)
+
+
+def _blockage(section: Section, action: str, site: Site) -> Blockage:
+    words = section.texts(action)
+    with section.locating():
+        nodes, lanes = read_ways(words, site)
+    if not words or not (all(map(site.is_point, nodes)) and all(
+            site.is_point(start) and site.is_edge(start, end) for start, end in lanes)):
+        raise section.error(f'{action} needs places, nodes or lanes of {site.name}, such as '
+                            f'{site.node_names[0]}')
+    return Blockage(nodes, lanes, action == 'block')

@@ -1,0 +1,149 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Parses the robots and the settings of a scenario."""
+
+from dataclasses import replace
+from itertools import combinations
+from math import dist
+from typing import Collection, Dict, List, Tuple
+
+from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
+from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
+from robot_swarm_orch.sim.scenarios.section import parameter_names, Section, shown
+from robot_swarm_orch.sim.world import sized, WorldOptions
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.util.spelling import is_ros_name
+from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
+
+FLEET = 'fleet'
+"""In an event: all robots."""
+
+ROBOTS_MAX = 1000
+_COORDINATORS_MAX = 7
+_BATTERY = 0.95
+# Besides the words of events, the simulated network has endpoints with these names.
+_RESERVED = (LEADER, FLEET, 'client', 'customers', 'doors', 'peers')
+# The loop fixes the control period; scenarios have no cameras, and `lidar` decides on scans.
+_FLEET_KEYS = [name for name in parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
+               if not name.startswith('camera')]
+# The simulated world and the table of neighbors have one value of these for all robots.
+_SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s')
+_ROBOT_KEYS = ['at', 'battery', 'vda5050', *_FLEET_KEYS]
+_WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
+               'drive_hours', 'charge_hours')
+_COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
+
+
+def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSetup, ...]]:
+    """Return the options of the simulation, and the robots."""
+    options = _options(top, site)
+    robots = _robots(top, site, options)
+    own = {robot.name: robot.config for robot in robots if robot.config != options.robot}
+    return replace(options, own=own), robots
+
+
+def place_or_node(section: Section, key: str, site: Site) -> int:
+    """Return the node that a key names."""
+    node = site.node_named(section.text(key))
+    if node is None:
+        section.name(key, [*site.places, *site.node_names[:site.real_count]], 'place or node')
+    if node is None or not site.is_point(node):
+        raise section.error(f'no robot can stop at {shown(section.text(key))}')
+    return node
+
+
+def _options(top: Section, site: Site) -> ClusterOptions:
+    lidar = top.flag('lidar')
+    default = RobotConfig(scan_required=lidar)
+    error_m = min(default.position_error_m, site.pose_error_m)
+    robot = top.section('robot', _FLEET_KEYS).applied_to(replace(
+        default, footprint_radius_m=site.footprint_radius_m, position_error_m=error_m,
+        arrive_m=min(default.arrive_m, error_m)))
+    count = top.integer('coordinators', 1, 1, _COORDINATORS_MAX)
+    coordinator = top.section('coordinator', _COORDINATOR_KEYS).applied_to(
+        CoordinatorConfig(voters=tuple(f'c{number + 1}' for number in range(count))))
+    check_fleet(robot, coordinator)
+    return ClusterOptions(
+        robot=robot, coordinator=coordinator, orders=False, scans=lidar,
+        network=top.section('network', parameter_names(NetworkOptions())).applied_to(
+            NetworkOptions()),
+        world=top.section('world', _WORLD_KEYS).applied_to(
+            WorldOptions(drive_hours=robot.battery_drive_h)))
+
+
+def _robots(top: Section, site: Site, options: ClusterOptions) -> Tuple[RobotSetup, ...]:
+    given = top.values.get('robots')
+    if isinstance(given, int):
+        placement = site.place_robots(top.integer('robots', 1, 1, ROBOTS_MAX))
+        sections = {name: Section({}, 'robot', ()) for name, _ in placement}
+        nodes = dict(placement)
+    elif isinstance(given, dict) and 0 < len(given) <= ROBOTS_MAX:
+        listed = top.section('robots', None)
+        sections = {name: listed.section(name, _ROBOT_KEYS) for name in given}
+        nodes = _start_nodes(sections, site)
+    else:
+        raise top.error(f'robots is {shown(given) if "robots" in top else "missing"}: it must be '
+                        f'a count, or a mapping of 1 to {ROBOTS_MAX} robots such as '
+                        '`r001: {at: parking_1}`')
+    robots = tuple(_robot(name, section, nodes[name], site, options)
+                   for name, section in sections.items())
+    _check_apart(top, robots, site)
+    return robots
+
+
+def _start_nodes(sections: Dict[str, Section], site: Site) -> Dict[str, int]:
+    """Return where each robot starts; one without `at` takes the first free place."""
+    nodes = {name: place_or_node(section, 'at', site) for name, section in sections.items()
+             if 'at' in section}
+    for name, section in sections.items():
+        if name not in nodes:
+            free = _free_nodes(site, {*nodes.values(), *site.barred_to(name)})
+            if not free:
+                raise section.error('no parking place, charger or storage place is left for it: '
+                                    'give its start with `at`')
+            nodes[name] = free[0]
+    return nodes
+
+
+def _free_nodes(site: Site, taken: Collection[int]) -> List[int]:
+    nodes = (site.places[name].node for name in (*site.parking, *site.chargers, *site.storage))
+    return [node for node in nodes if node not in taken]
+
+
+def _robot(name: str, section: Section, node: int, site: Site,
+           options: ClusterOptions) -> RobotSetup:
+    if not is_ros_name(name):
+        raise section.error('a robot name has up to 64 letters, digits and single underscores, '
+                            'and begins with a letter')
+    if name in (*_RESERVED, *options.coordinator.voters):
+        raise section.error('this name is reserved: choose another one')
+    for key in _SHARED:
+        if key in section:
+            raise section.error(f'{key} is the same for all robots: set it under `robot`')
+    if node in site.barred_to(name):
+        raise section.error(f'{node_name(site, node)} is in an area for other robot types')
+    config = section.applied_to(options.robot)
+    too_large = why_too_large(
+        config if 'footprint_radius_m' in section else sized(config, site, name), site, name)
+    if too_large:
+        raise section.error(f'{name} is {too_large}')
+    is_vda5050 = section.flag('vda5050')
+    with section.locating():
+        check_fleet(config, options.coordinator)
+        if is_vda5050:
+            config_of(config, VehicleOptions())
+    return RobotSetup(name, node, section.number('battery', _BATTERY, 0.0, 1.0), config,
+                      is_vda5050)
+
+
+def _check_apart(top: Section, robots: Tuple[RobotSetup, ...], site: Site) -> None:
+    """Reject robots that would touch at the start."""
+    bodies = [(robot, site.xy[robot.node].tolist(),
+               sized(robot.config, site, robot.name).footprint_radius_m) for robot in robots]
+    for (one, here, radius_m), (other, there, other_radius_m) in combinations(bodies, 2):
+        if dist(here, there) < radius_m + other_radius_m:
+            raise top.error(f'robots: {one.name} at {node_name(site, one.node)} and {other.name} '
+                            f'at {node_name(site, other.node)} overlap: start them further apart')

@@ -1,0 +1,78 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Parses the orders of a scenario, which have the fields of the HTTP API."""
+
+from typing import Collection, List, Set, Tuple
+
+from robot_swarm_orch.coordinator.intake import why_refused
+from robot_swarm_orch.domain.action_parameters import (
+    Parameters, parameters_of, why_no_value, Work)
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.sim.scenarios.model import TimedOrder
+from robot_swarm_orch.sim.scenarios.section import Section
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Leg, Order, OrderKind
+
+LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 'action',
+            'repeatable', 'parameters', 'pick_parameters', 'drop_parameters')
+ORDER_KEYS = ('at_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools', 'priority',
+              'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment', 'repeat')
+_KINDS = {kind.name.lower(): kind for kind in OrderKind}
+
+
+def parse_orders(top: Section, site: Site, robots: Collection[str], duration_s: float,
+                 inspect_places_max: int) -> Tuple[TimedOrder, ...]:
+    """Return the orders in the sequence of their submission."""
+    parsed: List[Tuple[TimedOrder, Section]] = []
+    for number, section in enumerate(top.items('orders', ORDER_KEYS), 1):
+        order = _order(section, section.text('order_id', f'order-{number}'))
+        reason = why_refused(order, site, robots, inspect_places_max)
+        if reason:
+            raise section.error(words_of(reason))
+        parsed.append((TimedOrder(section.moment('at_s', duration_s), order), section))
+    parsed.sort(key=lambda pair: pair[0].at_s)
+    earlier: Set[str] = set()
+    for timed, section in parsed:
+        if timed.order.order_id in earlier or timed.order.order_id in robots:
+            raise section.error(f'order_id {timed.order.order_id!r} is already the name of an '
+                                'order or robot')
+        for name in timed.order.after:
+            section.known(name, earlier, 'earlier order')
+        earlier.add(timed.order.order_id)
+    return tuple(timed for timed, _ in parsed)
+
+
+def _order(section: Section, order_id: str) -> Order:
+    own = _leg(section, _KINDS)
+    leg_kinds = [kind for kind in _KINDS if kind != 'sequence']
+    return Order(
+        order_id, order_id, own.kind, own.pick, own.drop, own.load_id,
+        priority=section.integer('priority', 100, 0, 255),
+        deadline_s=section.number('deadline', 0.0), alternates=own.alternates, places=own.places,
+        legs=tuple(_leg(leg, leg_kinds) for leg in section.items('legs', LEG_KEYS)),
+        robot=section.text('robot', ''), load_mass_kg=section.number('load_mass_kg', 0, 0, 1e5),
+        tools=section.texts('tools'), created_s=section.number('created_at', 0.0),
+        group=section.text('group', ''), after=section.texts('after'),
+        not_before_s=section.number('not_before', 0.0),
+        appointment_s=section.number('appointment', 0.0), repeat=section.text('repeat', ''),
+        work=own.work)
+
+
+def _leg(section: Section, kinds: Collection[str]) -> Leg:
+    kind = _KINDS[section.known(section.text('kind').lower(), kinds, 'kind')]
+    if 'place' in section and (kind != OrderKind.ACT or 'drop' in section):
+        raise section.error('place is allowed only for an act order without drop: use drop')
+    work = Work(section.text('action', ''), section.flag('repeatable'), *(
+        _parameters(section.section(key, None))
+        for key in ('parameters', 'pick_parameters', 'drop_parameters')))
+    return Leg(kind, section.text('pick', ''), section.text('drop', section.text('place', '')),
+               section.texts('alternates'), section.texts('places'), section.text('load_id', ''),
+               work)
+
+
+def _parameters(section: Section) -> Parameters:
+    for name, value in section.values.items():
+        reason = why_no_value(value)
+        if reason:
+            raise section.error(f'{name} {reason}')
+    return parameters_of(section.values)

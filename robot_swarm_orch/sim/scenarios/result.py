@@ -1,0 +1,139 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The result of a scenario run, as values and as text."""
+
+from collections import Counter
+from dataclasses import asdict, dataclass, field
+from typing import Iterator, List, Optional, Tuple
+
+from robot_swarm_orch.sim.scenarios.model import Scenario
+from robot_swarm_orch.util.documents import Document
+
+MET, FAILED, UNDECIDED = 'met', 'failed', 'undecided'
+_LINES_MAX = 8
+
+
+@dataclass(frozen=True)
+class Check:
+    """The outcome of one expectation for one robot or order."""
+
+    subject: str
+    text: str
+    outcome: str  # met, failed, or undecided after another failure
+    time_s: float
+    found: str  # what was the case instead
+
+
+@dataclass(frozen=True)
+class OrderResult:
+    """An order at the end of a run."""
+
+    order_id: str
+    state: str  # name of an OrderState
+    robot: str
+    submitted_s: float
+    ended_s: Optional[float]
+    why: str  # as `swarm why`; empty if it is DONE
+    history: Tuple[Tuple[float, str, str], ...]  # time, state, robot
+
+
+@dataclass(frozen=True)
+class RobotResult:
+    """A robot at the end of a run."""
+
+    name: str
+    near: str  # place or node
+    battery: float
+    battery_min: float
+    waited_s: float
+    why: str
+
+
+@dataclass(frozen=True)
+class EventResult:
+    """An event that took place."""
+
+    time_s: float
+    text: str
+    rejection: str = ''  # why the leader rejected the command
+
+
+@dataclass(frozen=True)
+class Sample:
+    """The true state of all robots at one time, in the order of `Result.robots`."""
+
+    time_s: float
+    x_m: Tuple[float, ...]
+    y_m: Tuple[float, ...]
+    battery: Tuple[float, ...]
+    activity: Tuple[str, ...]  # driving, waiting, working, charging, idle or offline
+
+
+@dataclass(frozen=True)
+class Result:
+    """What happened in a run; times are virtual seconds since its start."""
+
+    scenario: Scenario = field(compare=False)
+    seed: int
+    time_s: float
+    checks: Tuple[Check, ...]
+    violations: Tuple[str, ...]  # of invariants
+    orders: Tuple[OrderResult, ...]
+    robots: Tuple[RobotResult, ...]
+    events: Tuple[EventResult, ...]
+    events_skipped: int  # due after the run ended
+    driven_m: float
+    samples: Tuple[Sample, ...] = field(repr=False)
+
+    @property
+    def passed(self) -> bool:
+        """Return whether all expectations were met and no invariant was violated."""
+        return not self.violations and all(check.outcome == MET for check in self.checks)
+
+    def summary(self) -> str:
+        """Return the verdict that `swarm simulate` prints."""
+        return '\n'.join(_summary(self))
+
+    def to_dict(self) -> Document:
+        """Return what `swarm simulate --json` prints: everything but the samples."""
+        return {'scenario': self.scenario.name, 'passed': self.passed, 'seed': self.seed,
+                'time_s': self.time_s, 'driven_m': self.driven_m,
+                'violations': list(self.violations), 'events_skipped': self.events_skipped,
+                **{key: [asdict(item) for item in getattr(self, key)]
+                   for key in ('checks', 'orders', 'robots', 'events')}}
+
+
+def headline(result: Result) -> str:
+    """Return the verdict in one line."""
+    done = sum(order.state == 'DONE' for order in result.orders)
+    orders = f'{done} of {len(result.orders)} orders done, ' if result.orders else ''
+    outcomes = Counter(check.outcome for check in result.checks)
+    return (f'{"PASS" if result.passed else "FAIL"} {result.scenario.name} (seed {result.seed}) '
+            f'after {result.time_s:.1f} s: {orders}{outcomes[MET]} of {len(result.checks)} checks '
+            f'met, invariants {"violated" if result.violations else "held"}')
+
+
+def _summary(result: Result) -> Iterator[str]:
+    yield headline(result)
+    yield from _part('Violated', list(result.violations))
+    yield from _part('Failed', [f'{check.time_s:.1f} s: expected that {check.text}, but '
+                                f'{check.found}' for check in result.checks
+                                if check.outcome == FAILED])
+    yield from _part('Rejected commands', [f'{event.time_s:.1f} s: {event.text}: {event.rejection}'
+                                           for event in result.events if event.rejection])
+    yield from _part('Orders not done', [order.why for order in result.orders if order.why])
+    if not result.passed:
+        yield from _part('Robots', [
+            f'{robot.why} [near {robot.near}, battery {100.0 * robot.battery:.0f} %]'
+            for robot in sorted(result.robots, key=lambda robot: -robot.waited_s)])
+    if result.events_skipped:
+        yield (f'The run ended before {result.events_skipped} of the events; --full runs to '
+               'duration_s.')
+
+
+def _part(title: str, lines: List[str]) -> Iterator[str]:
+    if lines:
+        yield f'{title}:'
+    yield from (f'  {line}' for line in lines[:_LINES_MAX])
+    if len(lines) > _LINES_MAX:
+        yield f'  and {len(lines) - _LINES_MAX} more; --json lists all'

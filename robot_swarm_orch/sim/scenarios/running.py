@@ -1,0 +1,103 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Runs a scenario in virtual time until its verdict is known."""
+
+from typing import Callable, Optional
+
+from robot_swarm_orch.config import check
+from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.scenarios.actions import Director
+from robot_swarm_orch.sim.scenarios.checking import Checker
+from robot_swarm_orch.sim.scenarios.fleet import Checkers, ScenarioFleet
+from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
+from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
+from robot_swarm_orch.sim.scenarios.recording import Recorder
+from robot_swarm_orch.sim.scenarios.result import OrderResult, Result, RobotResult
+from robot_swarm_orch.types import OrderKind, OrderState
+
+Progress = Callable[[float, int], None]
+
+_CHECK_STEPS = 10
+_SAMPLE_STEPS = 50
+_ANSWER_S = 0.3  # enough for the leader to answer a question
+
+
+def run_scenario(scenario: Scenario, seed: Optional[int] = None, full: bool = False,
+                 progress: Optional[Progress] = None) -> Result:
+    """
+    Run a scenario until its verdict is known, or with `full` until `duration_s`.
+
+    `seed` replaces the scenario's. `progress` is called with the virtual time and the number of
+    finished orders.
+    """
+    return Run(scenario, seed).finish(full, progress)
+
+
+class Run:
+    """One run of a scenario; checkers: what makes the invariant checkers of the fleet."""
+
+    def __init__(self, scenario: Scenario, seed: Optional[int] = None,
+                 checkers: Checkers = Judges):
+        """Set up the fleet."""
+        self._scenario = scenario
+        self._seed = scenario.seed if seed is None else seed
+        check(0 <= self._seed <= SEED_MAX, f'seed is {seed}: it must be from 0 to {SEED_MAX}')
+        self.fleet = ScenarioFleet(scenario, self._seed, checkers)
+        self._director = Director(self.fleet, scenario.script)
+        self._checker = Checker(self.fleet, scenario.script.expectations, scenario.duration_s)
+        self._recorder = Recorder(self.fleet)
+
+    def finish(self, full: bool = False, progress: Optional[Progress] = None) -> Result:
+        """Run to the end; see `run_scenario`."""
+        fleet = self.fleet
+        while fleet.now_s < self._scenario.duration_s - 1e-6:
+            for _ in range(_CHECK_STEPS):
+                self._director.act()
+                fleet.step()
+            self._checker.update()
+            if not full and self._checker.is_decided:
+                break
+            if fleet.steps % _SAMPLE_STEPS == 0:
+                self._recorder.sample()
+                if progress is not None:
+                    progress(fleet.now_s, fleet.finished_orders)
+                if not full and fleet.judges.violations():
+                    break
+        self._recorder.sample(is_last=True)
+        return self._result()
+
+    def _result(self) -> Result:
+        fleet, script = self.fleet, self._scenario.script
+        time_s, checks = round(fleet.now_s, 2), self._checker.checks()
+        if fleet.finished_orders < len(fleet.history):
+            for order_id in fleet.history:
+                fleet.ask_about(order_id)
+            fleet.run(_ANSWER_S)
+        fleet.judges.order.close({
+            one.order.order_id: one.order.drop for one in script.orders
+            if one.order.kind == OrderKind.MOVE and not one.order.alternates
+            and self._state(one) == OrderState.DONE})
+        return Result(
+            self._scenario, self._seed, time_s, checks, tuple(fleet.judges.violations()),
+            tuple(map(self._order, script.orders)), tuple(map(self._robot, fleet.robots)),
+            tuple(self._director.log), self._director.skipped,
+            round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples))
+
+    def _state(self, timed: TimedOrder) -> OrderState:
+        history = self.fleet.history.get(timed.order.order_id)
+        return history[-1][1] if history else OrderState.UNKNOWN
+
+    def _order(self, timed: TimedOrder) -> OrderResult:
+        name, state = timed.order.order_id, self._state(timed)
+        history = tuple((round(time_s, 2), one.name, robot)
+                        for time_s, one, robot in self.fleet.history.get(name, ()))
+        return OrderResult(
+            name, state.name, next((robot for *_, robot in reversed(history) if robot), ''),
+            timed.at_s, history[-1][0] if state in FINAL_STATES else None,
+            '' if state == OrderState.DONE else self.fleet.why(name), history)
+
+    def _robot(self, name: str) -> RobotResult:
+        fleet, recorder, index = self.fleet, self._recorder, self.fleet.world.index_of[name]
+        return RobotResult(name, fleet.nearest_place(name), float(fleet.world.battery[index]),
+                           float(recorder.battery_min[index]),
+                           round(float(recorder.waited_s[index]), 2), fleet.why(name))
