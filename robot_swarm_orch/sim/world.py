@@ -18,6 +18,7 @@ Localisation (`odometry`) has a bounded error with either. What the wheels alone
 
 from dataclasses import dataclass, field, replace
 from heapq import heappop, heappush
+from math import ceil
 import random
 from typing import Optional, Sequence, Tuple
 
@@ -38,6 +39,8 @@ from scipy.spatial import cKDTree
 MOVING = 0.02
 # Slower than this nothing turns at all; physics never ends in an exact zero.
 _RESTS = 1e-3
+# Comparing so many robots and chargers with each other is faster than one query of a tree.
+_PAIRS_WITHOUT_TREE = 500
 
 REST_SHARE = 0.2
 """What a robot at rest uses of its battery, as a share of what it uses while driving."""
@@ -239,7 +242,7 @@ class World:
 
     def step(self, dt: float) -> None:
         """Move everything on by `dt` seconds, in steps of at most `options.step_s`."""
-        parts = max(1, int(np.ceil(dt / self.options.step_s - 1e-9)))
+        parts = max(1, ceil(dt / self.options.step_s - 1e-9))
         self.bodies.block([(thing.x_m, thing.y_m, thing.radius_m, thing.height_m)
                            for thing in self.obstacles if thing.is_there(self.time_s)])
         for _ in range(parts):
@@ -249,7 +252,7 @@ class World:
             self._pose_error = self._noise.uniform(-bound, bound, (2, len(self.robots)))
         self._work()
         moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
-        for robot in np.flatnonzero(moving != self._moving):
+        for robot in (moving != self._moving).nonzero()[0]:
             self.note('moves' if moving[robot] else 'rests', robot)
         self._moving = moving
         self._at_chargers = self._find_at_chargers()
@@ -289,6 +292,9 @@ class World:
     def _find_at_chargers(self):
         """Return whether each robot stands on a charger."""
         near_m = 2.0 * self.config.position_error_m
+        if self._chargers.n * len(self.robots) <= _PAIRS_WITHOUT_TREE:
+            at = self._chargers.data
+            return (np.hypot(at[:, :1] - self.x, at[:, 1:] - self.y) < near_m).any(axis=0)
         off_m, _ = self._chargers.query(np.column_stack((self.x, self.y)),
                                         distance_upper_bound=near_m)
         return off_m < near_m
@@ -322,9 +328,9 @@ class World:
             self._target_v[robot], self._target_w[robot] = v, w
             self._fresh_until[robot] = due + self.config.watchdog_s
         alive = self._fresh_until >= self.time_s - 1e-9
-        for robot in np.flatnonzero(self._alive & ~alive & (np.abs(self.v) > _RESTS)):
-            self.note('watchdog', robot)
-        if (alive != self._alive).any():
+        if np.count_nonzero(alive != self._alive):
+            for robot in np.flatnonzero(self._alive & ~alive & (np.abs(self.v) > _RESTS)):
+                self.note('watchdog', robot)
             self.bodies.silence(~alive)
         self._alive = alive
         ways = self.bodies.advance(dt, np.where(alive, self._target_v, 0.0),
@@ -337,9 +343,9 @@ class World:
         share = np.where((np.abs(self.v) > _RESTS) | (np.abs(self.w) > _RESTS),
                          1.0, REST_SHARE)
         left = self.battery - share * dt / (3600.0 * self.options.drive_hours * self._capacities)
-        charging = self._at_chargers & (share < 1.0)
-        left[charging] += dt / (3600.0 * self.options.charge_hours)
-        self.battery = np.clip(left, 0.0, 1.0)
+        if np.count_nonzero(self._at_chargers):
+            left[self._at_chargers & (share < 1.0)] += dt / (3600.0 * self.options.charge_hours)
+        self.battery = np.minimum(np.maximum(left, 0.0), 1.0)
 
     def charge(self, robot: int, seconds: float) -> bool:
         """

@@ -50,6 +50,8 @@ __all__ = [
 
 # How much of the past a judge keeps, to weigh words that arrive late [s].
 _MEMORY_S = 10.0
+# Comparing so many bodies with each other is faster than building a tree.
+_BODIES_WITHOUT_TREE = 32
 
 
 class OverlapJudge:
@@ -66,6 +68,9 @@ class OverlapJudge:
 
     def feed(self, time_s: float, x, y):
         """Judge true positions (n,) [m]; return the contacts that began as (a, b, gap in m)."""
+        if len(x) <= _BODIES_WITHOUT_TREE and not self._touching and np.count_nonzero(
+                np.hypot(x[:, None] - x, y[:, None] - y) < self._reach) == len(x):
+            return []  # each body is within reach of itself only
         near = cKDTree(np.column_stack((x, y))).query_pairs(self._most_m, output_type='ndarray')
         one, two = np.sort(near, axis=1).T
         gap_m = np.hypot(x[one] - x[two], y[one] - y[two]) - self._reach[one, two]

@@ -56,6 +56,8 @@ class LiftChecker:
             for level, middle in stops.items():
                 away = np.hypot(x - middle[0], y - middle[1])
                 wrong = away < 2.0 * self._radii  # a cabin is no smaller than a robot
+                if not self._told and not np.count_nonzero(wrong):
+                    continue
                 if level == at:
                     wrong &= (away >= _IN_IT_M) & (opened < 1.0)
                 found = {(name, level, index) for index in np.flatnonzero(wrong).tolist()}

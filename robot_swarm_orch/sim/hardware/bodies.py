@@ -36,10 +36,9 @@ from robot_swarm_orch.errors import ConfigError
 
 def towards(now, target, up, down):
     """Return speeds moved to targets, by at most `up` away from zero and `down` towards it."""
-    slower = np.abs(target) < np.abs(now)
-    slower |= target * now < 0.0
-    bound = np.where(slower, down, up)
-    return now + np.clip(target - now, -bound, bound)
+    bound = up if up is down else np.where(
+        (np.abs(target) < np.abs(now)) | (target * now < 0.0), down, up)
+    return now + np.minimum(np.maximum(target - now, -bound), bound)
 
 
 def wrapped(yaw):
@@ -91,8 +90,8 @@ class KinematicBodies:
         """Integrate one short step with constant accelerations (an arc for each base)."""
         limits = self._limits
         v = towards(self.v, target_v, limits.acceleration_mps2 * dt, limits.brake_mps2 * dt)
-        w = towards(self.w, target_w, limits.yaw_acceleration_radps2 * dt,
-                    limits.yaw_acceleration_radps2 * dt)
+        turn_step = limits.yaw_acceleration_radps2 * dt
+        w = towards(self.w, target_w, turn_step, turn_step)
         way, turn = 0.5 * (self.v + v) * dt, 0.5 * (self.w + w) * dt
         middle = self.yaw + 0.5 * turn
         self.x += way * np.cos(middle)
