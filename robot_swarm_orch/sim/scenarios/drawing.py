@@ -79,6 +79,10 @@ def _draw_site(axes: 'Axes', result: Result) -> None:
     draw_roadmap(axes, written_out(drawing_in(unpacked(site.source))))
     names = {place.node: name for name, place in site.places.items()
              if len(site.places) <= _PLACE_LABELS_MAX}
+    if len(site.points) <= _PLACE_LABELS_MAX:  # `swarm why` names nodes
+        for node in sorted(set(site.points) - set(names) - set(site.guards)):
+            axes.annotate(site.node_names[node], site.xy[node], xytext=(7, -11), fontsize=7,
+                          textcoords='offset points', color='#78909c')
     for device in site.devices:
         axes.plot(*site.xy[sorted(device.nodes)].T, 's', color='#6d4c41', fillstyle='none')
         names.update(dict.fromkeys(device.nodes, device.name))

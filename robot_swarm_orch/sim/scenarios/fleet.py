@@ -35,9 +35,9 @@ class ScenarioFleet(MixedCluster):
     `history` has the (time, state, robot) of each change of each submitted order.
     """
 
-    def __init__(self, scenario: Scenario, seed: int, checkers: Checkers = Judges):
+    def __init__(self, scenario: Scenario, seed: int, checkers: Checkers):
         """Place the robots; nothing has happened yet."""
-        robots = scenario.script.robots
+        self.script, robots = scenario.script, scenario.script.robots
         super().__init__(scenario.site, len(robots), seed, scenario.script.options,
                          judges=checkers, placement=[(one.name, one.node) for one in robots],
                          bought=[one.name for one in robots if one.is_vda5050])

@@ -29,8 +29,9 @@ _RESERVED = (LEADER, FLEET, 'client', 'customers', 'doors', 'peers')
 # The loop fixes the control period; scenarios have no cameras, and `lidar` decides on scans.
 _FLEET_KEYS = [name for name in parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
                if not name.startswith('camera')]
-# The simulated world and the table of neighbors have one value of these for all robots.
-_SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s')
+# The simulated world and the checkers have one value of these for all robots.
+_SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
+           'command_ttl_max_s')
 _ROBOT_KEYS = ['at', 'battery', 'vda5050', *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
                'drive_hours', 'charge_hours')

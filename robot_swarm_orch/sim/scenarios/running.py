@@ -2,24 +2,26 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs a scenario in virtual time until its verdict is known."""
 
+from pathlib import Path
+from traceback import extract_tb
 from typing import Callable, Optional
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.scenarios.actions import Director
 from robot_swarm_orch.sim.scenarios.checking import Checker
 from robot_swarm_orch.sim.scenarios.fleet import Checkers, ScenarioFleet
+from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker, ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
 from robot_swarm_orch.sim.scenarios.recording import Recorder
 from robot_swarm_orch.sim.scenarios.result import OrderResult, Result, RobotResult
-from robot_swarm_orch.types import OrderKind, OrderState
+from robot_swarm_orch.types import OrderState
 
 Progress = Callable[[float, int], None]
 
 _CHECK_STEPS = 10
 _SAMPLE_STEPS = 50
-_ANSWER_S = 0.3  # enough for the leader to answer a question
+_ANSWER_STEPS = 30  # enough for the leader to answer a question
 
 
 def run_scenario(scenario: Scenario, seed: Optional[int] = None, full: bool = False,
@@ -37,7 +39,7 @@ class Run:
     """One run of a scenario; checkers: what makes the invariant checkers of the fleet."""
 
     def __init__(self, scenario: Scenario, seed: Optional[int] = None,
-                 checkers: Checkers = Judges):
+                 checkers: Checkers = ScenarioCheckers):
         """Set up the fleet."""
         self._scenario = scenario
         self._seed = scenario.seed if seed is None else seed
@@ -46,14 +48,12 @@ class Run:
         self._director = Director(self.fleet, scenario.script)
         self._checker = Checker(self.fleet, scenario.script.expectations, scenario.duration_s)
         self._recorder = Recorder(self.fleet)
+        self._has_crashed = False
 
     def finish(self, full: bool = False, progress: Optional[Progress] = None) -> Result:
         """Run to the end; see `run_scenario`."""
         fleet = self.fleet
-        while fleet.now_s < self._scenario.duration_s - 1e-6:
-            for _ in range(_CHECK_STEPS):
-                self._director.act()
-                fleet.step()
+        while fleet.now_s < self._scenario.duration_s - 1e-6 and self._advance(_CHECK_STEPS):
             self._checker.update()
             if not full and self._checker.is_decided:
                 break
@@ -66,17 +66,29 @@ class Run:
         self._recorder.sample(is_last=True)
         return self._result()
 
+    def _advance(self, steps: int, acts: bool = True) -> bool:
+        """Let time pass; return False once the code under test has crashed, which is a finding."""
+        try:
+            for _ in range(steps):
+                if acts:
+                    self._director.act()
+                self.fleet.step()
+        except Exception as error:
+            frame = extract_tb(error.__traceback__)[-1]
+            self.fleet.judges.failed(f'{Path(frame.filename).name}:{frame.lineno}', error)
+            self._has_crashed = True
+        return not self._has_crashed
+
     def _result(self) -> Result:
         fleet, script = self.fleet, self._scenario.script
         time_s, checks = round(fleet.now_s, 2), self._checker.checks()
-        if fleet.finished_orders < len(fleet.history):
+        if fleet.finished_orders < len(fleet.history) and not self._has_crashed:
             for order_id in fleet.history:
                 fleet.ask_about(order_id)
-            fleet.run(_ANSWER_S)
-        fleet.judges.order.close({
-            one.order.order_id: one.order.drop for one in script.orders
-            if one.order.kind == OrderKind.MOVE and not one.order.alternates
-            and self._state(one) == OrderState.DONE})
+            self._advance(_ANSWER_STEPS, acts=False)
+        if isinstance(fleet.judges.order, DeliveryChecker):
+            fleet.judges.order.close([one.order.order_id for one in script.orders
+                                      if self._state(one) == OrderState.DONE])
         return Result(
             self._scenario, self._seed, time_s, checks, tuple(fleet.judges.violations()),
             tuple(map(self._order, script.orders)), tuple(map(self._robot, fleet.robots)),

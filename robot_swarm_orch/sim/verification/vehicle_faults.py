@@ -8,15 +8,12 @@ Quirks last for the whole run. Faults come and go until everything heals.
 
 from dataclasses import replace
 import random
-from typing import Any, Dict, Iterable, List, Optional, Sequence
+from typing import Any, Dict, List, Optional, Sequence
 
-from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
-from robot_swarm_orch.sim.checkers.word_checks import RestJudge
+from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
-from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.vda5050.pause import Owner
@@ -27,34 +24,6 @@ _SPELLS: Dict[str, Any] = {
     'is_offline': True, 'is_deaf': True, 'ignores_cancel': True, 'late_s': 1.5,
     'malformed_every': 2}
 _GAP_S, _SPELL_S = (1.0, 5.0), (0.5, 8.0)
-
-
-class VehicleCheckers(StrictJudges):
-    """All checkers, except that leases and the limiter do not bound a vehicle's motion."""
-
-    def __init__(self, cluster: MixedCluster):
-        """Judge a fleet with vehicles."""
-        super().__init__(cluster)
-        self.rest = _NativeRestJudge(self.rest.bound_s, cluster)
-
-    def _judge_motion(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
-        if robot.name in self.cluster.bought:
-            self.lease.feed(self.cluster.now_s, robot.name, inputs.leases, False)
-        else:
-            super()._judge_motion(robot, inputs, outputs)
-
-
-class _NativeRestJudge(RestJudge):
-    """Checks the time to rest of native robots only: a vehicle may finish its base."""
-
-    def __init__(self, bound_s: float, cluster: MixedCluster):
-        super().__init__(bound_s)
-        self._cluster = cluster
-
-    def feed(self, time_s: float, possible: bool, moving: Iterable[str],
-             late_s: float = 0.0) -> None:
-        super().feed(time_s, possible,
-                     [name for name in moving if name not in self._cluster.bought], late_s)
 
 
 class FaultyVehicles(MixedCluster):

@@ -1,0 +1,73 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The invariant checkers of `swarm verify`, extended to orders of every kind."""
+
+from typing import Callable, Collection, Dict, Iterable, List, Set, Tuple
+
+from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
+from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.world import Happening
+from robot_swarm_orch.types import Leg, Order, OrderKind
+
+
+class ScenarioCheckers(VehicleCheckers):
+    """All checkers of a scenario."""
+
+    def __init__(self, fleet: ScenarioFleet):
+        """Judge a fleet that has not started yet."""
+        super().__init__(fleet)
+        orders = [timed.order for timed in fleet.script.orders]
+        self.order = DeliveryChecker(orders)
+        self.ack = _SubmissionChecker({order.order_id for order in orders})
+
+
+class DeliveryChecker(OrderJudge):
+    """
+    Checks that each transport of an order takes effect once.
+
+    An order may pick again after a drop while it has a delivery left: for its next leg, or because
+    the load was set down for another robot.
+    """
+
+    def __init__(self, orders: Iterable[Order]):
+        """Know the orders that will be submitted."""
+        super().__init__()
+        self._left: Dict[str, List[Tuple[str, ...]]] = {
+            order.order_id: _deliveries(order) for order in orders}
+
+    def feed(self, happening: Happening) -> None:
+        """Judge one `Happening` of the world."""
+        super().feed(happening)
+        if happening.kind != 'drop':
+            return
+        left = self._left.get(happening.order)  # None: the fleet created it, such as a repetition
+        if left and happening.place in left[0]:
+            del left[0]
+        if left != []:
+            for step in ('pick', 'drop'):
+                self._starts.pop((happening.order, step), None)
+
+    def close(self, ended: Collection[str]) -> None:
+        """Judge the orders that are reported as DONE."""
+        self.violations += [f'{name} is reported as done, but nothing was dropped at '
+                            f'{self._left[name][0][0]}' for name in ended if self._left[name]]
+
+
+def _deliveries(order: Order) -> List[Tuple[str, ...]]:
+    """Return the places at which each load of an order may end."""
+    legs = order.legs or (Leg(order.kind, order.pick, order.drop, order.alternates),)
+    return [(leg.drop, *leg.alternates) for leg in legs if leg.kind == OrderKind.MOVE]
+
+
+class _SubmissionChecker(AckJudge):
+    """Ignores orders that no client submitted: parts, rescues and repetitions."""
+
+    def __init__(self, submitted: Set[str]):
+        super().__init__()
+        self._submitted = submitted
+
+    def feed(self, time_s: float, replica: str, order_id: str, holds: Callable[[int, int], int],
+             needed: int) -> None:
+        if order_id in self._submitted:
+            super().feed(time_s, replica, order_id, holds, needed)
