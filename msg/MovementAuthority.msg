@@ -32,3 +32,4 @@ bool stays                          # true: just enrolled by an operator; the ro
 uint32[] successions                # moving block: those of `nodes` that have a next holder, and other nodes whose next holder is this robot, sorted
 uint64[] succession_entries         # for each of `successions`, the log entry that named the next holder
 bool queue_moves                    # true: the robot's queue is moving, so it need not look for another route
+uint32[] advice_route               # deadlock resolution: nodes to drive along, from the robot's node on; empty: only `advice`

@@ -315,7 +315,7 @@ class RobotAgent:
                 self.counters.refuse(f'grant_{overtaken}')
             elif grant.advice >= 0 and not self.clock.expired(
                     grant.heard_seq, ADVICE_S, inputs.now_s):
-                self.way.advice.hear(inputs.now_s, grant.advice)
+                self.way.advice.hear(inputs.now_s, grant.advice, grant.advice_route)
 
     def _stands(self, inputs):
         """Return whether the robot was seen to stand, just now."""

@@ -36,7 +36,8 @@ REPORTS = st.builds(replace, v.VALUES['report'], errors=st.just(()), follows=st.
                     heir_of=v.nodes, followed=v.nodes)
 GRANTS = st.builds(
     replace, v.VALUES['grant'], stays=st.booleans(), queue_moves=st.booleans(),
-    successions=st.lists(st.tuples(v.node, v.numbers), max_size=3).map(tuple))
+    successions=st.lists(st.tuples(v.node, v.numbers), max_size=3).map(tuple),
+    advice_route=st.one_of(st.just(()), v.nodes))
 WIRES = st.builds(Wire, v.robots, st.just(v.NODE_COUNT), v.ids)
 
 

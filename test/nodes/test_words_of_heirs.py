@@ -29,7 +29,8 @@ def sent(msg):
 
 
 def test_words_come_as_they_were_sent():
-    grant = Grant('r1', 1, 2, 3, 4, 5, (4, 5), successions=((4, 71), (6, 72)), queue_moves=True)
+    grant = Grant('r1', 1, 2, 3, 4, 5, (4, 5), successions=((4, 71), (6, 72)), queue_moves=True,
+                  advice_route=(5, 6, 7))
     assert WIRE.read_grant(sent(WIRE.write_grant(grant))) == grant
     assert WIRE.read_view(sent(WIRE.write_view(VIEW))) == VIEW
     assert WIRE.read_state(sent(WIRE.write_state(PEER)), 0.0) == PEER

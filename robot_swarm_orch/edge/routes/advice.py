@@ -1,7 +1,8 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Making way: the leader advises a robot that stands in others' way to go to a neighbouring node.
+Making way: the leader advises a robot that stands in others' way to go to a neighbouring node,
+or along a route.
 
 Advice changes what the robot wants, never what it may do: the node is given by the keeper like any
 other. To ignore it costs somebody time.
@@ -18,11 +19,12 @@ class Advice:
 
     def __init__(self):
         """Start without any."""
-        self._node, self._until_s = -1, -inf
+        self._node, self._route, self._until_s = -1, (), -inf
 
-    def hear(self, now_s: float, node: int) -> None:
-        """Take in the node that the leader advises the robot to go to."""
-        self._node, self._until_s = node, now_s + ADVICE_S
+    def hear(self, now_s: float, node: int, route=()) -> None:
+        """Take in the node that the leader advises the robot to go to, or a whole route."""
+        self._node, self._route = route[-1] if route else node, tuple(route)
+        self._until_s = now_s + ADVICE_S
 
     def lead(self, now_s: float, track, committed: int, standing_at: int, held) -> bool:
         """
@@ -39,6 +41,8 @@ class Advice:
         if now_s > self._until_s or here == standing_at == node and held == (node,):
             self._node = -1
             return False
+        if self._route:
+            return self._lead_along(track, committed)
         if here == node and committed == 0:
             track.nodes = (here,)
         elif node in track.nodes[1:2] and committed <= 1 or standing_at == here and (
@@ -49,4 +53,16 @@ class Advice:
             track.nodes = (here, *way)  # nobody stops in a doorway
         else:
             return False  # it could not stop there any more
+        return True
+
+    def _lead_along(self, track, committed: int) -> bool:
+        """Lead a track along the rest of the advised route, if the robot is on that route."""
+        if track.nodes[0] not in self._route:
+            return False
+        rest = self._route[self._route.index(track.nodes[0]):]
+        if rest[:committed + 1] != track.nodes[:committed + 1] or not all(
+                map(track.roadmap.site.is_edge, rest, rest[1:])):
+            return False
+        if rest != track.nodes:
+            track.nodes = rest
         return True

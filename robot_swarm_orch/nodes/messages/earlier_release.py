@@ -14,7 +14,7 @@ from rclpy.serialization import deserialize_message
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.security.message_authentication import without_seal
 
-GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 40, 'TaskCommand': 32,
+GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 48, 'TaskCommand': 32,
          'FleetStatus': 72, 'LoadCommand': 16, 'RobotReport': 16, 'RobotState': 8,
          'EmergencyStop': 8}
 """Messages with fields that an earlier release lacks, and how many bytes may be missing."""

@@ -283,7 +283,8 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
             advice_lookahead=value.advice_lookahead, reason=told(value.reason),
             group_id=self.group_id, stays=value.stays, queue_moves=value.queue_moves,
             successions=[node for node, _ in value.successions],
-            succession_entries=[entry for _, entry in value.successions])
+            succession_entries=[entry for _, entry in value.successions],
+            advice_route=value.advice_route)
 
     def grant_to_send(self, value: Grant):
         """Return a movement authority for a publisher: its bytes, or else its message."""
@@ -307,7 +308,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
             self._node_or_none(msg, 'advice', msg.advice), msg.advice_lookahead,
             short_text(msg, 'reason', msg.reason), count(msg, 'group_id', msg.group_id), msg.stays,
             tuple(zip(self._nodes(msg, 'successions', msg.successions), msg.succession_entries)),
-            msg.queue_moves)
+            msg.queue_moves, self._nodes(msg, 'advice_route', msg.advice_route))
 
     def write_command(self, value: Command) -> TaskCommand:
         """Return the message of a command."""

@@ -11,7 +11,7 @@ and the caller then takes the path through the message, which also words the rej
 
 from functools import lru_cache
 from itertools import chain
-from struct import calcsize, error as StructError, Struct
+from struct import calcsize, error as StructError, Struct, unpack_from
 from typing import Optional, Tuple
 
 from robot_swarm_orch.nodes.messages.packed.cdr import (
@@ -27,7 +27,7 @@ from std_msgs.msg import Header
 _HEAD = 'iI $ $ $ '
 _REPORT = _HEAD + 'QQQQQB [I] [I] qddffffQ $ ?ffB? [] $0 [] ? [I] [I]'
 _STATE = _HEAD + 'QQBddfffff [I] ?Q $0 [] [IQId]'
-_GRANT = _HEAD + 'QQQQQQB [I] qB $ $0 [] Q? [I] [Q] ?'
+_GRANT = _HEAD + 'QQQQQQB [I] qB $ $0 [] Q? [I] [Q] ? [I]'
 _GRANT_START = Struct('<QQQQQQB3xI')  # from boot_id to the length of nodes
 _STATE_START = Struct('<QQB7xddfffffI')  # from boot_id to the length of held
 
@@ -100,16 +100,16 @@ def state_bytes(header: Header, site: str, value: Peer) -> Optional[bytes]:
 
 def grant_bytes(header: Header, site: str, group_id: int, value: Grant) -> Optional[bytes]:
     """Return a serialized MovementAuthority."""
-    nodes, successions = value.nodes, value.successions
+    nodes, successions, route = value.nodes, value.successions, value.advice_route
     reason = told(value.reason).encode().partition(b'\0')[0]
     count = len(successions)
     return _pack(
-        _GRANT, header, site, value.robot, (len(nodes), len(reason), count, count),
+        _GRANT, header, site, value.robot, (len(nodes), len(reason), count, count, len(route)),
         value.boot_id, value.site_hash, value.term, value.commit_index, value.ack_seq,
         value.heard_seq, value.status, len(nodes), *nodes, value.advice, value.advice_lookahead,
         len(reason) + 1, reason, 1, group_id, value.stays,
         count, *[node for node, _ in successions], count, *[entry for _, entry in successions],
-        value.queue_moves)
+        value.queue_moves, len(route), *route)
 
 
 @lru_cache(maxsize=4096)
@@ -149,8 +149,8 @@ def _grant_rest(nodes: int) -> Struct:
 
 @lru_cache(maxsize=256)
 def _successions(count: int) -> Struct:
-    """Return the layout of the end of an authority, which begins at a multiple of 8."""
-    return Struct(f'<{count}II{(4 * count + 4) % 8 if count else 0}x{count}Q?')
+    """Return the layout of an authority from `successions`, at a multiple of 8, to its route."""
+    return Struct(f'<{count}II{(4 * count + 4) % 8 if count else 0}x{count}Q?3xI')
 
 
 def sound_grant(data: bytes, site: str, node_limit: int) -> Optional[Grant]:
@@ -165,17 +165,21 @@ def sound_grant(data: bytes, site: str, node_limit: int) -> Optional[Grant]:
          count) = rest.unpack_from(data, at)
         if (reason_size, key_size, signature_size) != (1, 1, 0) or count > NODES_MAX:
             return None
-        *end, queue_moves = _successions(count).unpack_from(data, at + rest.size)
+        tail, at = _successions(count), at + rest.size
+        *end, queue_moves, length = tail.unpack_from(data, at)
+        if length > NODES_MAX:
+            return None
+        route = unpack_from(f'<{length}I', data, at + tail.size) if length else ()
     except StructError:
         return None
     if not (robot and status == GrantStatus.VALID and end[count] == count
             and max(group_id, *numbers) < COUNT_MAX and advice >= -1
-            and max((advice, *nodes, *end[:count])) < node_limit):
+            and max((advice, *nodes, *end[:count], *route)) < node_limit):
         return None
     term, commit_index, ack_seq, heard_seq = numbers
     return Grant(robot, boot_id, site_hash, term, ack_seq, heard_seq, tuple(nodes),
                  GrantStatus.VALID, commit_index, advice, lookahead, '', group_id, stays,
-                 tuple(zip(end[:count], end[count + 1:])), queue_moves)
+                 tuple(zip(end[:count], end[count + 1:])), queue_moves, route)
 
 
 def sound_state(data: bytes, site: str, node_limit: int, heard_s: float) -> Optional[Peer]:
