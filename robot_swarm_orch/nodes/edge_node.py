@@ -11,6 +11,7 @@ one lifecycle node, one timer and one table of neighbours a process.
 import random
 import sys
 import time
+from typing import Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -19,12 +20,14 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionTrigger
 from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker, make_driver
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX, RELAY_WAKEUPS_MAX
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
 
@@ -32,7 +35,7 @@ class EdgeNode(RosBases, RobotHost):
     """The lifecycle host of one or several robots whose bases speak ROS."""
 
     uses_frames = follows_simulation = True
-    _stop_trigger = None
+    _stop_triggers = ()
 
     def __init__(self, arguments=()):
         """Declare and check parameters; raises ConfigError. `arguments`: the process's own."""
@@ -53,33 +56,55 @@ class EdgeNode(RosBases, RobotHost):
         self._drivers = {}  # robot -> its motion driver: outlives a cleanup
 
     def build(self) -> None:
-        """Make the robots; where a timer ticks them, an emergency stop does not wait for it."""
+        """Make the robots; in real time, an emergency stop does not wait for their tick."""
         super().build()
+        link = self._ears.stop_link
+        direct, relays = link.direct_inboxes(self._hosted), link.relay_inboxes()
+        self._stop_wakeups = DIRECT_WAKEUPS_MAX  # none before the first tick
         if self._timer is not None and self.shared.executor != 'events':
-            self._stop_trigger = SubscriptionTrigger(
-                self, self._ears.stop_link.handles(self._hosted), self._stop_between_ticks)
-            self.add_waitable(self._stop_trigger)
+            self._stop_triggers = tuple(
+                SubscriptionTrigger(self, [one.handle for one in inboxes],
+                                    self._stop_between_ticks) for inboxes in (direct, relays))
+            for trigger in self._stop_triggers:
+                self.add_waitable(trigger)
+        elif self._timer is None and not self.shared.simulation_time:
+            wait_sets = (None, WaitSet(self.context, direct),
+                         WaitSet(self.context, direct + relays))
+            self.pulse.listen(lambda: wait_sets[sum(self._may_wake())], self._stop_between_ticks)
 
     def dismantle(self) -> None:
         """Take the robots down."""
-        if self._stop_trigger is not None:
-            self.remove_waitable(self._stop_trigger)
-            self._stop_trigger = None
+        for trigger in self._stop_triggers:
+            self.remove_waitable(trigger)
+        self._stop_triggers = ()
         super().dismantle()
 
     def _tick(self) -> None:
         """Run one control period of all robots."""
         super()._tick()
-        if self._stop_trigger is not None:
-            # Once per period at most: a stopped fleet publishes many states.
-            self._stop_trigger.is_armed = not all(
-                robot.agent.latch.stops for robot in self._hosted)
+        self._stop_wakeups = 0
+        self._arm_triggers()
+
+    def _may_wake(self) -> Tuple[bool, bool]:
+        """Return whether a direct stop, and a relayed one, is received before the next tick."""
+        return (self._stop_wakeups < DIRECT_WAKEUPS_MAX,
+                self._stop_wakeups < RELAY_WAKEUPS_MAX
+                and not all(robot.agent.latch.stops for robot in self._hosted))
+
+    def _arm_triggers(self) -> None:
+        for trigger, may_wake in zip(self._stop_triggers, self._may_wake()):
+            trigger.is_armed = may_wake
 
     def _stop_between_ticks(self) -> None:
-        """Obey and relay an emergency stop that has just arrived."""
-        if self._stop_trigger is not None:
-            self.wire.set_time(self.clock.ros_ns())
-            self._ears.stop_link.stop_between_ticks(self.clock.now_s(), self._hosted)
+        """Obey, confirm and relay an emergency stop that has just arrived."""
+        if not self._hosted:
+            return
+        self._stop_wakeups += 1
+        self.wire.set_time(self.clock.ros_ns())
+        self._ears.stop_link.stop_between_ticks(self.clock.now_s(), self._hosted)
+        if self.endpoints.frames is not None:
+            self.endpoints.frames.flush()
+        self._arm_triggers()
 
     def _await_phase(self) -> None:
         """Wait for this process's part of the period: processes shall not tick all at once."""

@@ -26,7 +26,7 @@ class Pulse:
     """
 
     def __init__(self, period_s: float, step: Callable[[], None],
-                 ears: Optional[Callable[[], WaitSet]] = None,
+                 ears: Optional[Callable[[], Optional[WaitSet]]] = None,
                  hear: Optional[Callable[[], None]] = None,
                  clock: Optional[SteadyClock] = None, slack_s: float = 0.0,
                  phase_s: Optional[float] = None, on_grid: bool = True):
@@ -43,6 +43,10 @@ class Pulse:
         self.due_s = self._clock.now_s()
         if phase_s is not None:
             self.due_s += (phase_s - self.due_s) % period_s
+
+    def listen(self, ears: Callable[[], Optional[WaitSet]], hear: Callable[[], None]) -> None:
+        """Replace `ears` and `hear`; while `ears()` returns None, only steps are waited for."""
+        self._ears, self._hear = ears, hear
 
     def beat(self) -> None:
         """Wait for the next thing to do, and do it."""

@@ -11,10 +11,14 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
-from robot_swarm_orch.nodes.process.rclpy_internals import Handle
 from robot_swarm_orch.nodes.process.stop_topics import received_stops, StopStates
 from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.types import EmergencyStop
+
+# A flood on the stop topics must not take the time of the ticks, and a stopped fleet publishes
+# many states. So each kind of topic wakes the process only until it has woken this often between
+# two ticks; what arrives later waits for the next tick.
+RELAY_WAKEUPS_MAX, DIRECT_WAKEUPS_MAX = 3, 12
 
 
 class StoppableRobot(Protocol):
@@ -45,22 +49,25 @@ class StopLink:
         self.inbox = endpoints.inbox(node, topics.EMERGENCY_STOP)
         self._announcer = StopAnnouncer()
 
-    def handles(self, robots: Iterable[StoppableRobot]) -> List[Handle]:
-        """Return the subscriptions on which a stop for one of the robots can arrive."""
-        shared = [part for inbox in (self.inbox, *self._states.inboxes) for part in inbox.parts]
-        return [inbox.handle for inbox in chain(shared, *(one.stop_inboxes for one in robots))]
+    def direct_inboxes(self, robots: Iterable[StoppableRobot]) -> List[Inbox]:
+        """Return the subscriptions on which operators stop the fleet, or one of the robots."""
+        return list(chain(self.inbox.parts, *(one.stop_inboxes for one in robots)))
+
+    def relay_inboxes(self) -> List[Inbox]:
+        """Return the subscriptions on which robots and coordinators relay stops."""
+        return [part for inbox in self._states.inboxes for part in inbox.parts]
 
     def stop_between_ticks(self, now_s: float, robots: Sequence[StoppableRobot]) -> None:
-        """Stop robots and relay their stops now; a release takes effect in a later tick."""
-        free = [robot for robot in robots if not robot.agent.latch.stops]
+        """Stop robots and publish their stops now; a release takes effect in a later tick."""
+        before = [robot.agent.latch.stops for robot in robots]
         of_fleet = self.receive()
         for robot in robots:
             for act in of_fleet + robot.receive_own_stops():
                 robot.agent.latch.hear(act)
-        stopped = [robot for robot in free if robot.agent.latch.stops]
-        for robot in stopped:
-            robot.stand()
-        if stopped:
+        for robot, stops in zip(robots, before):
+            if robot.agent.latch.stops and not stops:
+                robot.stand()
+        if before != [robot.agent.latch.stops for robot in robots]:
             self.publish(now_s, robots)
 
     def receive(self) -> Tuple[EmergencyStop, ...]:
