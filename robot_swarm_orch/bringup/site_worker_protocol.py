@@ -9,6 +9,7 @@ them in a process that has limits and can be killed.
 """
 
 from base64 import b64encode
+from itertools import islice
 import json
 import os
 import subprocess
@@ -18,6 +19,7 @@ from typing import Dict, List
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 LEADER_MEMORY_MB, LEADER_TIME_S = 1500, 120.0
 """What it may take to work out a change of the site that a leader is asked to apply."""
@@ -25,6 +27,7 @@ LEADER_MEMORY_MB, LEADER_TIME_S = 1500, 120.0
 _ONE_THREAD = dict.fromkeys(('OPENBLAS_NUM_THREADS', 'OMP_NUM_THREADS', 'MKL_NUM_THREADS'), '1')
 _REFUSED = b'{"refused"'
 _GRACE_S = 5.0
+_PIECES_AT_ONCE = 500
 _NUMBA_FROM_MB = 500
 
 
@@ -41,7 +44,13 @@ def environment(memory_mb: int) -> Dict[str, str]:
 
 def line_of(question: Document, within_s: float) -> bytes:
     """Return a question as a line. The worker ends itself soon after `within_s`, even orphaned."""
-    return json.dumps({**question, 'within_s': within_s + _GRACE_S}).encode() + b'\n'
+    line = bytearray()
+    # Not json.dumps: that is one call into C, which holds up the thread that serves stops.
+    pieces = json.JSONEncoder().iterencode({**question, 'within_s': within_s + _GRACE_S})
+    while some := ''.join(islice(pieces, _PIECES_AT_ONCE)):
+        line += some.encode()
+        PRECEDENCE.give_way()
+    return bytes(line) + b'\n'
 
 
 def refusal_in(line: bytes) -> str:

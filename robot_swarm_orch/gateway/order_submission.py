@@ -24,9 +24,11 @@ from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders
 from robot_swarm_orch.gateway.schemas.order_responses import (
     tell_status, ToldAnswer, ToldAnswers, ToldRefusal)
 from robot_swarm_orch.util.clock_skew import SIMULATED_S
+from robot_swarm_orch.util.precedence import POLL_S, PRECEDENCE
 
 CLOCKS_DIFFER_S = 60.0
-_ORDERS_PER_TURN = 10  # of the event loop, so that a batch does not delay an emergency stop
+# Orders, legs and places in one turn of the event loop, so that a batch does not delay a stop.
+_PARTS_PER_TURN = 10
 
 
 async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> ToldAnswers:
@@ -36,9 +38,9 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
                       f'{len(given.orders)}')
     orders: List[Order] = []
     answers: Dict[str, ToldAnswer] = {}  # by trace
-    trace = request.state.request_id
+    trace, turns = request.state.request_id, _Turns()
     for number, one in enumerate(given.orders):
-        await _yield_at(number)
+        await turns.spend(1 + len(one.legs) + len(one.places))
         where = f'body/orders/{number}'
         if one.order_id is None:
             raise Problem('no-idempotency-key', f'{where} has no order_id: without one, a retry '
@@ -54,18 +56,28 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
     said = [order for order in orders if order.trace_id not in answers]
     async with places_for(gate, len(said)):
         statuses = await gate.port.submit_all(said, given.all_or_none)
-    for number, (order, status) in enumerate(zip(said, statuses)):
-        await _yield_at(number)
+    for order, status in zip(said, statuses):
+        await turns.spend(1 + len(order.legs) + len(order.places))
         answers[order.trace_id] = _answer(order, status)
     told = [answers[order.trace_id] for order in orders]
     refused = sum(one.order is None for one in told)
     return ToldAnswers(accepted=len(told) - refused, refused=refused, orders=told)
 
 
-async def _yield_at(number: int) -> None:
-    """Let other requests run after every few orders of a batch."""
-    if number % _ORDERS_PER_TURN == _ORDERS_PER_TURN - 1:
-        await asyncio.sleep(0)
+class _Turns:
+    """Divides the work on a batch into short turns of the event loop."""
+
+    def __init__(self) -> None:
+        self._parts = 0
+
+    async def spend(self, parts: int) -> None:
+        """Let other requests run first if so many more parts do not fit into this turn."""
+        self._parts += parts
+        if self._parts > _PARTS_PER_TURN:
+            self._parts = parts
+            await asyncio.sleep(0)
+            while PRECEDENCE.must_wait():
+                await asyncio.sleep(POLL_S)
 
 
 def _answer(order: Order, status: OrderStatus) -> ToldAnswer:

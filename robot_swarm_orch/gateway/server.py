@@ -20,6 +20,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 HEAD_BYTES_MAX = 32_768
 # Longer than proxies and pools of clients keep an idle connection, which is 60 s as a rule: else
@@ -28,7 +29,10 @@ KEEP_ALIVE_S = 75
 START_S, PARTING_S, CLOSE_S = 10.0, 0.1, 1.5
 # A thread waits this long for the interpreter lock after each system call while another one
 # computes. With Python's 5 ms, parsing a large body would delay a stop by some tenths of a second.
-SWITCH_INTERVAL_S = 0.001
+SWITCH_INTERVAL_S = 0.0001
+# The loop accepts one connection in each turn, and any of those that wait may bring a stop. So
+# bulk work pauses for this long after each.
+ACCEPT_S = 0.003
 
 
 def _modules():
@@ -54,6 +58,7 @@ class BoundedHeads:
 
     def connection_made(self, transport):
         """Begin, unless too many connections are open."""
+        PRECEDENCE.claim(ACCEPT_S)
         super().connection_made(transport)
         self._head_timer, self._head_bytes, self._in_head = None, 0, True
         self._address = self.client[0] if self.client else ''

@@ -21,6 +21,7 @@ from robot_swarm_orch.bringup.site_worker_protocol import command, environment, 
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 TRY_S = 1200.0
 WAITING_MAX = 16
@@ -43,7 +44,7 @@ class _Worker:
 
     def __init__(self, memory_mb: int):
         """Start it."""
-        self._thread = ThreadPoolExecutor(1, 'gateway-worker')
+        self._thread = ThreadPoolExecutor(1, 'gateway-worker', PRECEDENCE.mark_bulk_thread)
         self._process = self._thread.submit(
             subprocess.Popen, command(memory_mb), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
             env=environment(memory_mb))

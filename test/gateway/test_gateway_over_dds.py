@@ -148,6 +148,26 @@ def test_events_say_what_their_orders_ask_for(served):
     assert event['accepted_at'] and event['client'] == 'wms'
 
 
+def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arrive(served):
+    _, (one, other), client = served
+    names = [f'large-{number}' for number in range(45)]
+    orders = [{'order_id': name, 'kind': 'sequence', 'not_before': '2037-01-01T00:00:00Z',
+               'legs': [{'kind': 'go', 'drop': 'desk'}] * 2} for name in names]
+    with httpx.stream('GET', f'http://127.0.0.1:{other}/events', timeout=20.0, headers={
+            'Authorization': f'Bearer {client_token(client)}'}) as stream:
+        lines = stream.iter_lines()
+        next(lines)
+        answer = client.call(one, 'POST', '/orders', json={'orders': orders, 'all_or_none': True})
+        assert answer.json()['accepted'] == len(names), answer.text
+        events = (json.loads(line[5:]) for line in lines if line.startswith('data:'))
+        kinds = {}
+        while len(kinds) < len(names):
+            event = next(events)
+            if event.get('order_id') in names:
+                kinds[event['order_id']] = event['kind']
+    assert set(kinds.values()) == {'sequence'}
+
+
 def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(served, tmp_path):
     fleet, (one, _), client = served
     wms, port = Receiver(), free_port()

@@ -16,17 +16,18 @@ from typing import AsyncIterator, Optional
 
 from fastapi.exceptions import RequestValidationError
 from pydantic import TypeAdapter, ValidationError
+from robot_swarm_orch.gateway.error_budget import ErrorBudget
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 LARGE_BYTES = 2048
 """Up to this size, parsing a body costs about as much as the rest of its request."""
 
 WAIT_S = 30.0
-_ERRORS_LISTED_MAX = 2000
 _MEMBERS_MAX = 1000  # of an object in a body that has a schema
-_PARSER = ThreadPoolExecutor(1, 'gateway-parser')
+_PARSER = ThreadPoolExecutor(1, 'gateway-parser', PRECEDENCE.mark_bulk_thread)
 
 
 class Lane:
@@ -92,11 +93,9 @@ def _validated(body: bytes, schema: Optional[TypeAdapter], has_tables: bool) -> 
     if schema is None or value is None:
         return value
     try:
-        return schema.validate_python(value)
+        return schema.validate_python(value, context=ErrorBudget())
     except ValidationError as error:
-        if error.error_count() > _ERRORS_LISTED_MAX:
-            raise Problem('invalid', f'the body has {error.error_count()} errors: send a small '
-                          'part of it to have them listed') from None
+        ErrorBudget().spend(error)  # with those outside of long lists
         errors = error.errors(include_url=False, include_input=False)
     raise RequestValidationError([{**one, 'loc': ('body', *one['loc'])} for one in errors])
 
@@ -109,5 +108,7 @@ def _check_members(value: object, is_recursive: bool) -> None:
                           f'is {_MEMBERS_MAX}')
         value = list(value.values())
     if is_recursive and isinstance(value, list):
+        PRECEDENCE.give_way()
         for item in value:
-            _check_members(item, True)
+            if isinstance(item, (dict, list)):
+                _check_members(item, True)

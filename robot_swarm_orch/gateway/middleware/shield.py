@@ -9,6 +9,7 @@ told what is refused, too, so the headers that let them read it (CORS) are given
 """
 
 import asyncio
+from contextlib import nullcontext
 import re
 from typing import Optional
 from urllib.parse import unquote_to_bytes
@@ -17,6 +18,7 @@ import uuid
 from robot_swarm_orch.gateway.middleware.limits import Slots
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig, is_loopback
+from robot_swarm_orch.util.precedence import PRECEDENCE
 from starlette.middleware.cors import CORSMiddleware
 
 VERSION = '/v1'
@@ -80,7 +82,8 @@ class Shield:
             await refuse(scope, receive, send, problem)
             return
         if scope['type'] == 'http':
-            await self._until_closing(scope, receive, send)
+            with PRECEDENCE.held() if _is_stop(scope) else nullcontext():
+                await self._until_closing(scope, receive, send)
         else:
             await self._door(scope, receive, send)
 

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """JSON as RFC 8259 has it, and bounded: no NaN, no name twice, no depths, no endless numbers."""
 
-from collections import Counter
 import json
 from math import isfinite
 import re
 
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 DEPTH_MAX = 8
 DIGITS_MAX = 19
@@ -15,6 +15,7 @@ VALUES_MAX = 1_000_000
 # An array or object costs far more memory and time than its two bytes. Real bodies need at least
 # ten bytes for each.
 _FREE_CONTAINERS, _BYTES_PER_CONTAINER = 20_000, 10
+_VALUES_AT_ONCE = 200
 _EXACT_BELOW = 2.0 ** 53
 # Escapes are removed first. A string that does not end is matched too, or each of its characters
 # would be searched again.
@@ -54,16 +55,19 @@ def _check_depth(text):
             depth -= 1
         if mark[1] or mark[3]:
             values += 1
+            if not values % _VALUES_AT_ONCE:
+                PRECEDENCE.give_way()
             if values > VALUES_MAX:
                 raise BadJson(f'more than {VALUES_MAX} values')
 
 
 def _object(pairs):
-    result = dict(pairs)
-    if len(result) < len(pairs):
-        counts = Counter(name for name, _ in pairs)
-        twice = next(name for name, count in counts.items() if count > 1)
-        raise BadJson(f'duplicate key {twice[:80]!r} in an object')
+    PRECEDENCE.give_way()
+    result = {}
+    for name, value in pairs:  # dict(pairs) would hold the interpreter lock for a large object
+        if name in result:
+            raise BadJson(f'duplicate key {name[:80]!r} in an object')
+        result[name] = value
     return result
 
 
@@ -72,6 +76,7 @@ def _no_constant(word):
 
 
 def _number(text):
+    PRECEDENCE.give_way()
     value = float(text)
     if not isfinite(value):
         raise BadJson(f'the number {text[:40]} is out of range')
@@ -80,6 +85,7 @@ def _number(text):
 
 
 def _whole(text):
+    PRECEDENCE.give_way()
     digits = len(text.lstrip('-'))
     if digits > DIGITS_MAX:
         raise BadJson(f'a number has {digits} digits; the limit is {DIGITS_MAX}')

@@ -9,7 +9,9 @@ from typing import Annotated, List, Literal, Optional
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 from robot_swarm_orch.client.bulk_commands import Asked, VERBS
 from robot_swarm_orch.domain.orders import CHOICES_MAX, PLACES_MAX
+from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.stops.stop_set import ID_PATTERN, STOPS_MAX
+from robot_swarm_orch.util.precedence import PRECEDENCE
 from robot_swarm_orch.util.spelling import did_you_mean
 
 ORDER_ID = r'^[A-Za-z0-9][A-Za-z0-9_.-]{0,55}$'
@@ -85,6 +87,7 @@ class Given(BaseModel):
     @classmethod
     def _leave_nulls_out(cls, value):
         """Take null for what is not given, as many libraries write it, where it means nothing."""
+        PRECEDENCE.give_way()  # the one call into Python for each model of a large body
         if not isinstance(value, dict):
             return value
         known = cls.model_fields
@@ -245,7 +248,8 @@ class GivenSlots(Given):
         {'slots': [{'place': 'storage_01_1_01', 'is_occupied': True, 'load_id': 'pallet 4711'},
                    {'place': 'storage_01_1_02', 'is_occupied': False}]}]})
 
-    slots: Annotated[List[GivenStock], Field(min_length=1, max_length=SLOTS_MAX)]
+    slots: Annotated[List[Annotated[GivenStock, COUNTED]], Field(
+        min_length=1, max_length=SLOTS_MAX)]
 
 
 def words_of(error: dict) -> str:

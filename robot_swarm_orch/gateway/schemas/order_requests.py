@@ -9,6 +9,7 @@ from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainVal
 from robot_swarm_orch.domain.action_parameters import (
     PARAMETERS_MAX, parameters_of, why_no_value, Work)
 from robot_swarm_orch.domain.orders import AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind
+from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.gateway.schemas.given import (
     ACTION, AnyOrderId, Choices, Given, Group, MANY_MAX, Moment, ORDER_ID, Places, Priority,
     RobotId, Text)
@@ -150,7 +151,8 @@ class GivenOrders(Given):
             {'order_id': 'wms-2', 'kind': 'move', 'pick': 'storage_01_1_02', 'drop': 'station_03',
              'group': 'W1', 'after': ['wms-1']}]}]})
 
-    orders: Annotated[List[GivenOrder], Field(min_length=1, max_length=MANY_MAX)]
+    orders: Annotated[List[Annotated[GivenOrder, COUNTED]], Field(
+        min_length=1, max_length=MANY_MAX)]
     all_or_none: Annotated[bool, Field(
         description=f'reject all orders if one is rejected; at most {BATCH_MAX} orders')] = False
 

@@ -5,13 +5,16 @@ The radio of a client's desk: its words to the fleet, and the fleet's to it, ove
 
 In a gateway two threads meet here and share nothing but a queue each way. What the desk wants said
 is queued, and a bell wakes the ROS thread; what the ROS thread hears is handed to the event loop
-in which the desk lives.
+in which the desk lives. Stops and their confirmations go first: the ROS thread looks for them
+between all other work, and leaves the serialization of large batches to a thread of its own.
 """
 
 import asyncio
 from collections import deque
+from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Callable, Optional
 
+from rclpy.serialization import serialize_message
 from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.client.port import (
     GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
@@ -32,10 +35,14 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
 from robot_swarm_orch.simtime.state import Control
+from robot_swarm_orch.util.precedence import PRECEDENCE
 
 # Words that nobody could say are given up: what waits here is said again anyway.
 QUEUE_MAX = 20_000
 CALLS_KEPT = 10_000
+# The ROS thread converts this many orders, legs and places, or news of this many orders, before it
+# looks for stops again. Either takes a few milliseconds.
+_PARTS_AT_ONCE, _NEWS_AT_ONCE = 100, 20
 
 
 def read_report(response) -> Report:
@@ -91,6 +98,7 @@ class Radio:
             lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard, clock=self._clock))
         self._queue, self._bell, self._is_rung = deque(), Wakeup(context), False
         self._stops = deque(maxlen=QUEUE_MAX)
+        self._serializer = ThreadPoolExecutor(1, 'batch-serializer', PRECEDENCE.mark_bulk_thread)
         self._desk: Optional[Desk] = None
         self._loop: Optional[asyncio.AbstractEventLoop] = None
         self.active = False
@@ -110,7 +118,12 @@ class Radio:
 
     def send_orders(self, orders, all_or_none) -> None:
         """Say many orders once, in one message."""
-        self._put(self._say_orders, orders, all_or_none)
+        if sum(1 + len(order.legs) + len(order.places) for order in orders) <= _PARTS_AT_ONCE:
+            self._put(self._say_orders, orders, all_or_none)
+            return
+        self._serializer.submit(
+            lambda: serialize_message(self._wire.write_batch(orders, all_or_none))
+        ).add_done_callback(lambda data: self._put(self._publish_batch, data))
 
     def call(self, number, question) -> None:
         """Call the leader."""
@@ -149,15 +162,15 @@ class Radio:
         self._wire.set_time(self._now_ns())
         for _ in range(len(self._queue)):
             say, what = self._queue.popleft()
-            self._publish_stops()
+            self._exchange_stops()
             if self.active:
                 say(*what)
         hear = self._wire.hear
-        self._hand('hear_stop_states', self._stop_states.receive())
+        self._exchange_stops()
         self._hand('hear_statuses', self._read_all(self._wire.read_status_bytes,
                                                    self._statuses_in.all_raw()))
         for news in self._news_in.all() if self._news_in else ():
-            self._hand('hear_news', list(self._wire.read_told(news.orders, news.facts)))
+            self._receive_news(news)
         self._receive_leader()
         for caller, read in self._readers.items():
             for number, response in caller.answers():
@@ -165,6 +178,13 @@ class Radio:
                 answer = None if asked is None else hear(read, response)
                 if answer is not None:
                     self._hand('hear_answer', asked, answer)
+
+    def _receive_news(self, news) -> None:
+        for first in range(0, len(news.orders), _NEWS_AT_ONCE):
+            self._exchange_stops()
+            some = slice(first, first + _NEWS_AT_ONCE)
+            self._hand('hear_news', list(self._wire.read_told(news.orders[some],
+                                                              news.facts[some])))
 
     def _receive_leader(self) -> None:
         """Pass views on, and decode leases only until one confirms the sender of the views."""
@@ -208,6 +228,7 @@ class Radio:
 
     def close(self) -> None:
         """Close what was opened for a while."""
+        self._serializer.shutdown(cancel_futures=True)
         self._explainer.close()
 
     def _hand(self, name, *what):
@@ -228,11 +249,16 @@ class Radio:
     def _say_orders(self, orders, all_or_none):
         self._batches_out.send(self._wire.write_batch(orders, all_or_none))
 
-    def _publish_stops(self) -> None:
+    def _publish_batch(self, data: 'Future[bytes]') -> None:
+        self._batches_out.send(data.result())
+
+    def _exchange_stops(self) -> None:
+        """Publish the queued stops, and pass on the states that confirm them."""
         while self._stops:
             act, robot = self._stops.popleft()
             if self.active:
                 self._say_stop(act, robot)
+        self._hand('hear_stop_states', self._stop_states.receive())
 
     def _say_stop(self, act, robot):
         if robot not in self._stop_out:

@@ -17,6 +17,7 @@ from robot_swarm_orch.nodes.messages.packed import order_bytes
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, count, id_or_empty, MASS_KG, member, refuse, robot_name, seconds_of, short_text,
     short_texts, time_msg, told, within)
+from robot_swarm_orch.util.precedence import PRECEDENCE
 from std_msgs.msg import Header
 
 JSON_MAX = 1 << 20
@@ -69,10 +70,13 @@ class OrderWire:
 
     def write_batch(self, orders: Sequence[Order], all_or_none: bool = False) -> OrderBatch:
         """Return the message of many orders, and of one that has terms."""
-        terms = [self.write_terms(order) for order in orders]
+        messages, terms = [], []
+        for order in orders:
+            PRECEDENCE.give_way()
+            messages.append(self.write_order(order))
+            terms.append(self.write_terms(order))
         return OrderBatch(
-            header=self._header, site_id=self.site_id,
-            orders=[self.write_order(order) for order in orders],
+            header=self._header, site_id=self.site_id, orders=messages,
             terms=terms if any(order.terms for order in orders) else [], all_or_none=all_or_none)
 
     def count_batch(self, msg: OrderBatch) -> int:
