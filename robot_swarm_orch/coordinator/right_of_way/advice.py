@@ -15,7 +15,7 @@ from robot_swarm_orch.coordinator.right_of_way.pushing import hopeless, nowhere,
 from robot_swarm_orch.coordinator.right_of_way.untangling import untangle
 
 ADVICE_S = 8.0
-"""Advice that was not followed within this time is over, and so is the plan behind it [s]."""
+"""Advice is over, and so is the plan behind it, if its robot stands for this long [s]."""
 
 
 class _Plan:
@@ -90,7 +90,7 @@ class Advisor:
         for stander in stuck:
             if pusher.has_tried(stander.number):
                 continue
-            if may_plan and self._is_near_a_bridge(stander, waits_for, standers):
+            if may_plan and self.is_near_a_bridge(stander, waits_for, standers):
                 may_plan = False  # one search a round bounds the time
                 moves = untangle(stander.number, *world)
                 if moves:
@@ -100,7 +100,7 @@ class Advisor:
         for number, node in pusher.advice.items():
             self._tell(number, node, now_s + ADVICE_S)
 
-    def _is_near_a_bridge(self, stander, waits_for, standers):
+    def is_near_a_bridge(self, stander, waits_for, standers):
         """Return whether a robot that has a goal, or one that it waits for, stands at a bridge."""
         others = [standers[other].node for other in waits_for.get(stander.number, ())
                   if other in standers]
@@ -119,11 +119,17 @@ class Advisor:
             self._tell(*plan.moves[0], plan.until_s)
 
     def wait(self, now_s, number):
-        """Count the time anew for a robot that waits for a door to do what it was told."""
+        """Count the time anew for a robot that drives, turns or waits for a door."""
         self._until_s[number] = now_s + ADVICE_S
         for plan in self._plans:
             if number in plan.robots:
                 plan.until_s = self._until_s[number]
+
+    def withdraw(self, is_taken):
+        """End the advice and the plans of the robots for which `is_taken(number)` is true."""
+        self._plans = [plan for plan in self._plans if not any(map(is_taken, plan.robots))]
+        for number in list(filter(is_taken, self.to)):
+            self._forget(number)
 
     def _tell(self, number, node, until_s):
         self.to[number], self._until_s[number] = node, until_s

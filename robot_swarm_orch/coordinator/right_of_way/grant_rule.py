@@ -12,7 +12,9 @@ from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
+from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
@@ -25,10 +27,12 @@ class GrantRule:
 
     def __init__(self, site: Site, keeper: Keeper, survey: NextUnits, claims: Claims,
                  rings: WaitCycles,
-                 areas: Areas, limits: Restrictions, advisor: Advisor):
+                 areas: Areas, limits: Restrictions, advisor: Advisor,
+                 resolution: DeadlockResolution, oncoming: Oncoming):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._survey, self._claims = site, keeper, survey, claims
         self._rings, self._areas, self._limits, self._advisor = rings, areas, limits, advisor
+        self._resolution, self._oncoming = resolution, oncoming
         self.open_doors: FrozenSet[int] = frozenset()
 
     def why_not(self, wish: ReservationRequest) -> Optional[Obstacle]:
@@ -39,10 +43,20 @@ class GrantRule:
             return Obstacle(first, 'paused')
         if self._advisor.holds_back(number):
             return Obstacle(first, 'plan')
+        if self._resolution.is_active and (refusal := self._resolution.refusal(number, unit)):
+            return Obstacle(refusal[0], 'plan', refusal[1])
         if not unit:
             return Obstacle(wish.report.wanted[-1], 'junction')
         return (self._why_shut(wish) or self._why_barred(wish) or self._why_area(wish)
-                or self.why_not_free(wish) or self._why_ring(wish) or self.why_door(wish))
+                or self._why_oncoming(wish) or self.why_not_free(wish) or self._why_ring(wish)
+                or self.why_door(wish))
+
+    def _why_oncoming(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return who has to leave a single lane first; robots that make way are exempt."""
+        if wish.aim != wish.goal or wish.number in self._advisor.to or (
+                self._resolution.is_active and self._resolution.involves(wish.number)):
+            return None
+        return self._oncoming.obstacle(wish, wish.next_unit)
 
     def _why_shut(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return where the first edge of a robot's next unit leads that is blocked."""
@@ -86,7 +100,7 @@ class GrantRule:
     def _why_ring(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return the next node if giving a free unit would close a ring."""
         if (self._site.is_junction(wish.end) or wish.number in self._advisor.to
-                or not self.would_ring(wish)):
+                or not self.would_ring(wish) or self._resolution.involves(wish.number)):
             return None
         return Obstacle(wish.next_unit[0], 'ring')
 
@@ -94,12 +108,19 @@ class GrantRule:
         """Return whether standing at the end of its next unit would close a ring."""
         return self._rings.would_close(wish.number, wish.unit[1], self._survey.after_next(wish))
 
+    def _passes_cabin(self, wish: ReservationRequest, node: int) -> bool:
+        """Return whether a node of a cabin is only locked beside a robot's next unit."""
+        if not self._site.guards[node].is_lift:
+            return False
+        edges = self._survey.edges_ahead(wish)
+        return bool(edges) and all(node != end for _, end in edges)
+
     def why_door(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return the first doorway of a robot's next unit that is not open."""
         guards = self._site.guards
         entered = guards[wish.end].cabin if wish.end in guards else frozenset()
         for node in wish.next_unit:
-            if node not in guards or node in entered:
+            if node not in guards or node in entered or self._passes_cabin(wish, node):
                 continue
             if node not in self.open_doors and not self._survey.is_at(wish.report.pose, node):
                 return Obstacle(node, 'device')

@@ -69,6 +69,19 @@ def hopeless(standers, waits_for):
         left -= freed
 
 
+def deadlocked(standers, waits_for):
+    """Return those of `hopeless` that are not merely queued behind the others."""
+    left = set(hopeless(standers, waits_for))
+    before_idle = {number for number in left if any(
+        other in standers and not standers[other].needs for other in waits_for[number])}
+    while True:
+        core = before_idle | left.intersection(
+            other for number in left for other in waits_for[number])
+        if core == left:
+            return sorted(left)
+        left = core
+
+
 class Pusher:
     """One round of pushing among robots at rest; nobody is moved twice."""
 

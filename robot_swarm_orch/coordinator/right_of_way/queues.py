@@ -31,7 +31,7 @@ _PATIENT_S = 20.0
 _LENDS_S, _IN_VAIN_S = 10.0, 120.0
 """Who has wanted its next node for this long lends its turn; for so long, no gap will help [s]."""
 
-_TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan'))
+_TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan', 'oncoming'))
 """Obstacles that a gap ends. Before others a robot would lend its turn to all who drive past."""
 
 

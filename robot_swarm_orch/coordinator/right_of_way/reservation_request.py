@@ -5,7 +5,11 @@
 from typing import Any, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.types import Nodes, Report
+
+_TURNED_RAD = 0.1
+"""A robot whose heading has changed by this much is turning; less may be noise [rad]."""
 
 
 class Obstacle(NamedTuple):
@@ -15,8 +19,8 @@ class Obstacle(NamedTuple):
     kind: `held` by `holder`, `blocked` by its body, or `promised` to it; `shut` by people, or the
     street to it; in an `area` that is full; `barred` to robots of its kind; `paused`, the robot or
     an area; to be entered later by a `plan`; a `junction`, where nobody may wait, and the robot
-    wants nothing behind it; free, but to give it would close a `ring`; or in the doorway of a
-    `device` that is not open.
+    wants nothing behind it; free, but to give it would close a `ring`; in a single lane that the
+    `oncoming` holder has to leave first; or in the doorway of a `device` that is not open.
     """
 
     node: int
@@ -35,18 +39,19 @@ class ReservationRequest:
     moved_s: when it was last seen to move. goal, goal_s: where it goes, and since when. aim: where
     it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
     they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
-    that lead to a node whose heir it is.
+    that lead to a node whose heir it is. active_s: when it was last seen to drive or turn.
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told', 'awaits')
+                 'told', 'awaits', 'active_s', '_yaw_rad')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
         self.number = number
         self.report: Any = None
         self.heard_s = self.since_s = self.ahead_m = self.moved_s = self.goal_s = 0.0
+        self.active_s = self._yaw_rad = 0.0
         self.priority = self.count = 0
         self.front = self.end = self.goal = self.aim = -1
         self.unit: Any = None
@@ -59,7 +64,10 @@ class ReservationRequest:
         """Note the newest report of the robot's present incarnation."""
         self.report, self.heard_s, self.priority = report, now_s, priority
         if abs(report.speed_mps) >= STILL_MPS:
-            self.moved_s = now_s
+            self.moved_s = self.active_s = now_s
+            self._yaw_rad = report.pose.yaw_rad
+        elif abs(wrap_rad(report.pose.yaw_rad - self._yaw_rad)) > _TURNED_RAD:
+            self.active_s, self._yaw_rad = now_s, report.pose.yaw_rad
         if report.goal != self.goal:
             self.goal, self.goal_s = report.goal, now_s
         front = report.wanted[0] if report.wanted else -1

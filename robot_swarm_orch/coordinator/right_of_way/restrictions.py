@@ -36,6 +36,10 @@ class Restrictions:
         return bool(self._pauses.areas) and any(
             not self._nodes_of(name).isdisjoint(nodes) for name in self._pauses.areas)
 
+    def paused_nodes(self) -> FrozenSet[int]:
+        """Return the nodes of all areas that are paused."""
+        return frozenset().union(*map(self._nodes_of, self._pauses.areas))
+
     def _nodes_of(self, area: str) -> FrozenSet[int]:
         """Return the nodes of an area, none if the site no longer has it."""
         if area not in self._area_nodes:

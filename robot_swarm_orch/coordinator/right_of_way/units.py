@@ -7,6 +7,7 @@ A robot wants the nodes of its route, each after what else its edge locks. So th
 find out which of them are steps of the route and which are only locked beside it.
 """
 
+from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site.lock_sets import BESIDE_MAX
 
 _CROSSING = 4
@@ -20,6 +21,7 @@ class Units:
         """Read the site once."""
         self.junction = [site.is_junction(n) for n in range(site.node_count)]
         self._escape = site.escape
+        self.single_lanes = SingleLanes(site)
         self.edges = {}  # (a, b) -> (length [m], nodes locked beside)
         for a in range(site.node_count):
             for b in site.successors[a]:
@@ -27,6 +29,8 @@ class Units:
                 self.edges[a, b] = (site.edge_length_m(a, b), extras)
         self.numbers = {edge: number for number, edge in enumerate(self.edges)}
         self._has_extras = any(extras for _, extras in self.edges.values())
+        # A lane at a lift also locks the cabin on every other level, so it may exceed the limit.
+        self._beside_max = max([BESIDE_MAX, *(len(extras) for _, extras in self.edges.values())])
 
     def start(self, report):
         """Return the held node from which the wanted nodes go on: as a rule the last one."""
@@ -42,7 +46,7 @@ class Units:
         edge = (node, wanted[0])
         return edge in self.edges or (
             self._has_extras and any((node, after) in self.edges
-                                     for after in wanted[1:BESIDE_MAX + 1]))
+                                     for after in wanted[1:self._beside_max + 1]))
 
     def unit(self, end, wanted, start, goal):
         """
@@ -71,7 +75,7 @@ class Units:
     def _is_extra(self, end, wanted, index):
         """Return whether a wanted node is only locked on the way to one of the nodes behind it."""
         node = wanted[index]
-        for after in wanted[index + 1:index + 1 + BESIDE_MAX]:
+        for after in wanted[index + 1:index + 1 + self._beside_max]:
             edge = self.edges.get((end, after))
             if edge is not None and node in edge[1]:
                 return True

@@ -1,0 +1,70 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Keeps a robot out of a single lane in which it would have to back out again.
+
+That is so while another robot is in the lane and comes the other way, and while another robot is
+at or on its way to a node of the dead end that the robot has to pass or reach. The robot then
+waits before the junction, where the other can get past it.
+
+Robots that are already in each other's way wait for each other at once, wherever they are, and the
+deadlock solver picks the place where they pass.
+"""
+
+from typing import Dict, Iterator, List, Mapping, Optional, Sequence, Tuple
+
+from robot_swarm_orch.coordinator.right_of_way.claims import Claims
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
+    Obstacle, ReservationRequest)
+from robot_swarm_orch.routing.single_lanes import SingleLanes
+from robot_swarm_orch.types import Nodes
+
+
+class Oncoming:
+    """Judges requests during a traffic decision."""
+
+    def __init__(self, lanes: SingleLanes, requests: Mapping[int, ReservationRequest],
+                 claims: Claims):
+        """Look at what the traffic policy knows, as it changes."""
+        self._lanes, self._requests, self._claims = lanes, requests, claims
+        self._known: Dict[int, Tuple[Tuple[int, int], List[Nodes]]] = {}
+
+    def obstacle(self, request: ReservationRequest, steps: Sequence[int]) -> Optional[Obstacle]:
+        """Return the robot that is to leave a single lane before this one takes some steps."""
+        if request.goal < 0 or self._lanes.nodes.isdisjoint(steps):
+            return None
+        for lane in self._ahead(request):
+            if any(node in lane for node in steps):
+                for other in self._robots_in(lane, request):
+                    if not self._conflict(lane, request, other).isdisjoint(steps):
+                        return Obstacle(steps[0], 'oncoming', other.number)
+        return None
+
+    def _ahead(self, request: ReservationRequest) -> List[Nodes]:
+        """Return the single lanes that a robot has not reserved yet on its way to its goal."""
+        ends = request.end, request.end if request.goal < 0 else request.goal
+        known = self._known.get(request.number)
+        if known is None or known[0] != ends:
+            known = self._known[request.number] = ends, self._lanes.between(*ends)
+        return known[1]
+
+    def _robots_in(self, lane: Nodes,
+                   request: ReservationRequest) -> Iterator[ReservationRequest]:
+        """Yield the other robots whose base ends in a lane, the nearest first."""
+        for number in self._claims.in_the_way(lane):
+            if number != request.number:
+                yield self._requests[number]
+
+    def _conflict(self, lane: Nodes, request: ReservationRequest,
+                  other: ReservationRequest) -> frozenset[int]:
+        """Return the nodes of a robot's lane that the other, which is in it, needs to get out."""
+        ahead = next((one for one in self._ahead(other)[:1] if one[0] == other.end), ())
+        index = lane.index(other.end)
+        if ahead[1:2] == lane[index - 1:index] != ():
+            return frozenset(ahead)
+        final = other.end if other.goal < 0 else other.goal
+        dead_end = self._lanes.dead_ends.get(final, ())
+        if final in lane and other.end in dead_end and request.end not in dead_end[1:] and (
+                other.goal < 0 or final in lane[index:]):
+            return frozenset(dead_end)
+        return frozenset()

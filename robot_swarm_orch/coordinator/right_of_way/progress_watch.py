@@ -1,0 +1,115 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds robots that make no progress, whatever their speed and the length of the lanes.
+
+A robot that never reaches its goal either moves for ever or stops for ever. In the first case it
+enters some node again and again, because there are finitely many (livelock). In the second it
+waits, and in the end nobody that it waits for moves (deadlock), or others always go first
+(starvation). Driving and turning count as activity however long they take.
+"""
+
+from typing import Callable, Collection, Dict, List, Mapping, Set
+
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.types import Reason
+
+_VISITS = 3
+"""A robot that enters one node this often on the way to one goal is in a livelock."""
+
+_QUIET_S = 3.0
+"""Robots that wait for this long, with none of them active, are in a deadlock [s]."""
+
+_STARVED_S, _STARVED_MOVES = 60.0, 20.0
+"""A robot starves after waiting for this long [s], plus the time of this many moves."""
+
+_NOT_TRAFFIC = frozenset(('device', 'plan'))
+"""Obstacles that end by themselves."""
+
+
+class _Journey:
+    """One robot's way to its current goal; `attempts` counts the plans that were made for it."""
+
+    def __init__(self, goal: int, node: int):
+        self.goal, self.node, self.attempts = goal, node, 0
+        self.visits = {node: 1}
+
+
+class ProgressWatch:
+    """Follows every robot's journey."""
+
+    def __init__(self, requests: Mapping[int, ReservationRequest], doorways: Set[int]):
+        """Watch the requests of the traffic policy as they change."""
+        self._requests, self._doorways = requests, doorways
+        self._journeys: Dict[int, _Journey] = {}
+        self._circling: Set[int] = set()
+
+    def observe(self, request: ReservationRequest) -> None:
+        """Take in a robot's newest report."""
+        held, robot = request.report.held, request.number
+        if not held:
+            return
+        journey = self._journeys.get(robot)
+        if journey is None or journey.goal != request.goal:
+            self._journeys[robot] = _Journey(request.goal, held[0])
+            self._circling.discard(robot)
+        elif journey.node != held[0]:
+            journey.node = held[0]
+            journey.visits[held[0]] = journey.visits.get(held[0], 0) + 1
+            if journey.visits[held[0]] >= _VISITS and journey.goal >= 0:
+                self._circling.add(robot)
+
+    def attempts(self, robot: int) -> int:
+        """Return how many plans were made for a robot since it got its goal."""
+        return self._journeys[robot].attempts
+
+    def planned(self, robot: int) -> None:
+        """Note that a plan for a robot begins; its visits count anew."""
+        journey = self._journeys[robot]
+        journey.attempts += 1
+        journey.visits.clear()
+        self._circling.discard(robot)
+
+    def stalled(self, now_s: float, waits_for: Callable[[int], Collection[int]],
+                move_s: Callable[[int], float]) -> List[int]:
+        """
+        Return the robots without progress, those with the oldest goal first.
+
+        waits_for(robot): the robots that keep it waiting. move_s(robot): about how long a move
+        takes where it is [s].
+        """
+        found = [robot for robot in self._circling if robot in self._requests]
+        gets_on: Dict[int, bool] = {}
+        for robot, request in self._requests.items():
+            waited_s = now_s - max(request.active_s, request.goal_s)
+            if waited_s < _QUIET_S or request.goal < 0 or robot in self._circling or (
+                    not request.report.wanted or not request.report.held):
+                continue
+            if not self._gets_on(now_s, robot, waits_for, gets_on) or (
+                    waited_s > _STARVED_S
+                    and waited_s > _STARVED_S + _STARVED_MOVES * move_s(robot)):
+                found.append(robot)
+        return sorted(found, key=lambda robot: (self._requests[robot].goal_s, robot))
+
+    def _gets_on(self, now_s: float, robot: int, waits_for: Callable[[int], Collection[int]],
+                 known: Dict[int, bool]) -> bool:
+        """Return whether something happens among a robot and all that it waits for."""
+        group, seen = [robot], {robot}
+        for member in group:  # grows while it is traversed
+            if known.get(member) or member not in known and self._is_active(now_s, member):
+                known[robot] = True
+                return True
+            if member not in known and member in self._requests:
+                others = [other for other in waits_for(member) if other not in seen]
+                seen.update(others)
+                group += others
+        known.update(dict.fromkeys(group, False))
+        return False
+
+    def _is_active(self, now_s: float, robot: int) -> bool:
+        request = self._requests.get(robot)
+        return request is not None and (
+            now_s - request.active_s < _QUIET_S or request.report.safety == Reason.PAYLOAD
+            or request.obstacle is not None and request.obstacle.kind in _NOT_TRAFFIC
+            or request.end not in self._doorways  # it is on its way through one
+            and not self._doorways.isdisjoint(request.report.held))

@@ -1,0 +1,109 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Describes the fleet's current state to the deadlock solver."""
+
+from collections import Counter
+from typing import Callable, Dict, FrozenSet, Iterable, Mapping, Optional, Set
+
+from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.state.keeper import Keeper
+from robot_swarm_orch.routing.deadlock_solver import Problem
+from robot_swarm_orch.routing.move_graph import Lane, MoveGraph
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
+from robot_swarm_orch.types import Reason
+
+_SILENT_S = 3.0
+"""A robot whose last report is older than this is not asked to move [s]."""
+
+_STILL_S = 0.3
+"""A robot that has not moved for this long is at rest [s]."""
+
+_TRAFFIC = (Reason.NONE, Reason.AUTHORITY, Reason.PEER, Reason.LEASE)
+"""Reasons to stand that do not keep a robot from following a plan."""
+
+
+class Situation:
+    """Answers from what the traffic policy knows, as that changes."""
+
+    def __init__(self, graph: MoveGraph, keeper: Keeper,
+                 requests: Mapping[int, ReservationRequest], units: NextUnits,
+                 restrictions: Restrictions, devices: Devices, manual: ManualMode,
+                 obstacles: ObstacleBoard):
+        """Keep the sources."""
+        self._graph, self._keeper, self._requests, self._units = graph, keeper, requests, units
+        self._restrictions, self._devices, self._manual = restrictions, devices, manual
+        self._obstacles = obstacles
+
+    def rests_at(self, robot: int) -> Optional[int]:
+        """Return the node on which a robot stands, if it has reserved no way on."""
+        request, guards = self._requests[robot], self._graph.site.guards
+        report, owned = request.report, self._keeper.owned[robot]
+        if request.moved_s >= request.heard_s or not owned.isdisjoint(report.wanted):
+            return None
+        node = next((node for node in report.held if self._units.is_at(report.pose, node)), None)
+        if node is None or len(report.held) == 1:
+            return node
+        return node if node in guards and guards[node].cabin.issuperset(report.held) else None
+
+    def position(self, robot: int) -> int:
+        """Return where a robot stands, or will stand if it is granted nothing more."""
+        node = self.rests_at(robot)
+        return self._requests[robot].end if node is None else node
+
+    def can_drive(self, now_s: float, robot: int) -> bool:
+        """Return whether a robot would follow a route now."""
+        request = self._requests.get(robot)
+        if request is None or request.end < 0 or now_s - request.heard_s > _SILENT_S:
+            return False
+        report = request.report
+        return ((report.safety in _TRAFFIC or now_s - request.moved_s < _STILL_S)
+                and (report.goal >= 0 or not report.order_id)
+                and self._restrictions.may_be_pushed(robot))
+
+    def closed_nodes(self) -> Set[int]:
+        """Return the nodes that are closed to every robot."""
+        keeper = self._keeper
+        return {*keeper.shut_nodes, *keeper.blocked, *self._manual.holder, *self._devices.closed,
+                *self._restrictions.paused_nodes()}
+
+    def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
+        """Return the lanes that people have closed, or on which robots have seen an obstacle."""
+        return self._obstacles.barred(now_s, self._graph.site).union(self._keeper.shut_edges)
+
+    def problem(self, now_s: float, first: int, horizon: int, reserved: Iterable[int],
+                busy: FrozenSet[int], estimate_s: Callable[[int], float]) -> Optional[Problem]:
+        """
+        Return the problem of bringing a robot on; None if it cannot drive.
+
+        reserved, busy: the nodes and robots of other plans.
+        """
+        keeper, graph = self._keeper, self._graph
+        positions = self._positions(now_s, first, busy)
+        if first not in positions:
+            return None
+        closed = self.closed_nodes().union(reserved)
+        taken: Dict[int, int] = Counter()
+        for robot in set(keeper.owner.values()).difference(positions):
+            closed.update(keeper.owned[robot])
+            for area in {area for node in keeper.owned[robot] for area in graph.areas_at(node)}:
+                taken[area] += 1
+        barred = {robot: self._restrictions.barred_to(robot) for robot in positions
+                  } if graph.site.only else {}
+        return Problem(positions, first, self._requests[first].goal, barred, closed,
+                       self.closed_lanes(now_s), taken, horizon, estimate_s)
+
+    def _positions(self, now_s: float, first: int, busy: FrozenSet[int]) -> Dict[int, int]:
+        """Return where the robots are that can be moved; one that arrives for work cannot."""
+        robots = {}
+        for robot, request in self._requests.items():
+            if robot in busy or not self.can_drive(now_s, robot) or (
+                    request.end == request.goal and request.report.order_id and robot != first):
+                continue
+            node = self.position(robot)
+            if self._keeper.owner.get(node) == robot:  # a next holder does not have it yet
+                robots[robot] = node
+        return robots

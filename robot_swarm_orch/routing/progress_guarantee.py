@@ -1,0 +1,155 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Decides whether a fleet can always get out of its own way on a site.
+
+The guarantee holds if, wherever the robots stand, there are moves that bring any one of them to
+any node; `deadlock_solver.py` then finds such moves. Each of two conditions is sufficient:
+
+*   Free nodes: enough nodes stay free to clear the longest single lane (here).
+*   Sidings: every robot can be put out of the way, with one siding to spare (`sidings.py`).
+
+docs/concepts/progress.md has the argument for both.
+"""
+
+from dataclasses import dataclass
+from typing import Dict, List, NamedTuple, Optional, Set, Tuple
+
+from robot_swarm_orch.routing.move_graph import Move, MoveGraph
+from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.streets import bridges
+from robot_swarm_orch.types import Nodes
+
+_ADVICE_MAX = 5
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """
+    Whether the progress guarantee holds for a site and a number of robots.
+
+    reason: why, as a clause. advice: what to change if it does not hold. nodes: the names of the
+    nodes that the advice is about.
+    """
+
+    holds: bool
+    reason: str
+    advice: Tuple[str, ...] = ()
+    nodes: Tuple[str, ...] = ()
+
+
+class _SingleLane(NamedTuple):
+    """A stretch without a branch or an alternative, and the free nodes that clearing it takes."""
+
+    nodes: Nodes
+    needs: int
+
+
+def check_progress(site: Site, robots: int) -> Verdict:
+    """Return whether every feasible order ends on a site with this many robots."""
+    if site.free_zones:
+        return Verdict(False, 'robots steer freely in free zones, where they can get stuck', (
+            f'replace the free zones with lanes: {some(zone.name for zone in site.free_zones)}',))
+    if robots <= 1:
+        return Verdict(True, 'a single robot is in nobody\'s way')
+    graph = MoveGraph(site)
+    nodes = [node for node in site.points if node not in site.guards]
+    moves = [move for node in nodes for move in graph.moves_from(node)]
+    plain = [move for move in moves if not _restriction(site, move, robots)]
+    lanes = _single_lanes(site, nodes, plain) if is_strongly_connected(nodes, plain) else None
+    free = len(nodes) - robots
+    if lanes is not None and free >= lanes[0].needs:
+        return Verdict(True, f'{free} nodes stay free, and robots need at most {lanes[0].needs} '
+                             'to pass each other')
+    sidings = find_sidings(site, nodes, moves, robots)
+    if len(sidings) > robots:
+        return Verdict(True, 'there is a siding off the lanes for every robot, and a spare one')
+    missing = robots + 1 - len(sidings)
+    more = (f'add {missing} parking place{"s" * (missing > 1)} off the lanes, open to all robot '
+            'types')
+    if lanes is None:
+        return _restricted(site, moves, robots, len(sidings), more)
+    return _too_narrow(site, lanes, len(nodes), robots, more)
+
+
+def _restriction(site: Site, move: Move, robots: int) -> str:
+    """Return what to change so that a move needs nothing but a free end; '' if that is so."""
+    names = site.node_names
+    beside = [node for node in sorted(move.locks)
+              if node != move.end and site.is_point(node) and node not in site.guards]
+    if beside:
+        ends = ' - '.join(names[node] for node in sorted((move.start, move.end)))
+        return f'move {names[beside[0]]} away from the lane {ends}, which locks it'
+    for area in (site.areas[index] for index in move.areas):
+        if area.robots_max < min(robots, len(area.nodes)):
+            return f'remove robots_max from the area {area.name}'
+    for area in site.areas if site.kinds_at(*move.path) is not None else ():
+        if area.only and not area.nodes.isdisjoint(move.path):
+            return f'open the area {area.name} to all robot types'
+    return ''
+
+
+def _single_lanes(site: Site, nodes: List[int], moves: List[Move]) -> List[_SingleLane]:
+    """Return the single lanes, the most demanding first. Directions do not matter for this."""
+    pairs = sorted({(min(move.start, move.end), max(move.start, move.end)) for move in moves})
+    neighbours: Dict[int, List[int]] = {node: [] for node in nodes}
+    for one, other in pairs:
+        neighbours[one].append(other)
+        neighbours[other].append(one)
+    has_branches = any(len(near) > 2 for near in neighbours.values())
+    lanes = [_SingleLane((), 1 + has_branches)]
+    seen: Set[Tuple[int, int]] = set()
+    for pair in sorted(bridges(site.node_count, pairs)):
+        for start, following in (pair, pair[::-1]):
+            if len(neighbours[start]) == 2 or (start, following) in seen:
+                continue
+            lane = [start, following]
+            while len(neighbours[lane[-1]]) == 2:
+                lane.append(next(node for node in neighbours[lane[-1]] if node != lane[-2]))
+            seen.add((lane[-1], lane[-2]))
+            dead_ends = sum(len(neighbours[end]) == 1 for end in (lane[0], lane[-1]))
+            # All of the lane has to be free, and between two junctions one node to step aside.
+            lanes.append(_SingleLane(tuple(lane), len(lane) + (not dead_ends)))
+    return sorted(lanes, key=lambda lane: -lane.needs)
+
+
+def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
+                more: str) -> Verdict:
+    """Return the verdict on a site that lacks free nodes."""
+    names, needs = site.node_names, lanes[0].needs
+    bays = [(lane, bay) for lane in lanes
+            if lane.needs > nodes - robots and (bay := _bay_for(lane)) is not None]
+    advice = [f'add a passing bay beside {names[bay]}, on the single lane from '
+              f'{names[lane.nodes[0]]} to {names[lane.nodes[-1]]}'
+              for lane, bay in bays[:_ADVICE_MAX]]
+    advice += [('or ' if advice else '') + more, f'or use at most {_robots(nodes - needs)}']
+    reason = ('the site is one lane on which robots cannot pass each other' if needs == nodes else
+              f'robots need {needs} free nodes to pass each other, but {robots} robots leave '
+              f'{max(0, nodes - robots)}')
+    return Verdict(False, reason, tuple(advice), tuple(names[bay] for _, bay in bays))
+
+
+def _bay_for(lane: _SingleLane) -> Optional[int]:
+    """Return the node at which a bay halves a lane, None if the lane is too short for that."""
+    return lane.nodes[len(lane.nodes) // 2] if len(lane.nodes) > 2 else None
+
+
+def _robots(count: int) -> str:
+    return f'{count} robots' if count > 1 else '1 robot'
+
+
+def _restricted(site: Site, moves: List[Move], robots: int, sidings: int, more: str) -> Verdict:
+    """Return the verdict on a site whose areas or close lanes leave only the second condition."""
+    changes = {_restriction(site, move, robots): move for move in moves}
+    changes.pop('', None)
+    first = list(changes)[:_ADVICE_MAX]
+    advice = [more, *(f'{"and" if index else "or"} {change}'
+                      for index, change in enumerate(first))]
+    if len(changes) > len(first):
+        advice.append(f'and {len(changes) - len(first)} more such changes')
+    return Verdict(
+        False, f'with its areas or close lanes the site needs {robots + 1} sidings that robots '
+        f'can always reach, and has {sidings}', tuple(advice),
+        tuple(dict.fromkeys(site.node_names[changes[change].end] for change in first)))
