@@ -10,6 +10,7 @@ docs/reference/site_format.md lists it all.
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.doorways import with_cabins
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.lock_sets import (
     BESIDE_MAX, close_nodes, rooms_of, segment_segment_m, touched)
@@ -100,11 +101,12 @@ def _through_racks(starts, ends, racks, half_m):
     return sorted(found)
 
 
-def check_locks(names, segments, arcs, locks, starts=()):
+def check_locks(names, segments, arcs, locks, starts=(), devices=()):
     """
     Raise SiteError for lock sets that are too large, and for pairs of nodes that are a trap.
 
-    starts: nodes of places, at which robots may be put.
+    starts: nodes of places, at which robots may be put. devices: the site's; `locks` are without
+    the nodes that cabins have on other levels, which do not count against the limit.
     """
     large = [(pair, len(lock) - 2) for pair, lock in zip(segments, locks)
              if len(lock) - 2 > BESIDE_MAX]
@@ -114,7 +116,8 @@ def check_locks(names, segments, arcs, locks, starts=()):
             'ends: ' + some(f'{names[a]} - {names[b]} ({count})' for (a, b), count in large)
             + ': one robot on such a lane would block all of them; add nodes where it crosses '
             'other lanes, or move it farther away', {names[n] for pair, _ in large for n in pair})
-    traps = _traps(len(names), arcs, dict(zip(segments, locks)), frozenset(starts))
+    traps = _traps(len(names), arcs, dict(zip(segments, with_cabins(locks, devices))),
+                   frozenset(starts))
     if traps:
         raise SiteError(
             'two robots could never leave the nodes ' + some(

@@ -10,7 +10,7 @@ it is with the cabin of a lift, `lift_1: {kind: lift, nodes: {ground: l0, upper:
 from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
+from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
 from robot_swarm_orch.site.format import number_of, point_of, some, told_names_of
 from robot_swarm_orch.types import OPEN
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
@@ -128,7 +128,7 @@ def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
     in_use: what else is at a node, in words.
     """
     guarded: FrozenSet[int] = frozenset().union(*(device.nodes for device in devices))
-    passages = passages_of(successors, guarded)
+    passages = _passages_to_check(successors, guarded)
     levels = levels_of(successors, devices)
     for device in devices:
         used = sorted(node for node in device.nodes if node in in_use)
@@ -138,8 +138,7 @@ def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
                             {names[node] for node in used})
         for before, after in enumerate(successors):
             if before not in guarded and not device.nodes.isdisjoint(after) and not any(
-                    a == before and not device.nodes.isdisjoint(way) for (a, _), way in
-                    passages.items()):
+                    a == before and not device.nodes.isdisjoint(way) for a, way in passages):
                 node = min(device.nodes.intersection(after))
                 raise SiteError(
                     f'the doorway of {device.name} is a dead end: no lane continues from '
@@ -153,13 +152,23 @@ def check_devices(devices: Tuple[Device, ...], names: Sequence[str],
                     'levels', {names[node]})
 
 
+def _passages_to_check(successors: Sequence[Iterable[int]],
+                       guarded: FrozenSet[int]) -> List[Tuple[int, Tuple[int, ...]]]:
+    """Return (start, nodes) of the shortest passages, and of those through other entrances."""
+    shortest = [(a, way) for (a, _), way in passages_of(successors, guarded).items()]
+    used = {(a, way[0]) for a, way in shortest}
+    return shortest + [(a, way) for (a, _), ways in all_passages_of(successors, guarded).items()
+                       for way in ways if (a, way[0]) not in used]
+
+
 def _check_lock(device: Device, devices: Tuple[Device, ...], names: Sequence[str],
-                passages: Mapping[Tuple[int, int], Tuple[int, ...]]) -> None:
+                passages: Sequence[Tuple[int, Tuple[int, ...]]]) -> None:
     """Refuse an airlock whose doors would both have to be open for a robot to pass."""
     for other in devices:
         if other.name not in device.excludes:
             continue
-        for (a, b), way in passages.items():
+        for a, way in passages:
+            b = way[-1]
             if not (device.nodes.isdisjoint(way) or other.nodes.isdisjoint(way)):
                 raise SiteError(
                     f'{device.name} and {other.name} are never open together, but a robot between '

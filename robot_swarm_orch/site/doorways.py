@@ -11,7 +11,7 @@ each to each leads a *ride*, a way like a street, on which the cabin moves and t
 
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Dict, FrozenSet, Iterable, List, Sequence, Tuple
+from typing import Dict, FrozenSet, Iterable, Iterator, List, Sequence, Tuple
 
 from robot_swarm_orch.types import OPEN
 
@@ -60,20 +60,42 @@ class Device:
 def passages_of(successors: Sequence[Iterable[int]], guarded: FrozenSet[int]
                 ) -> Dict[Tuple[int, int], Tuple[int, ...]]:
     """Return the shortest ways through doorways: (from, to) -> the nodes behind `from`."""
-    result: Dict[Tuple[int, int], Tuple[int, ...]] = {}
+    return {(start, way[-1]): way for start, entrances in _entrances(successors, guarded)
+            for way in _passages_from(successors, guarded, start, entrances)}
+
+
+def all_passages_of(successors: Sequence[Iterable[int]], guarded: FrozenSet[int]
+                    ) -> Dict[Tuple[int, int], Tuple[Tuple[int, ...], ...]]:
+    """Return `passages_of` with the alternatives: one for each entrance, the shortest first."""
+    found: Dict[Tuple[int, int], List[Tuple[int, ...]]] = {}
+    for start, entrances in _entrances(successors, guarded):
+        for entrance in entrances:
+            for way in _passages_from(successors, guarded, start, (entrance,)):
+                found.setdefault((start, way[-1]), []).append(way)
+    return {ends: tuple(sorted(ways, key=len)) for ends, ways in found.items()}
+
+
+def _entrances(successors: Sequence[Iterable[int]], guarded: FrozenSet[int]
+               ) -> Iterator[Tuple[int, List[int]]]:
+    """Yield each node in front of doorways, with the doorway nodes that its lanes lead to."""
     for start, after in enumerate(successors) if guarded else ():
-        ways: List[Tuple[int, ...]] = [
-            (node,) for node in after if node in guarded and start not in guarded]
-        seen = {start}
-        for way in ways:  # it grows
-            for node in successors[way[-1]]:
-                if node not in seen:
-                    seen.add(node)
-                    if node in guarded:
-                        ways.append((*way, node))
-                    else:
-                        result[start, node] = (*way, node)
-    return result
+        if start not in guarded and not guarded.isdisjoint(after):
+            yield start, [node for node in after if node in guarded]
+
+
+def _passages_from(successors: Sequence[Iterable[int]], guarded: FrozenSet[int], start: int,
+                   entrances: Iterable[int]) -> Iterator[Tuple[int, ...]]:
+    """Yield the shortest path through any of the entrances to each node behind them."""
+    ways: List[Tuple[int, ...]] = [(node,) for node in entrances]
+    seen = {start}
+    for way in ways:  # it grows
+        for node in successors[way[-1]]:
+            if node not in seen:
+                seen.add(node)
+                if node in guarded:
+                    ways.append((*way, node))
+                else:
+                    yield (*way, node)
 
 
 def rides_of(devices: Iterable[Device]) -> Dict[Way, float]:

@@ -187,8 +187,8 @@ def _build(drawing, site_id) -> Site:
     check_kinds(names, ways, robots, only)
     check_streets(names, xy, segments, clearance, racks)
     locks, conflicts = lock_sets(xy, segments, clearance)
+    check_locks(names, segments, arcs, locks, [place.node for place in places.values()], devices)
     locks = with_cabins(locks, devices)
-    check_locks(names, segments, arcs, locks, [place.node for place in places.values()])
     site = _assemble(drawing, (names, xy, arcs, places, racks, areas),
                      (segments, locks, conflicts), (radius, error), clearance, rides)
     if curves:

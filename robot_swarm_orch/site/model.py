@@ -11,7 +11,7 @@ from typing import Dict, FrozenSet, Iterable, Mapping, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
+from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.util.spelling import composed
 
@@ -343,6 +343,11 @@ class Site:
     def passages(self) -> Dict[Tuple[int, int], Tuple[int, ...]]:
         """Return the ways through doorways: (from, to) -> the nodes behind `from`."""
         return passages_of(self.successors, frozenset(self.guards))
+
+    @cached_property
+    def all_passages(self) -> Dict[Tuple[int, int], Tuple[Tuple[int, ...], ...]]:
+        """Return `passages` with their alternatives, such as the other lifts of a lobby."""
+        return all_passages_of(self.successors, frozenset(self.guards))
 
     def free_zone_at(self, node: int) -> Optional[FreeZone]:
         """Return the free zone that a node is a spot of, None for any other node."""

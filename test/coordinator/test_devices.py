@@ -6,7 +6,9 @@ from types import SimpleNamespace
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.lifts import level_for_comers
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.doorways import Device
 from robot_swarm_orch.types import DeviceState, OPEN, Pose, SHUT
 
 DRAWING = {'name': 'hall', 'nodes': {'a': [0, 0], 'one': [4, 0], 'b': [8, 0], 'two': [12, 0],
@@ -150,3 +152,23 @@ def test_of_an_airlock_one_door_is_asked_at_a_time_and_only_once_the_other_is_sh
     hall.say('outer', SHUT)
     hall.say('inner', SHUT)
     assert hall.ask() == {'outer': SHUT, 'inner': OPEN}
+
+
+def test_the_time_that_a_door_is_held_open_for_a_slow_robot_does_not_make_it_late():
+    hall = Hall(gate={'nodes': ['one']})
+    hall.owner[hall.site.node_named('one')] = 7
+    for _ in range(200):
+        hall.ask()
+        hall.say('gate', OPEN)
+    for _ in range(5):
+        hall.ask()
+        hall.say('gate', SHUT, moving=True)  # its timer closes it, and it opens again
+    assert hall.devices.closed == frozenset()
+
+
+def test_a_slow_lift_is_not_redirected_on_its_way_to_a_waiting_robot():
+    lift = Device('lift', frozenset((1, 2)), 'lift', 5.0, (), (('low', 1), ('high', 2)), 60.0)
+    comers = [(0.0, 1), (50.0, 2)]
+    assert level_for_comers(lift, 100.0, 'high', comers) == 'high', 'less than a round trip'
+    assert level_for_comers(lift, 300.0, 'high', comers) == 'low'
+    assert level_for_comers(lift, 300.0, 'high', comers, is_under_way=True) == 'high'

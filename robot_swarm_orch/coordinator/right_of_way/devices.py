@@ -13,18 +13,20 @@ they are shut: first the one with a robot in it, then the one that was wanted fi
 asked to open at a level (`lifts.py`), and is open there for nobody once it is to go elsewhere.
 
 One that stays shut though it was asked for long, or has a fault, is out of order: robots look for
-another way, as they do where people have blocked one. It is asked on until it opens.
+another way, as they do where people have blocked one. It is asked on until it opens. The time for
+which it is held open does not count, however slow the robot is.
 """
 
 from dataclasses import dataclass
 from math import hypot, inf
-from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.right_of_way.lifts import (
     entry_of, level_for_comers, level_for_rider, owner_of)
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.model import Device
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, Report, SHUT
@@ -52,6 +54,7 @@ class _Door:
     heard_s: float = -inf                 # when the request was sent that it answered last
     asked: str = SHUT
     asked_s: float = -inf                 # since when it is asked for that
+    awaited_s: float = -inf               # since then it has not been open as asked
     needed_s: float = -inf                # when somebody needed it last
     is_late: bool = False                 # whether it did not open for long
     faulty_s: float = -inf                # when it last told of a fault
@@ -61,16 +64,17 @@ class Devices:
     """All devices of a site; one object a leadership, whatever becomes of the site."""
 
     def __init__(self, site: Site, term: int, robot: RobotConfig, config: CoordinatorConfig,
-                 now_s: float):
-        """Know nothing yet: all doors are shut."""
+                 now_s: float, units: Optional[Units] = None):
+        """Know nothing yet: all doors are shut. units: of the site, if already worked out."""
         self._config, self._speed_mps = config, robot.speed_mps
         self._since_s, self._asking = now_s, DevicePolling(term, _ASK_S)
         self._doors: Dict[str, _Door] = {}
         self.closed: FrozenSet[int] = frozenset()  # doorways that robots had better go round
-        self.change_site(site)
+        self.change_site(site, units)
 
-    def change_site(self, site: Site) -> None:
+    def change_site(self, site: Site, units: Optional[Units] = None) -> None:
         """Go by another version of the site."""
+        self._units = (units or Units(site)) if site.rides else None
         self._site, self._guards = site, site.guards
         self._devices = {device.name: device for device in site.devices}
         self._doors = {device.name: self._doors.get(device.name) or _Door(device.opens_s)
@@ -95,8 +99,8 @@ class Devices:
             door.faulty_s = now_s
         if door.asked and _opening(state) == door.asked:
             if was != door.asked:
-                door.opens_s = max(self._devices[state.device].opens_s, now_s - door.asked_s)
-            door.is_late = False
+                door.opens_s = max(self._devices[state.device].opens_s, now_s - door.awaited_s)
+            door.is_late, door.awaited_s = False, now_s
 
     def _is_fresh(self, now_s: float, door: _Door) -> bool:
         return now_s - door.heard_s <= self._config.device_silent_s
@@ -112,7 +116,7 @@ class Devices:
     def _is_out_of_order(self, now_s: float, name: str) -> bool:
         door = self._doors[name]
         heard_s = max(door.heard_s, self._since_s)
-        return (door.is_late or now_s - heard_s > _PATIENCE_S
+        return (door.is_late or now_s - heard_s > max(_PATIENCE_S, self._config.device_silent_s)
                 or now_s - door.faulty_s < FAULT_COUNTS_S)
 
     def says(self, now_s: float) -> Dict[str, str]:
@@ -179,7 +183,7 @@ class Devices:
                 since[device.name] = min(since.get(device.name, inf), wish.since_s)
                 if device.is_lift:
                     comers.setdefault(device.name, []).append(
-                        (wish.since_s, entry_of(device, wish.report.wanted)))
+                        (wish.since_s, entry_of(device, self._route(wish.report))))
         for name in since:
             self._doors[name].needed_s = now_s
         for name, door in self._doors.items():
@@ -209,18 +213,29 @@ class Devices:
         stands_at = door.asked or ('' if door.state is None else door.state.opening)
         number = owner_of(lift, owner)
         if number is None:
-            return level_for_comers(lift, now_s, stands_at, comers) or stands_at
+            is_under_way = bool(door.asked) and _opening(door.state) != door.asked
+            return level_for_comers(lift, now_s, stands_at, comers, is_under_way) or stands_at
         report = reports.get(number)
         return stands_at if report is None else level_for_rider(self._site, lift, report)
+
+    def _route(self, report: Report) -> Sequence[int]:
+        """Return the wanted nodes without the cabins that the route only passes close to."""
+        units, wanted = self._units, report.wanted
+        if units is None or not report.held or self._guards.keys().isdisjoint(wanted):
+            return wanted
+        edges = units.edges_of(units.start(report), wanted, 0, len(wanted))
+        beside = {node for edge in edges for node in units.edges[edge][1]
+                  if node in self._guards and self._guards[node].is_lift}
+        beside.difference_update(end for _, end in edges)
+        return [node for node in wanted if node not in beside]
 
     def _ask(self, now_s: float, name: str, door: _Door, wanted: str) -> None:
         """Note what to ask a device for; what is new is said at once."""
         if wanted != door.asked:
-            door.asked, door.asked_s = wanted, now_s
+            door.asked, door.asked_s, door.awaited_s = wanted, now_s, now_s
             self._asking.hurry()
         elif wanted and _opening(door.state) != wanted:
-            patience_s = max(_PATIENCE_S, _PATIENCE * self._devices[name].slowest_s)
-            door.is_late = door.is_late or now_s - door.asked_s > patience_s
+            door.is_late = door.is_late or now_s - door.awaited_s > patience_s(self._devices[name])
 
     def _coming_to(self, now_s: float, wish: ReservationRequest) -> List[Device]:
         """Return the devices that a robot will need soon, if it waits for nothing else first."""
@@ -229,7 +244,7 @@ class Devices:
                 obstacle is not None and obstacle.kind != 'device'):
             return []
         result: List[Device] = []
-        for node in report.wanted:
+        for node in self._route(report):
             device = self._guards.get(node)
             if device is None or any(one.name in self._against[device.name] for one in result):
                 continue  # of an airlock it needs the first door first
@@ -246,6 +261,11 @@ class Devices:
         return () if seq is None else tuple(
             DeviceRequest(name, door.asked, seq, self._config.node_id)
             for name, door in self._doors.items())
+
+
+def patience_s(device: Device) -> float:
+    """Return how long a device may take to open before it is out of order [s]."""
+    return max(_PATIENCE_S, _PATIENCE * device.slowest_s)
 
 
 def _opening(state: Optional[DeviceState]) -> str:

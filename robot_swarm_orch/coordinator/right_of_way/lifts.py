@@ -7,21 +7,26 @@ For who owns the cabin: where that robot is, until it stands in there and holds 
 the level of that way. A robot that is not heard may be anywhere in the door, so the lift stays.
 
 For those who come: whoever is at the level at which the cabin stands goes first, since else it
-would ride empty. Who has waited for long goes before all others.
+would ride empty. Who has waited for long goes before all others. A cabin that is on its way to a
+waiting robot is not redirected.
 """
 
-from math import hypot
-from typing import Iterable, Mapping, Optional, Tuple
+from functools import lru_cache
+from math import hypot, inf
+from typing import Dict, Iterable, List, Mapping, Optional, Tuple
 
+import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.doorways import Device
+from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.types import Report
 
 _IN_IT_M = 0.3
 """Who stands nearer than this to the node of a cabin is in it, clear of its door [m]."""
 
-_LONG_S = 60.0
+_LONG_TRIPS, _LONG_S = 4.0, 60.0
+"""A wait is long after this many of the lift's longest trips, but not before this time [s]."""
 
 
 def level_for_rider(site: Site, lift: Device, report: Report) -> str:
@@ -32,7 +37,10 @@ def level_for_rider(site: Site, lift: Device, report: Report) -> str:
     def off_m(node: int) -> float:
         return hypot(site.xy[node][0] - pose.x_m, site.xy[node][1] - pose.y_m)
     here = min(at, key=off_m)
-    if off_m(here) > _IN_IT_M or abs(report.speed_mps) >= STILL_MPS:
+    if off_m(here) > _IN_IT_M:
+        level = _level_of(site, report)
+        return level if level in lift.openings else at[here]
+    if abs(report.speed_mps) >= STILL_MPS:
         return at[here]
     # The first node outside, in driving order, is the way out; before the robot was all in, that
     # is where it came from.
@@ -41,18 +49,49 @@ def level_for_rider(site: Site, lift: Device, report: Report) -> str:
                  if node in report.held and site.is_edge(node, outside)), at[here])
 
 
+def _level_of(site: Site, report: Report) -> str:
+    """
+    Return the level of the nearest lane at a node that a robot has reserved; '' if there is none.
+
+    Levels are drawn side by side, so on a long lane the nearest cabin may be on another level.
+    """
+    lanes = _lanes_at(site)
+    near = [(node, other) for node in report.held for other in lanes.get(node, ())]
+    if not near:
+        return ''
+    ends = site.xy[np.asarray(near)]
+    off_m = point_segment_m(np.asarray((report.pose.x_m, report.pose.y_m)), ends[:, 0], ends[:, 1])
+    return site.levels.get(near[int(off_m.argmin())][0], '')
+
+
+@lru_cache(maxsize=4)
+def _lanes_at(site: Site) -> Dict[int, List[int]]:
+    """Return the other ends of the lanes that begin at each node, or that end in a cabin."""
+    lanes: Dict[int, List[int]] = {}
+    for a, after in enumerate(site.successors):
+        for b in after:
+            if (a, b) not in site.rides:
+                lanes.setdefault(a, []).append(b)
+                if b in site.guards:
+                    lanes.setdefault(b, []).append(a)
+    return lanes
+
+
 def level_for_comers(lift: Device, now_s: float, stands_at: str,
-                     comers: Iterable[Tuple[float, int]]) -> Optional[str]:
+                     comers: Iterable[Tuple[float, int]],
+                     is_under_way: bool = False) -> Optional[str]:
     """
     Return where a lift without a robot is to open, None if nobody comes.
 
     comers: since when each wants on [s], and the node at which it enters. stands_at: a level.
+    is_under_way: it was sent to that level, and is not open yet.
     """
     at = {node: level for level, node in lift.levels}
+    long_s = inf if is_under_way else max(_LONG_S, _LONG_TRIPS * lift.slowest_s)
 
     def rank(comer: Tuple[float, int]) -> Tuple[bool, float]:
         since_s, node = comer
-        return at[node] != stands_at and now_s - since_s < _LONG_S, since_s
+        return at[node] != stands_at and now_s - since_s < long_s, since_s
     first = min(comers, key=rank, default=None)
     return None if first is None else at[first[1]]
 

@@ -30,8 +30,10 @@ class Reachability:
         self._count, self._node_count = site.real_count, site.node_count
         ways = [(a, b) for a in range(site.real_count) for b in site.successors[a]]
         self._from, self._to = np.array(ways, dtype=np.int64).reshape(-1, 2).T
-        needs = [(way, node) for way, (a, b) in enumerate(ways)
-                 for node in site.lock_set(a, b) if node != a]
+        # A lift that is out of order closes no lane that only passes close to its cabin.
+        cabins = {node: device.cabin for device in site.devices for node in device.cabin}
+        needs = [(way, node) for way, (a, b) in enumerate(ways) for node in site.lock_set(a, b)
+                 if node != a and not (node in cabins and cabins[node].isdisjoint((a, b)))]
         self._way, self._needed = np.array(needs, dtype=np.int64).reshape(-1, 2).T
         self._closed: Tuple[FrozenSet[int], FrozenSet[Way]] = frozenset(), frozenset()
         self._robots_at: List[int] = []

@@ -9,7 +9,8 @@ that fail stop it alike. Whoever is in a doorway, or can't stop before it any mo
 it would stand in the way of the door. That far its own light curtain has to hold the door.
 
 The cabin of a lift is a doorway in which one may stand: who stands in it stays there until the
-lease names the node at which it is.
+lease names the node at which it is. A cabin that is only locked because the route passes close to
+it is not entered, so it does not have to be open.
 """
 
 from typing import FrozenSet
@@ -36,6 +37,8 @@ def shut_ahead(track: Track, held: FrozenSet[int], open_nodes: FrozenSet[int], p
               and off_m(node) < config.footprint_radius_m + stop_m}
     passed |= {guards[node].name for node in shut if guards[node].is_lift
                and _enters(track, guards[node].nodes) in open_nodes}
+    passed |= {guards[node].name for node in shut if guards[node].is_lift
+               and guards[node].nodes.isdisjoint(track.nodes)}
     result = frozenset(node for node in shut if guards[node].name not in passed)
     if here in shut and guards[here].is_lift and off_m(here) + stop_m <= STRAY_M:
         result |= frozenset(track.nodes[1:2]) - guards[here].nodes
