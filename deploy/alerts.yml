@@ -86,6 +86,13 @@ groups:
         annotations:
           summary: 'Robots of {{ $labels.site }} wait more than 30 s in 5% of their traffic stops'
           description: 'Traffic is congested, or a robot blocks a lane. `swarm why` names the cause.'
+      - alert: RobotsStalled   # the leader has already waited, so there is no `for`
+        expr: max by (site, robots, place, cause) (robot_swarm_stall_seconds) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: 'No progress in {{ $labels.site }}: {{ $labels.robots }} at {{ $labels.place }} ({{ $labels.cause }})'
+          description: 'The robots are deadlocked, livelocked or blocked. `swarm why` names the cause and the fix.'
       - alert: RobotStuck   # RobotsWaitLong counts only waits that have ended
         expr: max by (site) (robot_swarm_authority_waiting_seconds) > 180
         labels:

@@ -61,6 +61,7 @@ SIBLINGS = {
     'coordinator.event_log': {'state'},
     'coordinator.replication': {'state'},
     'coordinator.right_of_way': {'state'},
+    'coordinator.stalls': {'right_of_way', 'state'},
     'edge.control': {'track'},
     'edge.reservation': {'control', 'track'},
     'edge.routes': {'track'},

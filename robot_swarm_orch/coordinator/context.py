@@ -17,7 +17,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
-Worked = Tuple[Site, TravelTimes, Reachability, Units]
+Worked = Tuple[Site, TravelTimes, Reachability, Units, Planner]
 """A site with what has to be worked out of it; by followers too, so that they can lead at once."""
 
 
@@ -26,7 +26,7 @@ class Context:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', 'units', 'show_life')
+                 '_shape', 'units', 'planner', 'show_life')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -51,11 +51,11 @@ class Context:
         self.floor = ObstacleBoard()  # what robots have seen lie in the way
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
-        times = TravelTimes(planner or Planner(site, self.robot))
-        return site, times, Reachability(site), Units(site)
+        planner = planner or Planner(site, self.robot)
+        return site, TravelTimes(planner), Reachability(site), Units(site), planner
 
     def _use(self, worked: Worked) -> None:
-        self.site, self.travel, self.reach, self.units = worked
+        self.site, self.travel, self.reach, self.units, self.planner = worked
         self.parking = tuple(self.site.places[name] for name in self.site.parking)
 
     def follow(self, state: FleetState) -> bool:

@@ -33,6 +33,7 @@ from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.robot_commands import RobotCommands
 from robot_swarm_orch.coordinator.site_changes import SiteChanges
 from robot_swarm_orch.coordinator.splitting import parts_of
+from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import DIGEST_EVERY
 from robot_swarm_orch.coordinator.state.id_retention import IdRetention
@@ -61,7 +62,7 @@ class Leader:
         self.outbox = Outbox()
         self.reports = ReportBook(state, parts.config, parts.robot, term, now_s,
                                   parts.site)
-        self.devices = Devices(parts.site, term, parts.robot, parts.config, now_s)
+        self.devices = Devices(parts.site, term, parts.robot, parts.config, now_s, parts.units)
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
                                travel=parts.travel, pauses=state.pauses, devices=self.devices,
@@ -69,6 +70,7 @@ class Leader:
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
                                         self._is_paused,
                                         term, now_s)
+        self.stall_monitor = StallMonitor(self, parts.planner)
         self.questions = Questions(state, term)
         self.back_pressure = BackPressure(parts.robot.report_period_s,
                                           parts.config.traffic_period_s, parts.config.lease_s)
@@ -125,12 +127,13 @@ class Leader:
         parts, state, before = self._parts, self.state, self.traffic
         self._site = parts.site
         self.reports.change_site(parts.site)
-        self.devices.change_site(parts.site)
+        self.devices.change_site(parts.site, parts.units)
         self.handovers.change_site(parts.site)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
                                travel=parts.travel, pauses=state.pauses, devices=self.devices,
                                units=parts.units)
         self.traffic.take_over(before)
+        self.stall_monitor = StallMonitor(self, parts.planner)
         self.tasking = self._new_tasking()
         self._lay_slots()
 
@@ -371,6 +374,7 @@ class Leader:
     def speak(self, now_s):
         """Fill the outbox with what is to be said now."""
         outbox = self.outbox
+        self.stall_monitor.step(now_s)
         statuses, ready, acts = self.questions.answers(
             self._is_coming, lambda order: self.tasking.status_of(order, now_s))
         outbox.statuses += statuses

@@ -557,8 +557,14 @@ class Replica:
         if self._leader is None:
             return {}, []
         now_s, devices, handovers = self._awake_s, self._leader.devices, self._leader.handovers
-        return ({**devices.says(now_s), **handovers.says(now_s)},
-                devices.troubles(now_s) + [*handovers.out_of_order(now_s).values()])
+        chargers = self._leader.batteries.failures()
+        return ({**chargers, **devices.says(now_s), **handovers.says(now_s)},
+                devices.troubles(now_s) + [*handovers.out_of_order(now_s).values()]
+                + [f'charger {name} {state}' for name, state in chargers.items()])
+
+    def stalls(self):
+        """Return where robots make no progress (domain.stalls.Stall), as far as this one leads."""
+        return () if self._leader is None else self._leader.stall_monitor.stalls
 
     def panels(self):
         """Return troubles with fire panels and refuges, in words, as far as this one leads."""

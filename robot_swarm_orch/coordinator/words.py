@@ -14,7 +14,7 @@ def waits(leader, now_s):
     leader: coordinator.leader.Leader. Robots that say themselves that they are at the end of what
     they hold, with the kinds of `Traffic.obstacle`; those at a place whose conveyor is not ready;
     and those that get no order since they carry a load of none (`load`). The holder of a `device`
-    is its name.
+    is its name. Each stall adds a row (`Stall.as_wait`).
     """
     names, rows = leader.keeper.names, []
     for number, name in enumerate(names):
@@ -40,7 +40,7 @@ def waits(leader, now_s):
             node, kind, holder = obstacle
             rows.append((name, node, kind, '' if holder is None else names[holder],
                          round(leader.traffic.waiting_s(now_s, number), 1)))
-    return rows
+    return rows + [stall.as_wait() for stall in leader.stall_monitor.stalls]
 
 
 def silent(leader, now_s):

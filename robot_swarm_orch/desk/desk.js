@@ -35,6 +35,7 @@ import { Simulation } from './simulation.js';
 
 const TEXT_PERIOD_S = 0.4;
 const WHY_PERIOD_S = 2;
+const STALLS_PERIOD_S = 3;
 const HEAT_PERIOD_S = 10;
 const ZOOMED_IN = 14;  // pixels to a metre at which a robot that was searched for is shown
 
@@ -57,6 +58,9 @@ export class Desk {
     this.why = null;
     this.page = null;
     this.whyAt = 0;
+    /** Where robots make no progress. @type {import('./card.js').Cause[]} */
+    this.stalls = [];
+    this.stallsAt = -Infinity;
     this.tab = 'now';
     this.textAt = 0;
     this.shown = '';
@@ -307,6 +311,7 @@ export class Desk {
       this.whyAt = now;
       this.askWhy(this.choice);
     }
+    if (this.view && this.link.isOpen && now - this.stallsAt > STALLS_PERIOD_S) this.readStalls();
     if (this.heat && now - this.heatAt > HEAT_PERIOD_S) {
       this.heatAt = now;
       this.readHeat();
@@ -369,6 +374,14 @@ export class Desk {
     if (isNews) this.refresh();
   }
 
+  async readStalls() {
+    this.stallsAt = Infinity;  // one request at a time
+    /** @type {Why | null} */
+    const why = await this.link.get('/fleet/why').catch(() => null);
+    this.stallsAt = performance.now() / 1000;
+    if (why) this.stalls = why.causes.filter((cause) => cause.kind === 'stalled');
+  }
+
   async readHeat() {
     const minutes = Number(byId('span', HTMLSelectElement).value);
     const told = await this.link.get(`/heat?minutes=${minutes}`).catch(() => null);
@@ -389,7 +402,7 @@ export class Desk {
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,
       robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], this.view?.paused,
       this.view?.drained, this.view?.blocked_nodes, this.view?.blocked_streets, this.view?.orders_waiting,
-      robot?.standsSince && Math.round(now / 2)]);
+      this.stalls, robot?.standsSince && Math.round(now / 2)]);
     if (key === this.shown || document.querySelector('#card button:active, #list button:active')) return;
     this.shown = key;
     const card = byId('card', HTMLElement);

@@ -35,9 +35,9 @@ function leading({ link, simulation, view, viewAt }, now) {
 }
 
 /** @param {Desk} desk @returns {[number | string, string][]} */
-function counted({ orders, present, view }) {
+function counted({ orders, present, stalls, view }) {
   const moving = present.robots.filter((robot) => Math.abs(robot.speed) > 0.02 && robot.facts.is_heard).length;
-  const alarms = present.robots.filter((robot) => alarmOf(robot)).length;
+  const alarms = present.robots.filter((robot) => alarmOf(robot)).length + stalls.length;
   const rate = orders.perHour;
   /** @type {[number | string, string][]} */
   const counts = [

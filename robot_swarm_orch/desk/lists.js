@@ -62,7 +62,10 @@ export const LISTS = {
       desk.tab = 'orders';
       desk.refresh();
     }), el('td', {}, `Queue full: ${waiting} waiting, new orders are rejected`))] : [];
-    return table(['Item', 'Problem'], [...queue, ...rows, ...late, ...held, ...closed, ...blocked],
+    const stalls = (desk.past.isPast ? [] : desk.stalls).map(({ who, text, remedy }) => el(
+      'tr', { 'data-alarm': 2 }, link(desk, who, () => desk.chooseByName(who)),
+      el('td', {}, `${text.replace(/^is stalled/, 'Stuck')}. To fix it, ${remedy}.`)));
+    return table(['Item', 'Problem'], [...queue, ...stalls, ...rows, ...late, ...held, ...closed, ...blocked],
       'Items that need attention', 'Nothing needs attention.');
   },
 

@@ -5,6 +5,7 @@
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
 
+from robot_swarm_orch.domain.stalls import NO_PROGRESS
 from robot_swarm_orch.insight.blockages import blocked_ways, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
@@ -13,6 +14,7 @@ from robot_swarm_orch.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
 from robot_swarm_orch.insight.picture import is_obstacle, Picture
 from robot_swarm_orch.insight.robot_causes import no_lease
+from robot_swarm_orch.insight.stalls import stalls_in
 from robot_swarm_orch.site.named_areas import closed_parts
 from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
 
@@ -173,7 +175,9 @@ def queue(facts: Facts) -> List[Finding]:
 
 def robots(facts: Facts) -> List[Finding]:
     """Look for robots that need a person."""
-    return _by_kind(facts.picture, lambda kind: kind != 'twins' and 'camera' not in kind)
+    return [*(Finding(Level.WARN, stall.text, stall.remedy)
+              for stall in stalls_in(facts.picture.waits)),
+            *_by_kind(facts.picture, lambda kind: kind != 'twins' and 'camera' not in kind)]
 
 
 def cameras(facts: Facts) -> List[Finding]:
@@ -239,7 +243,8 @@ def processes(facts: Facts) -> List[Finding]:
     found = []
     for name, process in sorted(facts.picture.processes.items()):
         state, *words = process.words
-        others = [word for word in words if not is_obstacle(word)]
+        others = [word for word in words
+                  if not is_obstacle(word) and not word.startswith(NO_PROGRESS)]
         if process.level > 0 and (others or not words):
             text = '; '.join([state, *others])
             remedy = _RELIEVE if any(sign in text for sign in _OVERLOADED) else 'see its log'

@@ -12,7 +12,8 @@ from robot_swarm_orch.insight.causes import alarm_of
 from robot_swarm_orch.insight.picture import Picture, some
 from robot_swarm_orch.insight.remedies import closed_part, unblocking
 from robot_swarm_orch.insight.robot_causes import no_lease
-from robot_swarm_orch.insight.why import Answer, chain, explain_pause, sentence, unheard
+from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
+from robot_swarm_orch.insight.why import account, Answer, chain, explain_pause, sentence, unheard
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -37,7 +38,7 @@ def explain_order(picture: Picture, order_id: str) -> Answer:
     if status.state in _UNDER_WAY and status.robot:
         return _under_way(picture, status)
     if status.state == OrderState.ACCEPTED:
-        return _answer(order_id, _waiting(picture, status))
+        return _behind_stalls(picture, _answer(order_id, _waiting(picture, status)))
     return _answer(order_id, _at_its_end(picture, status))
 
 
@@ -52,6 +53,16 @@ def unknown_subject(picture: Picture, subject: str) -> Answer:
 
 def _answer(order_id, cause):
     return Answer(order_id, sentence((cause,)), (cause,))
+
+
+def _behind_stalls(picture: Picture, answer: Answer) -> Answer:
+    """Add the oldest stall to the answer about an order that waits for a robot."""
+    stalls = stalls_in(picture.waits)
+    if not stalls or answer.causes[0].kind not in ('no_robot', 'waits'):
+        return answer
+    cause = stall_cause(stalls[0])
+    return Answer(answer.subject, f'{answer.text}. In addition, {sentence((cause,))}',
+                  (*answer.causes, cause))
 
 
 def _name(order_id):
@@ -99,9 +110,9 @@ def _under_way(picture, status):
     chosen = f' ({status.reason})' if status.reason else ''
     first = Cause(status.state.name.lower(), _name(status.order_id),
                   f'{_UNDER_WAY[status.state]} {status.robot}{chosen}', '', '', -1, status.robot)
-    causes, ring = chain(picture, status.robot)
-    told = sentence(causes, ring)[len(status.robot) + 1:]
-    joint = ', which ' if not ring else '; the robot '
+    causes, text = account(picture, status.robot)
+    told = text[len(status.robot) + 1:]
+    joint = '; the robot ' if chain(picture, status.robot)[1] else ', which '
     causes = (first, *causes)
     return Answer(status.order_id, f'{first.who} {first.text}{joint}{told}', causes,
                   unheard(picture, causes[1:]))

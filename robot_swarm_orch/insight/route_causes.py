@@ -7,6 +7,7 @@ from typing import Optional
 from robot_swarm_orch.insight.cause import Cause, is_stopped, name_of
 from robot_swarm_orch.insight.picture import Picture, Wait
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
+from robot_swarm_orch.insight.stalls import first_stall
 from robot_swarm_orch.types import Report
 
 
@@ -55,6 +56,10 @@ def authority(picture: Picture, report: Report) -> Cause:
     if wait.kind == 'promised':
         return Cause('node_promised', report.robot, f'{waiting} for {holder} to pass {node} first',
                      f'is waiting for {holder} to pass {node} first', '', wait.node, holder)
+    if wait.kind == 'oncoming':
+        what = f'for {holder} to leave the single lane at {node}'
+        return Cause('oncoming', report.robot, f'{waiting} {what}', f'is waiting {what}', '',
+                     wait.node, holder)
     if wait.kind in _WHY:
         kind, why = _WHY[wait.kind]
         part = closed_part(picture, wait.node)
@@ -131,5 +136,7 @@ def drive(picture: Picture, report: Report, more: str = '') -> Cause:
     order = f' for order {report.order_id}' if report.order_id else ''
     goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its reserved route'
     words = f'is driving to {goal}{order} at {abs(report.speed_mps):.1f} m/s'
-    return Cause('driving', report.robot, words + (more or ', and nothing limits it'),
+    if not more and first_stall(picture.waits, (report.robot,)) is None:
+        more = ', and nothing limits it'
+    return Cause('driving', report.robot, words + more,
                  f'is driving to {goal}')

@@ -9,6 +9,7 @@ from typing import List, Tuple
 from robot_swarm_orch.domain.alarm_text import lacks_escape_routes, NO_ESCAPE_ROUTES
 from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
 from robot_swarm_orch.types import Mode, Report
 
 # What is told first: what needs a person, then what keeps robots from their work, then the rest.
@@ -16,13 +17,14 @@ _TROUBLE = (
     'halted', 'rival', 'in_doubt', 'twins', 'silent', 'pose_outside', 'pose_error', 'stale_odom',
     'scan_frozen', 'scan_blind', 'odom_frozen', 'base_deaf', 'payload_silent', 'stray_load',
     'stale_scan', 'camera_frozen', 'stale_camera', 'joining_refused', 'unenrolled', 'fenced',
-    'key_rejected', 'journal', 'vehicle',
+    'key_rejected', 'journal', 'vehicle', 'stalled', 'charger_failed',
     'no_leader', 'leader_deaf', 'robot_deaf', 'emergency', 'alarm', 'no_way', 'node_blocked',
     'way_blocked', 'door_shut', 'not_ready', 'inactive', 'manual', 'scan', 'detection', 'joining',
     'unheard', 'peer',
     'node_held', 'node_promised', 'area_full', 'barred', 'battery', 'paused', 'drained',
+    'oncoming',
     'node_kept_free', 'making_way', 'junction', 'grant', 'payload', 'driving', 'riding',
-    'starting', 'between_steps', 'newcomer', 'idle', 'simulation_paused')
+    'starting', 'between_steps', 'charger_queue', 'charging', 'newcomer', 'idle', 'simulation_paused')
 _RANK = {kind: rank for rank, kind in enumerate(_TROUBLE)}
 _WORK = _RANK['payload']
 
@@ -48,12 +50,15 @@ class Row:
 
 def rows(picture: Picture) -> List[Row]:
     """Return a row for each robot, trouble first, those that wait longest before the others."""
-    return sorted((_row(picture, robot) for robot in picture.robots()),
+    stalls = {robot: stall for stall in stalls_in(picture.waits) for robot in stall.robots}
+    return sorted((_row(picture, robot, stalls.get(robot)) for robot in picture.robots()),
                   key=lambda row: (_RANK.get(row.kind, 0), -row.waited_s, row.robot))
 
 
-def _row(picture, robot):
+def _row(picture, robot, stall):
     report, cause = picture.reports.get(robot), cause_of(picture, robot)
+    if stall is not None and not cause.remedy:
+        cause = stall_cause(stall, robot)
     wait = picture.waits.get(robot)
     waited_s = wait.waited_s if wait is not None and cause.kind.startswith('node_') else 0.0
     says = _says(cause) + (f' ({waited_s:.0f} s)' if waited_s >= 1.0 else '')

@@ -9,18 +9,24 @@ Why a robot stands, in one sentence: the chain of causes, from what robots and l
     picking at storage_01_1_01
 
 Robots that wait for each other in a circle are named as a ring. A sentence whose last cause needs
-a person ends with what to do.
+a person ends with what to do. If the leader reports a stall of one of these robots, that comes
+first.
 """
 
 from dataclasses import asdict, dataclass
-from typing import Tuple
+from typing import Mapping, Optional, Tuple
 
 from robot_swarm_orch.insight.causes import (
     Cause, cause_of, has_twin, simulation_paused, soon_held_back)
-from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.insight.picture import Picture, Wait
+from robot_swarm_orch.insight.robot_causes import no_lease
+from robot_swarm_orch.insight.stalls import first_stall, stall_cause, stalls_in
 
 # Longest chain that is told; a longer one is cut, and says so.
 _LINKS_MAX = 12
+
+FLEET = 'fleet'
+"""The subject of an answer about the whole fleet."""
 
 
 @dataclass(frozen=True)
@@ -44,8 +50,7 @@ def explain(picture: Picture, robot: str) -> Answer:
     """Return why a robot stands, or what it does."""
     if picture.is_paused:
         return explain_pause(picture, robot)
-    causes, ring = chain(picture, robot)
-    text = sentence(causes, ring)
+    causes, text = account(picture, robot)
     others = [word for word in picture.lacks.get(robot, {}).values() if word not in text]
     known = {cause.kind for cause in causes if cause.who == robot}
     soon = [cause for cause in soon_held_back(picture, robot) if cause.kind not in known]
@@ -56,6 +61,48 @@ def explain(picture: Picture, robot: str) -> Answer:
                        'give one of them another site id or domain')
         causes, others = (*causes, rivals), [*others, sentence((rivals,))]
     return Answer(robot, '. In addition, '.join([text, *others]), causes, unheard(picture, causes))
+
+
+def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
+    """Return the causes of what a robot does and their text, after any stall that it is in."""
+    causes, ring = chain(picture, robot)
+    stall = first_stall(picture.waits, [cause.who for cause in causes])
+    if stall is None:
+        return causes, sentence(causes, ring)
+    if stall.who != robot:
+        return (*causes, stall), f'{sentence(causes)}. {sentence((stall,))}'
+    return (stall, *causes), f'{sentence((stall,))}. At the moment, {sentence(causes)}'
+
+
+def explain_stalls(waits: Optional[Mapping[str, Wait]]) -> Answer:
+    """Return a line for each stall among the leader's waits; None: those were not received."""
+    if waits is None:
+        cause = Cause('no_answer', FLEET, 'cannot be checked for stalls: no diagnostics of a '
+                      'leader were received', '', 'check that there is a leader, and that its '
+                      'parameter `diagnostics` is on')
+        return Answer(FLEET, f'the {sentence((cause,))}', (cause,))
+    causes = tuple(map(stall_cause, stalls_in(waits)))
+    return Answer(FLEET, '\n'.join(sentence((cause,)) for cause in causes)
+                  or 'no robot is stalled', causes)
+
+
+def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:
+    """Return what holds up the whole fleet, or else its stalls."""
+    if picture.is_paused:
+        return explain_pause(picture, FLEET)
+    view = picture.view
+    if view is not None and view.emergency_stop:
+        cause = Cause('emergency', FLEET, 'is under an emergency stop', '',
+                      'when all is safe, release it with ' + picture.command('estop', '--release'))
+    elif picture.lease is None:
+        why, remedy = no_lease(picture)
+        cause = Cause('no_leader', FLEET, f'is stopped: {why}', '', remedy)
+    elif view is not None and '*' in view.paused:
+        cause = Cause('paused', FLEET, 'was paused by an operator', '',
+                      f'run {picture.command("resume")} when it may continue')
+    else:
+        return explain_stalls(picture.waits if has_diagnostics else None)
+    return Answer(FLEET, f'the {sentence((cause,))}', (cause,))
 
 
 def explain_pause(picture: Picture, subject: str) -> Answer:

@@ -67,6 +67,8 @@ from robot_swarm_orch.types import Mode
 DISCARD_PERIOD_S = 0.5
 # Who belongs to no group says so after this long [s].
 OUTSIDE_S = 3.0
+# The diagnostic message names at most this many stalls.
+_STALLS_LISTED = 5
 
 
 class CoordinatorNode(Host):
@@ -85,7 +87,7 @@ class CoordinatorNode(Host):
         self._replica = self._store = self._scribe = self._node = self._stops = None
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
-        self._disk_refusal = ''
+        self._disk_refusal, self._stalls = '', ()
 
     # -- building -------------------------------------------------------------------------------
 
@@ -418,15 +420,16 @@ class CoordinatorNode(Host):
         """Tell what only a leader knows, and let it go with the lead: others tell it now."""
         details, metrics = self.details, self.metrics
         metrics.set('consensus_is_leader', int(self._replica.leads))
-        known = {}
+        known, self._stalls = {}, self._replica.stalls()
         if self._replica.leads:
             known = {'queue_depth': details['orders_waiting'],
                      'queue_bound': self._config.queue_bound,
+                     'stalled_robots': sum(len(stall.robots) for stall in self._stalls),
                      'orders_open': details['orders_live'] - details['orders_waiting'],
                      **{f'robot_modes.{mode.name.lower()}': details['modes'].count(mode)
                         for mode in Mode}}
         for name in [name for name in metrics.counters
-                     if name.startswith(('queue_', 'orders_open', 'robot_modes.'))
+                     if name.startswith(('queue_', 'orders_open', 'robot_modes.', 'stalled_'))
                      and name not in known]:
             del metrics.counters[name]
         for name, value in known.items():
@@ -448,6 +451,10 @@ class CoordinatorNode(Host):
             for reason, number in self.details['refused'].items():
                 self.metrics.set(f'refused.{reason}', number)
 
+    def samples(self):
+        """Return a series for each stall, as of the last `gather`."""
+        return [('stall_seconds', stall.labels, stall.for_s) for stall in self._stalls]
+
     def troubles(self) -> list:
         """Return doubles (of this coordinator, fleet or robots), and what else ails this one."""
         if self._replica is None:
@@ -461,6 +468,7 @@ class CoordinatorNode(Host):
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)
         doors += self._replica.panels()
+        doors += [stall.text for stall in self._replica.stalls()[:_STALLS_LISTED]]
         alarm = self._replica.alarm()
         return [(2, word) for word in (found, alarm) if word] + [
             (1, word) for word in (*warnings, *doors) if word] + [

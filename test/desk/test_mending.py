@@ -297,3 +297,18 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(des
     expect(desk.locator('#note')).to_contain_text('release of the emergency stop')
     served.do(lambda: [cluster.start_replica(name) for name in dead])
     expect_leader(desk)
+
+
+def test_a_stall_needs_attention_until_the_robot_in_the_way_is_resumed(page, fresh):
+    open_desk(page, fresh)
+    shelf = HALL.storage[3]
+    node = HALL.places[shelf].node
+    order(page, kind='go', drop=shelf, robot=DEAD)
+    fresh.until(lambda: node in robot(fresh, DEAD).report.held)
+    tell(page, f'/robots/{DEAD}/pause')
+    order(page, kind='go', drop=shelf, robot=OTHER)
+    row = page.locator('#list tr', has_text='Stuck')
+    expect(row).to_contain_text(f'because {DEAD} was paused or stopped by an operator')
+    expect(row.get_by_role('button')).to_have_text(OTHER)
+    tell(page, f'/robots/{DEAD}/resume')
+    expect(row).to_have_count(0)

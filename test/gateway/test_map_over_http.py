@@ -106,6 +106,11 @@ def test_why_something_does_not_get_on_is_told_with_its_causes(rig, path):
     assert told['text'] and told['causes'][0]['kind']
 
 
+def test_a_fleet_without_stalls_says_so(rig):
+    assert rig.call('GET', '/fleet/why', 'viewer').json() == {
+        'subject': 'fleet', 'text': 'no robot is stalled', 'person_needed': False, 'causes': []}
+
+
 def test_why_is_told_without_a_leader_too(rig):
     rig.fleet.kill_all()
     rig.fleet.cluster.run(5.0)

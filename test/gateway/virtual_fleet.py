@@ -20,7 +20,7 @@ from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
 from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.why import explain
+from robot_swarm_orch.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.spelling import alike, meant
 from staged_fleet import Staged
@@ -117,7 +117,8 @@ class VirtualFleet:
     def explain(self, number, robot, order_id) -> None:
         """Answer by what a listener knows."""
         picture = self.cluster.picture()
-        answer = explain_order(picture, order_id) if order_id else explain(picture, robot)
+        answer = (explain_order(picture, order_id) if order_id else
+                  explain(picture, robot) if robot else explain_stalls(picture.waits))
         self.desk.hear_answer(number, answer.to_plain())
 
     def want_reports(self, wanted) -> None:

@@ -135,6 +135,7 @@ def chatter(watcher, report, stamp_offset_s=0.0):
 
 def test_a_healthy_fleet_has_no_finding_and_an_idle_robot_says_so(ask, fleet, watcher):
     until_said(ask, watcher, 'r001 is idle at park_1: it has no order', 'why', 'r001')
+    until_said(ask, watcher, 'no robot is stalled', 'why')
     # Processes may complain that a busy machine makes them late, and a disk may be slow.
     for _ in attempts():
         _, found = findings(ask, fleet)

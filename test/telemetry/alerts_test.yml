@@ -246,6 +246,26 @@ tests:
               summary: 'Robots of ring wait more than 30 s in 5% of their traffic stops'
               description: 'Traffic is congested, or a robot blocks a lane. `swarm why` names the cause.'
 
+  - name: a stall that an operator resolves
+    interval: 5s
+    input_series:
+      - series: 'robot_swarm_stall_seconds{site="ring", process="c1", robots="r001 and r002", place="dock", cause="no_room"}'
+        values: '_x6 30+5x12 stale'
+    alert_rule_test:
+      - eval_time: 20s
+        alertname: RobotsStalled
+        exp_alerts: []
+      - eval_time: 35s
+        alertname: RobotsStalled
+        exp_alerts:
+          - exp_labels: {severity: critical, site: ring, robots: r001 and r002, place: dock, cause: no_room}
+            exp_annotations:
+              summary: 'No progress in ring: r001 and r002 at dock (no_room)'
+              description: 'The robots are deadlocked, livelocked or blocked. `swarm why` names the cause and the fix.'
+      - eval_time: 2m
+        alertname: RobotsStalled
+        exp_alerts: []
+
   - name: a wait that does not end
     interval: 5s
     input_series:

@@ -20,7 +20,8 @@ def add_insight(verbs) -> None:
         return command
     why = add('why', _why, ' Prints the chain of causes in one sentence. See '
               'docs/how_to/troubleshoot.md.')
-    why.add_argument('subject', metavar='ROBOT|ORDER', help='robot ID or order ID')
+    why.add_argument('subject', metavar='ROBOT|ORDER', nargs='?',
+                     help='robot ID or order ID (default: list the stalls of the whole fleet)')
     why.add_argument('--order', action='store_true', help='treat the ID as an order ID')
     doctor = add('doctor', _doctor, ' Each finding comes with a fix. The exit status is 1 if '
                  'there are findings.')

@@ -20,7 +20,7 @@ from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
-from robot_swarm_orch.insight.why import Answer, explain
+from robot_swarm_orch.insight.why import Answer, explain, explain_fleet
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, sites_on
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
@@ -37,20 +37,21 @@ _SETTINGS = ('queue_bound', 'data_dir')
 
 
 def explain_subject(client: FleetClient, options) -> int:
-    """Print why a robot or an order does not get on; 1 for one that nobody knows."""
+    """Print why a robot, an order or the fleet does not get on; 1 for one that nobody knows."""
     lookout = Lookout(client.node, client.site_id, known_site(options.site_file),
                       guard=client.guard, clock=client.clock)
     _listen(lookout, options.timeout, _TWINS_S)
     picture = lookout.picture()
     _check_heard(client, picture, options)
-    answer = _answer(lookout, options)
+    answer = (explain_fleet(picture, bool(picture.processes)) if options.subject is None
+              else _answer(lookout, options))
     for _ in range(_ROUNDS):
         if not lookout.follow(answer.unheard):
             break
         lookout.listen(_LIMITERS_S, lambda: lookout.has_heard(answer.unheard))
         answer = _explained(lookout, answer)
     print(json.dumps(answer.to_plain(), indent=2) if options.json else answer.text)
-    return 1 if answer.causes[0].kind == 'unknown' else 0
+    return 1 if answer.causes and answer.causes[0].kind == 'unknown' else 0
 
 
 def _check_heard(client, picture, options) -> None:

@@ -70,6 +70,11 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """Get the fleet status."""
         return answer(tell_fleet(seen(), names.site))
 
+    @app.get('/fleet/why', tags=['sights'], response_model=ToldWhy, openapi_extra=needs('viewer'))
+    async def explain_fleet():
+        """List the places where robots make no progress, each as a cause of the kind `stalled`."""
+        return answer(ToldWhy(**await port.explain()))
+
     @app.get('/audit', tags=['sights'], response_model=ToldLog, openapi_extra=needs('viewer'))
     async def read_audit(
             after: Annotated[int, Query(

@@ -27,7 +27,8 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.client.report_feed import ReportFeed
-from robot_swarm_orch.nodes.client.wait_reasons import Explainer
+from robot_swarm_orch.nodes.client.stall_listener import StallListener
+from robot_swarm_orch.nodes.client.wait_reasons import Explainer, StallExplainer
 from robot_swarm_orch.nodes.messages.simulation_wire import write_control
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
@@ -94,6 +95,7 @@ class Radio:
         self._reports = ReportFeed(node, endpoints, wire, self._clock, standby)
         self._control_out = None
         self._lease_from = self._view_from = None  # (group, term, leader) of the newest of each
+        self._stalls = StallExplainer(lambda: StallListener(node, wire.site_id))
         self._explainer = Explainer(
             lambda: Lookout(node, wire.site_id, site, guard=endpoints.guard, clock=self._clock))
         self._queue, self._bell, self._is_rung = deque(), Wakeup(context), False
@@ -145,7 +147,10 @@ class Radio:
 
     def explain(self, number, robot, order_id) -> None:
         """Find out why something does not get on."""
-        self._put(self._explainer.ask, number, robot, order_id, self._clock.timeout_s())
+        if robot or order_id:
+            self._put(self._explainer.ask, number, robot, order_id, self._clock.timeout_s())
+        else:
+            self._put(self._stalls.ask, number, self._clock.timeout_s())
 
     def _put(self, say, *what):
         if len(self._queue) < QUEUE_MAX:
@@ -208,13 +213,13 @@ class Radio:
 
     def turn_questions(self, now_s: float) -> None:
         """Find answers to questions why."""
-        for number, answer in self._explainer.turn(now_s):
+        for number, answer in self._explainer.turn(now_s) + self._stalls.turn(now_s):
             self._hand('hear_answer', number, answer.to_plain())
 
     @property
     def is_idle(self) -> bool:
         """Return whether nobody waits for robot reports or for an explanation."""
-        return not self._reports.is_wanted and self._explainer.is_idle
+        return not self._reports.is_wanted and self._explainer.is_idle and self._stalls.is_idle
 
     @property
     def is_met(self) -> bool:
@@ -230,6 +235,7 @@ class Radio:
         """Close what was opened for a while."""
         self._serializer.shutdown(cancel_futures=True)
         self._explainer.close()
+        self._stalls.close()
 
     def _hand(self, name, *what):
         """Hand something to the desk, in its own thread; nobody is there to take it at the end."""

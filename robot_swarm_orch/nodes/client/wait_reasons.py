@@ -11,8 +11,9 @@ from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.picture import Picture
-from robot_swarm_orch.insight.why import Answer, explain
+from robot_swarm_orch.insight.why import Answer, explain, explain_stalls
 from robot_swarm_orch.nodes.client.lookout import Lookout
+from robot_swarm_orch.nodes.client.stall_listener import StallListener
 
 # So long the fleet is heard before the first answer, and so long a limiter may take to speak [s].
 LISTEN_S, PATIENCE_S = 2.0, 1.5
@@ -26,6 +27,48 @@ class Question(NamedTuple):
     robot: str
     order_id: str
     asked_s: float
+
+
+class StallExplainer:
+    """Answers questions about the whole fleet; `make` returns a new listener."""
+
+    def __init__(self, make: Callable[[], StallListener]):
+        """Listen to nobody yet."""
+        self._make = make
+        self._listener: Optional[StallListener] = None
+        self._numbers: List[int] = []
+        self._opened_s = self._wanted_s = 0.0
+
+    def ask(self, number: int, now_s: float) -> None:
+        """Take a question in; `turn` gives its number back with the answer."""
+        self._numbers.append(number)
+        self._wanted_s = now_s
+        if self._listener is None:
+            self._listener, self._opened_s = self._make(), now_s
+
+    @property
+    def is_idle(self) -> bool:
+        """Return whether it is subscribed to nothing."""
+        return self._listener is None
+
+    def turn(self, now_s: float) -> List[Tuple[int, Answer]]:
+        """Listen; return the number and the answer of each question that can be answered."""
+        if not self._numbers and now_s > self._wanted_s + LINGER_S:
+            self.close()
+        if self._listener is None:
+            return []
+        self._listener.look()
+        waits = self._listener.waits() if self._numbers else None
+        if not self._numbers or waits is None and now_s <= self._opened_s + LISTEN_S:
+            return []
+        answer, numbers, self._numbers = explain_stalls(waits), self._numbers, []
+        return [(number, answer) for number in numbers]
+
+    def close(self) -> None:
+        """Listen no more."""
+        if self._listener is not None:
+            self._listener.close()
+            self._listener = None
 
 
 class Explainer:

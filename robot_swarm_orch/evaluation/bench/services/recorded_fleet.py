@@ -19,7 +19,7 @@ from robot_swarm_orch.gateway.app import Gateway
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.insight.picture import Picture
-from robot_swarm_orch.insight.why import explain
+from robot_swarm_orch.insight.why import explain, explain_fleet
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FleetView, Lease, Order, OrderStatus, Report
@@ -99,8 +99,9 @@ class RecordedRadio:
     def explain(self, number: int, robot: str, order_id: str) -> None:
         """Say why a robot stands, from what it and others report."""
         known = {report.robot: report for report in self.reports}
-        answer = explain(Picture(self._site.name, 3.0, reports=known, view=self._view,
-                                 lease=Lease(1, 'c1', 1, 1.0, ()), site=self._site), robot)
+        picture = Picture(self._site.name, 3.0, reports=known, view=self._view,
+                          lease=Lease(1, 'c1', 1, 1.0, ()), site=self._site)
+        answer = explain(picture, robot) if robot or order_id else explain_fleet(picture)
         if self.desk is not None:
             self.desk.hear_answer(number, answer.to_plain())
 

@@ -1,0 +1,195 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Decides which robots are stalled. One object a leadership and site; a new one starts from nothing.
+
+A robot with a goal is stalled when all of this holds:
+
+1.  It has not advanced (`trips.py`) for `QUIET_S`. This filter needs no route search, and a robot
+    on a detour passes it.
+2.  It does not wait for a good reason: for a door or lift that works, or in a queue whose head
+    advances or is at work. Such time does not count below.
+3.  Its route cost has not reached a new minimum for the expected travel time of its trip, and for
+    half as long again while it still moves; but for `FLOOR_S` at least. If the cause is known and
+    does not pass by itself, `FLOOR_S` without advancing is enough.
+
+It stays stalled until its cost reaches a new minimum, it is on a detour, or its goal changes.
+
+Each step samples a tenth of the fleet and searches at most one route table.
+"""
+
+from math import hypot, inf
+from typing import Dict, List, NamedTuple, Optional, Tuple, Union
+
+from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
+from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
+from robot_swarm_orch.coordinator.stalls.trips import Trip
+from robot_swarm_orch.domain.stalls import Stall
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.types import Report
+
+FLOOR_S = 30.0
+"""No robot is stalled sooner than this after its last progress [s]."""
+
+QUIET_S = 15.0
+"""A robot that advanced within this time works normally; it may turn or yield meanwhile [s]."""
+
+_MOVING = 1.5
+_STEP_S, _SLICES = 0.1, 10
+_RATINGS_MAX = 4
+"""Trips that are rated in one step, if their route tables exist."""
+
+_DETOUR_NODES = 3
+"""A stalled robot that reaches this many new nodes in a row has found a detour."""
+
+
+class _Wait(NamedTuple):
+    """What is at the head of a queue: something that works, or else a cause if it is known."""
+
+    is_normal: bool
+    cause: Optional[Tuple[str, str]] = None
+
+
+class _Stalled(NamedTuple):
+    """When a stalled robot last made progress: on the leader's clock, and on its trip's [s]."""
+
+    since_s: float
+    clock_s: float
+
+
+class StallMonitor:
+    """Watches the robots of a leader; `stalls` is the current result."""
+
+    def __init__(self, fleet: Fleet, planner: Planner):
+        """Watch a fleet on the site of a planner."""
+        self._fleet, self._planner, self._site = fleet, planner, planner.site
+        self._xy: List[List[float]] = planner.site.xy.tolist()
+        self._trips: Dict[int, Trip] = {}
+        self._stalled: Dict[int, _Stalled] = {}
+        self._waits: Dict[int, _Wait] = {}  # valid for one step
+        self._due_s, self._slice, self._ratings = -inf, 0, 0
+        self.stalls: Tuple[Stall, ...] = ()
+
+    def step(self, now_s: float) -> None:
+        """Sample the next robots if that is due; after the last of them, update `stalls`."""
+        if now_s < self._due_s:
+            return
+        self._due_s, self._ratings = now_s + _STEP_S, _RATINGS_MAX
+        self._waits.clear()
+        for number in range(self._slice, len(self._fleet.keeper.names), _SLICES):
+            self._sample(now_s, number)
+        self._slice = (self._slice + 1) % _SLICES
+        if not self._slice:
+            self.stalls = self._reports(now_s) if self._stalled or self.stalls else ()
+
+    def _sample(self, now_s: float, number: int) -> None:
+        report, trip = self._fleet.reports.report_of(number), self._trips.get(number)
+        node = -1 if out_of_service(self._fleet, number) else self._node_of(report)
+        if node < 0:
+            self._trips.pop(number, None)
+            self._stalled.pop(number, None)
+        elif trip is None or trip.goal != report.goal:
+            self._trips[number] = Trip(now_s, self._site, report, node, trip)
+            self._stalled.pop(number, None)
+        else:
+            clock_s = trip.clock_s
+            trip.sample(now_s, self._site, report, node)
+            if number in self._stalled:
+                self._check_recovery(number, trip)
+            if self._is_suspect(now_s, trip):
+                self._examine(now_s, number, trip, clock_s)
+
+    def _node_of(self, report: Report) -> int:
+        """Return the reserved node that is nearest to a robot, -1 if it has none."""
+        xy, x_m, y_m = self._xy, report.pose.x_m, report.pose.y_m
+        return min(filter(self._site.is_point, report.held), default=-1,
+                   key=lambda node: hypot(xy[node][0] - x_m, xy[node][1] - y_m))
+
+    def _is_suspect(self, now_s: float, trip: Trip) -> bool:
+        return now_s - trip.advanced_s >= QUIET_S and self._site.is_point(trip.goal)
+
+    def _examine(self, now_s: float, number: int, trip: Trip, clock_s: float) -> None:
+        """Apply rules 2 and 3; clock_s: the trip's clock at the previous sample."""
+        wait = self._wait_of(now_s, number)
+        if wait.is_normal:
+            trip.clock_s, trip.cause = clock_s, None
+            return
+        is_moving = now_s - trip.moved_s < QUIET_S
+        trip.cause = wait.cause or (trip.cause if is_moving else None)
+        if number in self._stalled:
+            return
+        if wait.cause is not None and now_s - trip.advanced_s >= FLOOR_S and (
+                trip.clock_s - trip.visits[trip.node] >= FLOOR_S):
+            self._stalled[number] = _Stalled(trip.advanced_s, trip.clock_s)
+        elif trip.clock_s >= FLOOR_S and self._rate(number, trip):
+            lost_s = trip.clock_s - trip.best_s
+            if lost_s >= max(FLOOR_S, trip.expected_s * (_MOVING if is_moving else 1.0)):
+                self._stalled[number] = _Stalled(now_s - lost_s, trip.clock_s)
+
+    def _check_recovery(self, number: int, trip: Trip) -> None:
+        stalled_s = self._stalled[number].clock_s
+        if trip.visits[trip.node] > stalled_s and (
+                trip.fresh >= _DETOUR_NODES and sorted(
+                    trip.visits.values())[-_DETOUR_NODES] > stalled_s
+                or self._rate(number, trip) and trip.best_s > stalled_s):
+            del self._stalled[number]
+
+    def _rate(self, number: int, trip: Trip) -> bool:
+        """Rate a trip if this step has time for it; return whether its rating is up to date."""
+        if not trip.is_rated and self._ratings > 0:
+            planner = self._planner.for_robot(self._fleet.keeper.names[number])
+            self._ratings = self._ratings - 1 if planner.has_whole(trip.goal) else 0
+            trip.rate(planner)
+        return trip.is_rated
+
+    def _wait_of(self, now_s: float, number: int) -> _Wait:
+        """Follow a robot's queue to its head. A wait cycle has neither a head nor a cause."""
+        queue: List[int] = []
+        while number not in self._waits:
+            self._waits[number] = _Wait(False)
+            queue.append(number)
+            ahead = self._ahead_of(now_s, number)
+            if isinstance(ahead, _Wait):
+                self._waits[number] = ahead
+            else:
+                number = ahead
+        wait = self._waits[number]
+        self._waits.update(dict.fromkeys(queue, wait))
+        return wait
+
+    def _ahead_of(self, now_s: float, number: int) -> Union[_Wait, int]:
+        """Return the robot that a robot waits for, or its wait if it is the head of its queue."""
+        trip = self._trips.get(number)
+        if trip is not None and now_s - trip.advanced_s < QUIET_S:
+            return _Wait(True)
+        blocker = blocker_of(now_s, self._fleet, self._site, number)
+        if trip is None:
+            return _Wait(blocker.cause is None, blocker.cause)
+        if blocker.device_s:
+            trip.device_s = now_s if trip.device_s is None else trip.device_s
+            return _Wait(now_s - trip.device_s <= blocker.device_s)
+        trip.device_s = None
+        if not blocker.robots:
+            return _Wait(blocker.works, blocker.cause)
+        ahead = max(blocker.robots, key=lambda other: self._trips[other].advanced_s
+                    if other in self._trips else -inf)
+        trip.blockers.add(ahead)
+        return ahead
+
+    def _reports(self, now_s: float) -> Tuple[Stall, ...]:
+        """Return the reports of the stalled robots, and of the suspects that these wait for."""
+        since_s = {number: stalled.since_s for number, stalled in self._stalled.items()}
+        numbers = list(since_s)
+        for number in numbers:  # it grows
+            for other in self._trips[number].blockers:
+                ahead = self._trips.get(other)
+                if other not in since_s and ahead and now_s - ahead.advanced_s >= QUIET_S:
+                    since_s[other] = max(since_s[number], ahead.advanced_s)
+                    numbers.append(other)
+        for number, trip in self._trips.items():
+            if number not in since_s:
+                trip.stalled_at = -1
+            elif trip.stalled_at < 0:
+                trip.stalled_at = trip.node
+        return stalls_of(now_s, self._site, self._fleet.keeper.names,
+                         {number: self._trips[number] for number in numbers}, since_s)

@@ -1,0 +1,92 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A report of robots that make no progress: its text, and its form among the leader's waits."""
+
+from dataclasses import asdict, dataclass
+import json
+from typing import Optional, Sequence, Tuple
+
+WAIT_KIND = 'stall'
+"""The kind of a row of the leader's waits that carries a stall."""
+
+NO_PROGRESS = 'no progress for '
+"""How the text of a stall begins; `swarm doctor` finds it in diagnostics by this."""
+
+_NAMED_MAX = 6
+
+CAUSES = {
+    'device': ('{} is out of order', 'check {} and its controller'),
+    'failed_robot': ('{} has failed or is offline, and is in the way',
+                     'repair {}, or remove and clear it'),
+    'stopped_robot': ('{} was paused or stopped by an operator, and is in the way',
+                      'let {} continue, or move it aside'),
+    'fault': ('{} cannot drive', 'check {}'),
+    'closed': ('the route to {} is closed or paused', 'reopen the route when it is safe'),
+    'obstacle': ('an obstacle is in front of {}', 'remove the obstacle'),
+    'no_room': ('there is no room to pass',
+                'drive one robot aside manually or cancel its order, and add a passing bay'),
+    'unknown': ('the cause is unknown', 'check the robots on site'),
+}
+"""Cause -> (explanation, remedy), with `{}` for the culprit. The most specific come first."""
+
+
+@dataclass(frozen=True)
+class Stall:
+    """
+    Robots that get no nearer to their goals, for one cause or at one place.
+
+    places: names of where they are. node: the first of these. for_s: the longest time without
+    progress [s]. cause: a key of CAUSES. culprit: the robot, device or place that it is about.
+    """
+
+    robots: Tuple[str, ...]
+    places: Tuple[str, ...]
+    node: int
+    for_s: float
+    cause: str
+    culprit: str = ''
+
+    @property
+    def explanation(self) -> str:
+        """Return the cause as text."""
+        return CAUSES.get(self.cause, CAUSES['unknown'])[0].format(self.culprit)
+
+    @property
+    def remedy(self) -> str:
+        """Return what an operator can do."""
+        return CAUSES.get(self.cause, CAUSES['unknown'])[1].format(self.culprit)
+
+    @property
+    def text(self) -> str:
+        """Return how long, who, where and why."""
+        return (f'{NO_PROGRESS}{self.for_s:.0f} s: {listed(self.robots)} at '
+                f'{listed(self.places)}, because {self.explanation}')
+
+    @property
+    def labels(self) -> Tuple[str, str, str]:
+        """Return the labels of its metric: robots, place and cause."""
+        return listed(self.robots), self.places[0], self.cause
+
+    def as_wait(self) -> Tuple[str, int, str, str, float]:
+        """Return a row of the waits. No robot has its name, so earlier releases ignore it."""
+        return (f'{WAIT_KIND} {self.robots[0]}', self.node, WAIT_KIND,
+                json.dumps(asdict(self), separators=(',', ':')), self.for_s)
+
+
+def stall_from_json(text: str) -> Optional[Stall]:
+    """Return the stall in the holder column of such a row; None if it is malformed."""
+    try:
+        row = json.loads(text)
+        stall = Stall(tuple(map(str, row['robots'])), tuple(map(str, row['places'])),
+                      int(row['node']), float(row['for_s']), str(row['cause']),
+                      str(row['culprit']))
+    except (KeyError, OverflowError, TypeError, ValueError):
+        return None
+    return stall if stall.robots and stall.places else None
+
+
+def listed(names: Sequence[str]) -> str:
+    """Return the first few names for use in a sentence."""
+    if len(names) > _NAMED_MAX:
+        return f'{", ".join(names[:_NAMED_MAX])} and {len(names) - _NAMED_MAX} more'
+    return ' and '.join(filter(None, (', '.join(names[:-1]), *names[-1:])))

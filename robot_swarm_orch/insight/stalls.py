@@ -1,0 +1,34 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The leader's stall reports, as causes for `swarm why`."""
+
+from typing import Iterable, Mapping, Optional, Tuple
+
+from robot_swarm_orch.domain.stalls import listed, Stall, stall_from_json, WAIT_KIND
+from robot_swarm_orch.insight.cause import Cause
+from robot_swarm_orch.insight.picture import Wait
+
+STALLED = 'stalled'
+
+
+def stalls_in(waits: Mapping[str, Wait]) -> Tuple[Stall, ...]:
+    """Return the stalls among the leader's waits, the oldest first."""
+    found = (stall_from_json(wait.holder) for wait in waits.values() if wait.kind == WAIT_KIND)
+    return tuple(stall for stall in found if stall is not None)
+
+
+def stall_cause(stall: Stall, robot: str = '') -> Cause:
+    """Return a stall as a cause of one of its robots; by default of the first."""
+    robot = robot or stall.robots[0]
+    others = [other for other in stall.robots if other != robot]
+    together = f', together with {listed(others)},' if others else ''
+    return Cause(STALLED, robot, f'is stalled{together} at {listed(stall.places)}: no progress '
+                 f'for {stall.for_s:.0f} s, because {stall.explanation}', '', stall.remedy,
+                 stall.node)
+
+
+def first_stall(waits: Mapping[str, Wait], robots: Iterable[str]) -> Optional[Cause]:
+    """Return the stall of the first of some robots that is in one, None if none is."""
+    stalls = stalls_in(waits)
+    return next((stall_cause(stall, robot) for robot in robots for stall in stalls
+                 if robot in stall.robots), None)

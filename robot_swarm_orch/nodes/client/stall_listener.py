@@ -1,0 +1,58 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Receives the leader's stall reports from /diagnostics, and nothing else.
+
+Every open web UI asks for them continually. A `Lookout` would read the reports of all robots for
+that, on the thread that also publishes emergency stops.
+"""
+
+from contextlib import suppress
+from math import inf
+import time
+from typing import Mapping, Optional
+
+from rclpy.node import Node
+from rclpy.qos import QoSProfile, ReliabilityPolicy
+from robot_swarm_orch.insight.picture import Wait, waits_from_json
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.lookout import WAITS
+from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
+
+_FRESH_S = 3.0
+_KEY = WAITS.encode() + b'\0'  # only the leader's messages have it, so others are not decoded
+
+
+class StallListener:
+    """Listens to one site on a node that no executor serves."""
+
+    def __init__(self, node: Node, site_id: str):
+        """Subscribe, best effort, so that nobody in the fleet waits for this listener."""
+        self._node, self._site_id = node, site_id
+        self._inbox = Inbox(node, topics.DIAGNOSTICS.message, topics.DIAGNOSTICS.name(),
+                            QoSProfile(depth=64, reliability=ReliabilityPolicy.BEST_EFFORT),
+                            Traffic())
+        self._text, self._received_s = '', -inf
+
+    def look(self) -> None:
+        """Take in all that has arrived."""
+        for data in self._inbox.all_raw():
+            if _KEY in data:
+                with suppress(RuntimeError):  # no such message
+                    self._receive(data)
+
+    def _receive(self, data: bytes) -> None:
+        for status in message_of(data, topics.DIAGNOSTICS.message).status:
+            for pair in status.values if status.hardware_id == self._site_id else ():
+                if pair.key == WAITS:  # diagnostics come in real time
+                    self._text, self._received_s = pair.value, time.monotonic()
+
+    def waits(self) -> Optional[Mapping[str, Wait]]:
+        """Return the leader's waits, stalls among them; None if it has sent none lately."""
+        is_fresh = time.monotonic() - self._received_s < _FRESH_S
+        return waits_from_json(self._text) if is_fresh else None
+
+    def close(self) -> None:
+        """Unsubscribe."""
+        self._inbox.close(self._node)
