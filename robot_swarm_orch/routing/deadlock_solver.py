@@ -7,14 +7,18 @@ The other robots may end anywhere, so robots of one type are interchangeable and
 the set of occupied nodes. This is graph motion planning with one robot (C. H. Papadimitriou,
 P. Raghavan, M. Sudan and H. Tamaki, "Motion planning on a graph", FOCS 1994).
 
-The search is best-first, and visits no state twice. A state has three kinds of successors:
+The search is best-first, and visits no state twice. A state has four kinds of successors:
 
 1.  All robots that can leave the route do so, each to the nearest free node beside it.
 2.  The robot makes one move in any direction, and pushes aside whoever is in the way.
-3.  Any robot makes any single move.
+3.  The same, after robots have been shifted from one branch of the next junction to another.
+4.  Any robot makes any single move.
 
-The first two solve nearly all cases within a few states. The third, tried last, makes the search
-complete: there are finitely many states, and it can reach each of them.
+The first two solve nearly all cases within a few states, and the third the crowded ones. The last
+makes the search complete: there are finitely many states, and it can reach each of them.
+
+What matters most about a state is where the robot is, and how many others are in each branch
+around it. States that repeat those numbers are tried later.
 
 The solver is a generator that yields after each small piece of work, so that its caller can spread
 it over many ticks. It reads no clock.
@@ -22,10 +26,10 @@ it over many ticks. It reads no clock.
 
 from dataclasses import dataclass, field
 from heapq import heappop, heappush
-from itertools import count
+from itertools import count, islice, permutations
 from typing import (
-    AbstractSet, Callable, Dict, FrozenSet, Generator, Iterator, List, Mapping, NamedTuple,
-    Optional, Sequence, Set, Tuple, TypeVar)
+    AbstractSet, Callable, Dict, FrozenSet, Generator, List, Mapping, NamedTuple, Optional,
+    Sequence, Set, Tuple, TypeVar)
 
 from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
 
@@ -47,7 +51,11 @@ _BLOCKER = 6.0       # for each robot on the route
 _PUSH = 2.0          # for pushing a further robot
 _IN_THE_WAY = 1000.0  # for leaving a robot on the route
 _ESCAPE_ROUTE = 10.0  # for leaving a robot in an escape route
-_SINGLE_MOVES = 60.0  # added to a state before its single moves are tried
+_NEXT_KIND = 30.0    # added to a state before its next kind of successors is tried
+_REPEATED = 100.0    # for each earlier state with the same numbers of robots in the branches
+
+_BRANCH_NODES = 64
+"""A branch is explored for this many nodes."""
 
 
 @dataclass(frozen=True)
@@ -108,6 +116,8 @@ class _Solver:
                        for robot, nodes in barred.items()}
         self._start[problem.positions[problem.first]] = _FIRST
         self._open: Dict[Tuple[int, int], Moves] = {}
+        self._branches: Dict[int, List[FrozenSet[int]]] = {}
+        self._counts: Dict[Tuple[int, ...], int] = {}
         self._target, self._move_s = problem.goal, 1.0
         self._beyond: FrozenSet[int] = frozenset()  # what the route locks beyond the horizon
 
@@ -125,35 +135,57 @@ class _Solver:
     def _search(self) -> Work[Optional[Moves]]:
         start = _State(self._key(self._start), None, (), 0.0)
         seen, tie = {start.key}, count()
-        queue = [(0.0, next(tie), False, start)]
+        queue = [(0.0, next(tie), 0, start)]
+        successors = (self._shortcuts, self._shifts, self._single_moves)
         while queue and len(seen) * len(start.key) < POSITIONS_MAX:
-            _, _, is_second_visit, state = heappop(queue)
+            rank, _, stage, state = heappop(queue)
             occupancy = dict(divmod(code, len(self._barred)) for code in state.key)
-            here = next(node for node, kind in occupancy.items() if kind == _FIRST)
+            here = _position(occupancy)
             route = yield from self._route(occupancy, here)
             if route is None:
                 continue
             if self._play(dict(occupancy), route):
                 return _moves_to(state) + route
-            # The robots on the route count much more than the cost so far: a plan soon is better
-            # than the best plan late.
-            rank = state.cost_s / 2.0 + self._left_s(occupancy, route)
-            if is_second_visit:
-                options = list(self._single_moves(occupancy))
-            else:
-                options = yield from self._shortcuts(occupancy, here, route)
-                heappush(queue, (rank + _SINGLE_MOVES * self._move_s, next(tie), True, state))
-            for moves in options:
+            if stage + 1 < len(successors):
+                rank = rank or self._left_s(occupancy, route)
+                heappush(queue, (rank + _NEXT_KIND * self._move_s, next(tie), stage + 1, state))
+            for moves in (yield from successors[stage](occupancy, here, route)):
                 after = dict(occupancy)
-                for _ in range(1 + len(after) // 16):
+                for _ in range(1 + (len(after) + len(moves)) // 16):
                     yield
                 if not self._play(after, moves) or (key := self._key(after)) in seen:
                     continue
                 seen.add(key)
+                # What is left counts more than the cost so far: a plan soon is better than the
+                # best plan late.
                 cost_s = state.cost_s + _time_s(moves)
-                rank = cost_s / 2.0 + self._left_s(after, _rest_of(route, here, moves))
-                heappush(queue, (rank, next(tie), False, _State(key, state, moves, cost_s)))
+                rank = (cost_s / 2.0 + self._left_s(after, _rest_of(route, here, moves))
+                        + _REPEATED * self._move_s * (yield from self._repeats(after)))
+                heappush(queue, (rank, next(tie), 0, _State(key, state, moves, cost_s)))
         return None
+
+    def _repeats(self, occupancy: _Occupancy) -> Work[int]:
+        """Count a state; return how many before it had the same numbers in the branches."""
+        here = _position(occupancy)
+        branches = yield from self._branches_at(here)
+        numbers = (here, *(len(occupancy.keys() & branch) for branch in branches))
+        self._counts[numbers] = self._counts.get(numbers, -1) + 1
+        return self._counts[numbers]
+
+    def _branches_at(self, node: int) -> Work[List[FrozenSet[int]]]:
+        """Return for each move from a node what lies behind it, without passing the node."""
+        if node not in self._branches:
+            self._branches[node] = []
+            for move in self._graph.moves_from(node):
+                branch, seen = [move.end], {node, move.end}
+                for one in islice(branch, _BRANCH_NODES):  # grows while it is traversed
+                    yield
+                    fresh = [after.end for after in self._graph.moves_from(one)
+                             if after.end not in seen]
+                    seen.update(fresh)
+                    branch += fresh
+                self._branches[node].append(frozenset(branch))
+        return self._branches[node]
 
     def _key(self, occupancy: _Occupancy) -> Tuple[int, ...]:
         kinds = len(self._barred)
@@ -196,9 +228,6 @@ class _Solver:
 
     # Successors
 
-    def _single_moves(self, occupancy: _Occupancy) -> Iterator[Moves]:
-        return ((move,) for node, kind in occupancy.items() for move in self._moves(node, kind))
-
     def _shortcuts(self, occupancy: _Occupancy, here: int, route: Moves) -> Work[List[Moves]]:
         """Return the successors of the first and second kind."""
         locked = self._needed_by(occupancy, route)
@@ -208,6 +237,44 @@ class _Solver:
             needed = self._needed_by(occupancy, (move,))
             cleared = yield from self._clear(occupancy, needed, frozenset(needed), avoided)
             options.append((*cleared, move))
+        return options
+
+    def _shifts(self, occupancy: _Occupancy, here: int, route: Moves) -> Work[List[Moves]]:
+        """Return the successors of the third kind."""
+        options = []
+        for move in self._moves(here, _FIRST):
+            branches = yield from self._branches_at(move.end)
+            ahead = [branch for branch in dict.fromkeys(branches) if here not in branch]
+            for source, sink in permutations(ahead, 2):
+                others = move.locks.union(*ahead) - (sink - source)
+                after, moves = dict(occupancy), ()
+                for _ in range(len(occupancy.keys() & source)):
+                    nodes = sorted(after.keys() & (source | move.locks))
+                    chain = yield from self._evict_one(after, nodes, others)
+                    if not chain:
+                        break
+                    moves += chain
+                    cleared = yield from self._clear(after, sorted(move.locks), move.locks, source)
+                    options.append((*moves, *cleared, move))
+        return options
+
+    def _evict_one(self, occupancy: _Occupancy, nodes: Sequence[int],
+                   forbidden: FrozenSet[int]) -> Work[Moves]:
+        """Take one robot from some nodes, in `occupancy`; return the moves, () if it cannot be."""
+        for node in nodes:
+            chain = yield from self._evict(occupancy, node, forbidden, frozenset())
+            if chain and self._play(dict(occupancy), chain):
+                self._play(occupancy, chain)
+                return chain
+        return ()
+
+    def _single_moves(self, occupancy: _Occupancy, here: int, route: Moves) -> Work[List[Moves]]:
+        """Return the successors of the fourth kind."""
+        options: List[Moves] = []
+        for node, kind in occupancy.items():
+            yield
+            options += [(move,) for move in self._moves(node, kind)
+                        if move.end not in occupancy]
         return options
 
     def _needed_by(self, occupancy: _Occupancy, route: Moves) -> List[int]:
@@ -299,6 +366,11 @@ class _Solver:
                     costs_s[move.end], best[move.end] = cost_s, move
                     heappush(queue, (cost_s + estimate_s(move.end), move.end))
         return None
+
+
+def _position(occupancy: _Occupancy) -> int:
+    """Return the node of the robot that has priority."""
+    return next(node for node, kind in occupancy.items() if kind == _FIRST)
 
 
 def _time_s(moves: Sequence[Move]) -> float:

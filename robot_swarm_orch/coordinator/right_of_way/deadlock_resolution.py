@@ -25,7 +25,7 @@ from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.trips import Trip, trips_of
 from robot_swarm_orch.types import Nodes
 
-SLICE = 500
+SLICE = 1200
 """Units of solver work in one traffic decision; a few milliseconds."""
 
 _SLICES = 8
