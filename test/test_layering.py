@@ -77,7 +77,8 @@ SIBLINGS = {
     'perception.offload': {'onboard'},
     'sim.hardware': {'gazebo'},
     'sim.scenarios': {'checkers', 'hardware'},
-    'sim.verification': {'checkers'},
+    'sim.sites': {'checkers'},
+    'sim.verification': {'checkers', 'scenarios', 'sites'},
 }
 ROOT_MODULES_MAX, FOLDER_MODULES_MAX = 8, 27
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',

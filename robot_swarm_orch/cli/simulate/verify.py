@@ -3,9 +3,12 @@
 """The command line of `swarm verify`."""
 
 import argparse
+from pathlib import Path
 
 from robot_swarm_orch.cli.arguments import a_count
 from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.verification.faults import PROFILES
 
 _HELP = """\
@@ -15,10 +18,16 @@ The first phase checks safety: eight invariants at every step. Then all faults
 are removed and liveness is checked: there is a leader, all robots move, and
 every accepted order ends within a time limit.
 
+With --sites, each seed also generates the site, fleet and orders. It fails on
+a stall, an empty battery, a violated invariant, or a fleet that is slower than
+one robot alone.
+
 Runs are deterministic. A failing seed is printed with its faults, the commit
 and the command that replays it, and the exit status is 1. See
 docs/concepts/verification.md for what is simulated and checked, and the limits
 of the method."""
+_ROBOTS = 10
+_FAILURES = Path('failed_seeds')
 
 
 def add_verify(verbs) -> None:
@@ -30,7 +39,7 @@ def add_verify(verbs) -> None:
     add('--seeds', type=a_count, default=100, metavar='N',
         help='number of seeds (default: %(default)s)')
     add('--first-seed', type=int, default=1, metavar='S', help='first seed (default: 1)')
-    add('--robots', type=a_count, default=10, metavar='R',
+    add('--robots', type=a_count, default=_ROBOTS, metavar='R',
         help='number of robots per fleet (default: %(default)s)')
     add('--workers', type=a_count, default=2, metavar='W',
         help='number of worker processes (default: %(default)s)')
@@ -42,10 +51,34 @@ def add_verify(verbs) -> None:
     add('--faults', default='', metavar='YAML',
         help='file that sets the number and size of faults, with the fields of FaultOptions in '
         'robot_swarm_orch/sim/verification/faults.py (default: the built-in values)')
+    add('--sites', nargs='?', const='all', choices=('all', *FAMILIES), metavar='FAMILY',
+        help=f'generate a site per seed, of one family or of all in turn: {", ".join(FAMILIES)}')
+    add('--results', type=Path, metavar='JSONL',
+        help='with --sites: append one JSON line per seed, and skip the seeds already there')
+    add('--failures', type=Path, metavar='FOLDER',
+        help=f'with --sites: where failed seeds are saved as scenarios (default: {_FAILURES})')
+    add('--full-solo', action='store_true',
+        help='with --sites: run the single robot to the end, for the exact ratio of times')
     command.set_defaults(verb=_verify)
 
 
+def _verify_sites(options: argparse.Namespace) -> int:
+    if options.profile or options.faults or options.robots != _ROBOTS:
+        raise ConfigError('--sites generates the robots and faults of each seed: remove --robots, '
+                          '--profile and --faults')
+    from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
+    return verify_sites(SitesOptions(
+        options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
+        '' if options.sites == 'all' else options.sites, options.results, options.full_solo,
+        options.ray))
+
+
 def _verify(options) -> int:
+    if options.sites:
+        return _verify_sites(options)
+    if options.results or options.failures or options.full_solo:
+        raise ConfigError('--results, --failures and --full-solo apply to generated sites: add '
+                          '--sites')
     from robot_swarm_orch.sim.verification.verify import run_verify, VerifyOptions
     return run_verify(VerifyOptions(options.seeds, options.first_seed, options.robots,
                                     options.workers, options.profile, options.faults,

@@ -1,0 +1,98 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`swarm verify --sites`: generated scenarios over many seeds, resumable, with a summary."""
+
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from shlex import quote
+import sys
+from time import perf_counter
+from typing import List, Optional, TextIO
+
+from robot_swarm_orch.about import commit
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
+from robot_swarm_orch.sim.sites.generator import family_of
+from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
+from robot_swarm_orch.sim.verification.seed_records import (
+    append_records, read_records, SeedRecord, summary_table)
+from robot_swarm_orch.sim.verification.verify import shared_out
+from robot_swarm_orch.util.atomic_files import write_whole
+
+_PROGRESS_PERIOD_S = 10.0
+
+
+@dataclass(frozen=True)
+class SitesOptions:
+    """What `swarm verify --sites` was asked to do; the command line explains the fields."""
+
+    seeds: int
+    first_seed: int
+    workers: int
+    failures: Path
+    family: str = ''
+    results: Optional[Path] = None
+    full_solo: bool = False
+    ray: str = ''
+
+
+def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
+    """Run the seeds that have no result yet and print a summary; return 1 if any failed."""
+    show = partial(print, file=out or sys.stdout, flush=True)
+    seeds = range(options.first_seed, options.first_seed + options.seeds)
+    if seeds[0] < 0 or seeds[-1] > SEED_MAX:
+        raise ConfigError(f'--first-seed is {seeds[0]}: seeds must be from 0 to {SEED_MAX}')
+    records = _earlier_records(options, seeds)
+    if records:
+        show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
+    left = sorted(set(seeds) - {record.seed for record in records})
+    started_s = shown_s = perf_counter()
+    run = partial(run_seed, family=options.family, full_solo=options.full_solo)
+    for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
+        if outcome.record.failure:
+            show(_report_failure(outcome, options))
+        records.append(outcome.record)
+        if options.results:
+            append_records(options.results, [outcome.record])
+        if perf_counter() - shown_s >= _PROGRESS_PERIOD_S:
+            shown_s = perf_counter()
+            show(f'{len(records)} of {len(seeds)} seeds, {len(_failed(records))} failed, '
+                 f'{shown_s - started_s:.0f} s')
+    failed = _failed(records)
+    show(*summary_table(records), sep='\n')
+    show(f'{len(seeds)} seeds from {seeds[0]}, {sum(one.is_at_limit for one in records)} at the '
+         f'limit of the progress guarantee, in {perf_counter() - started_s:.0f} s: '
+         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
+    return 1 if failed else 0
+
+
+def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
+    """Return the latest record of each seed that the results file has."""
+    if options.results is None:
+        return []
+    records = read_records(options.results)
+    append_records(options.results, [])  # fails now rather than after the first seed
+    return list({one.seed: one for one in records if one.seed in seeds
+                 and one.family == family_of(one.seed, options.family)}.values())
+
+
+def _failed(records: List[SeedRecord]) -> List[int]:
+    return sorted(record.seed for record in records if record.failure)
+
+
+def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
+    """Save the scenario of a failed seed; return the explanation and how to replay it."""
+    record = outcome.record
+    path = options.failures / f'{record.family}_{record.seed}.yaml'
+    try:
+        options.failures.mkdir(parents=True, exist_ok=True)
+        write_whole(path, outcome.scenario_yaml.encode())
+        replay = f'replay: swarm simulate {quote(str(path))}'
+    except OSError as error:
+        replay = (f'cannot save {path} ({error.strerror}): run the seed again with another '
+                  'folder in --failures')
+    traits = (record.family, f'{record.robots} robots', *record.features,
+              *(['faults'] if record.has_faults else []), f'commit {commit() or "unknown"}')
+    return '\n  '.join((f'seed {record.seed} FAILED ({", ".join(traits)})',
+                        *outcome.explanation.splitlines(), replay))

@@ -1,0 +1,89 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The outcomes of `swarm verify --sites`: one JSON line per seed, and a summary by family."""
+
+from dataclasses import asdict, dataclass
+import json
+from pathlib import Path
+from typing import Iterable, List, Optional, Sequence, Tuple
+
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.text_files import read_text
+
+
+@dataclass(frozen=True)
+class SeedRecord:
+    """
+    The outcome of one seed.
+
+    failure: its first finding, '' if it passed. solo_ratio: the fleet's time over that of one
+    robot alone, None if not compared; only an upper bound if `solo_is_bound`, because the solo run
+    was cut short. stall_share: see `LivenessChecker.longest_share`.
+    """
+
+    seed: int
+    family: str
+    features: Tuple[str, ...]
+    robots: int
+    orders: int
+    has_faults: bool
+    is_at_limit: bool
+    failure: str
+    time_s: float
+    solo_ratio: Optional[float]
+    solo_is_bound: bool
+    stall_share: float
+    battery_min: float
+    leader_step_ms: float
+    cpu_s: float
+
+
+def read_records(path: Path) -> List[SeedRecord]:
+    """Return the records in a results file; none if it does not exist."""
+    records = []
+    text = read_text(path, 'results file') if path.exists() else ''
+    for number, line in enumerate(text.splitlines(), 1):
+        try:
+            if line.strip():
+                records.append(_record(line))
+        except (KeyError, TypeError, ValueError) as error:
+            raise ConfigError(f'{path}, line {number} is not a result of `swarm verify --sites`: '
+                              'delete the line, or name another file') from error
+    return records
+
+
+def _record(line: str) -> SeedRecord:
+    values = json.loads(line)
+    return SeedRecord(**{**values, 'features': tuple(values['features'])})
+
+
+def append_records(path: Path, records: Iterable[SeedRecord]) -> None:
+    """Add records to a results file, which is created if need be."""
+    text = ''.join(f'{json.dumps(asdict(record))}\n' for record in records)
+    try:
+        with path.open('a+b') as file:
+            file.seek(max(0, file.tell() - 1))
+            file.write((text if file.read() in (b'', b'\n') else f'\n{text}').encode())
+    except OSError as error:
+        raise ConfigError(f'cannot write the results file {path} ({error.strerror}): name '
+                          'another file with --results') from error
+
+
+def summary_table(records: Sequence[SeedRecord]) -> List[str]:
+    """Return a line for each family and one for all."""
+    families = sorted({record.family for record in records})
+    return [f'{"family":14}{"seeds":>6}{"faults":>7}{"failed":>7}{"robots":>8}{"longest run":>13}'
+            f'{"min battery":>13}{"fleet/solo":>12}{"leader step":>13}',
+            *(_row(name, [one for one in records if one.family == name]) for name in families),
+            _row('all', records)]
+
+
+def _row(name: str, records: Sequence[SeedRecord]) -> str:
+    robots = f'{min(one.robots for one in records)}-{max(one.robots for one in records)}'
+    ratios = [(one.solo_ratio, one.solo_is_bound) for one in records if one.solo_ratio is not None]
+    ratio = f'{"< " * max(ratios)[1]}{max(ratios)[0]:.2f}' if ratios else '-'
+    return (f'{name:14}{len(records):6}{sum(one.has_faults for one in records):7}'
+            f'{sum(bool(one.failure) for one in records):7}{robots:>8}'
+            f'{max(one.time_s for one in records):11.0f} s'
+            f'{100.0 * min(one.battery_min for one in records):11.0f} %{ratio:>12}'
+            f'{max(one.leader_step_ms for one in records):10.1f} ms')
