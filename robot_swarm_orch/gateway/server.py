@@ -30,9 +30,9 @@ START_S, PARTING_S, CLOSE_S = 10.0, 0.1, 1.5
 # A thread waits this long for the interpreter lock after each system call while another one
 # computes. With Python's 5 ms, parsing a large body would delay a stop by some tenths of a second.
 SWITCH_INTERVAL_S = 0.0001
-# The loop accepts one connection in each turn, and any of those that wait may bring a stop. So
-# bulk work pauses for this long after each.
-ACCEPT_S = 0.003
+# Any connection that waits to be accepted may bring a stop. uvloop accepts one in each turn for
+# each descriptor, so the socket has several; and bulk work pauses for ACCEPT_S after each.
+DESCRIPTORS, ACCEPT_S = 16, 0.003
 
 
 def _modules():
@@ -217,6 +217,7 @@ class WebServer:
         self._tls = _tls(config)
         self._config, self._make_gateway = config, make_gateway
         self._socket = listen(config)
+        self._sockets = [self._socket, *(self._socket.dup() for _ in range(DESCRIPTORS - 1))]
         self.port = self._socket.getsockname()[1]
         self._thread = threading.Thread(target=self._run, name='gateway', daemon=True)
         self._ready, self._failure = threading.Event(), None
@@ -243,7 +244,8 @@ class WebServer:
         if self._thread.is_alive():
             self.loop.call_soon_threadsafe(self._ask_to_end)
             self._thread.join(CLOSE_S + 0.5)
-        self._socket.close()
+        for one in self._sockets:
+            one.close()
 
     @property
     def is_alive(self) -> bool:
@@ -284,7 +286,7 @@ class WebServer:
 
     async def _serve(self):
         self._gateway = self._make_gateway(asyncio.get_running_loop())
-        serving = asyncio.ensure_future(self._server.serve(sockets=[self._socket]))
+        serving = asyncio.ensure_future(self._server.serve(sockets=self._sockets))
         until_s = time.monotonic() + START_S
         while not (self._server.started or serving.done()) and time.monotonic() < until_s:
             await asyncio.sleep(0.005)

@@ -205,14 +205,16 @@ def main():
     parser.add_argument('phases', nargs='*', help=f'some of {", ".join(PHASES)} (default: all)')
     parser.add_argument('--flood', type=int, default=24, metavar='CLIENTS',
                         help='clients that upload 1 MB at the same moment (default: %(default)s)')
+    parser.add_argument('--robots-per-process', type=int, default=2, choices=(1, 2),
+                        help='1 runs edge nodes as on robots (default: %(default)s)')
     options = parser.parse_args()
     phases, site = options.phases or PHASES, load_site(default_site_file())
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the fleet is stopped
     os.environ.update(one_host_environment(os.environ))
     with TemporaryDirectory() as folder, Rig(FleetPlan(
             site_file=default_site_file(), site_id=site.name, data_dir=f'{folder}/run/data',
-            cluster_id='bench', coordinators=('c1',), robots=('r001', 'r002'), simulate=True),
-            Path(folder), [{}]) as rig:
+            cluster_id='bench', coordinators=('c1',), robots=('r001', 'r002'), simulate=True,
+            robots_per_process=options.robots_per_process), Path(folder), [{}]) as rig:
         spawn = multiprocessing.get_context('spawn')
         pipe, theirs = spawn.Pipe()
         load = spawn.Process(target=send_load, daemon=True, args=(

@@ -4,13 +4,14 @@
 
 import json
 import ssl
+import threading
 import time
 
 from certificates import certificate
 from gateway_rig import GatewayRig
 import pytest
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.server import WebServer
+from robot_swarm_orch.gateway.server import BoundedHeads, WebServer
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from served_gateway import read_all, Served
 
@@ -133,3 +134,30 @@ def test_a_certificate_that_is_none_is_refused_at_the_start(tmp_path):
     with pytest.raises(ConfigError, match='c.pem'):
         WebServer(lambda loop: None, GatewayConfig(
             port=0, tls_cert_file=str(tmp_path / 'c.pem'), tls_key_file=str(tmp_path / 'c.pem')))
+
+
+def test_waiting_connections_are_accepted_in_one_turn_of_the_loop(served, monkeypatch):
+    loop, count, turns = served.server.loop, 4, []
+    blocked, connected, accepted = (threading.Event() for _ in range(3))
+    connection_made, turn = BoundedHeads.connection_made, 0
+
+    def count_turns():
+        nonlocal turn
+        turn += 1
+        if not accepted.is_set():
+            loop.call_soon(count_turns)
+
+    def note_turn(connection, transport):
+        connection_made(connection, transport)
+        turns.append(turn)
+        if len(turns) == count:
+            accepted.set()
+    monkeypatch.setattr(BoundedHeads, 'connection_made', note_turn)
+    loop.call_soon_threadsafe(lambda: (blocked.set(), connected.wait(60.0), count_turns()))
+    assert blocked.wait(60.0)
+    connections = [served.connect() for _ in range(count)]
+    connected.set()
+    assert accepted.wait(60.0)
+    for one in connections:
+        one.close()
+    assert len(set(turns)) == 1
