@@ -14,6 +14,7 @@ Orders that come in are facts, not decisions: they are proposed at once.
 from dataclasses import replace
 from math import inf
 
+from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
@@ -66,7 +67,7 @@ class Leader:
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
                                travel=parts.travel, pauses=state.pauses, devices=self.devices,
-                               units=parts.units)
+                               units=parts.units, obstacles=parts.floor)
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
                                         self._is_paused,
                                         term, now_s)
@@ -79,6 +80,7 @@ class Leader:
         self._config, self.ros_time = parts.config, parts.ros_time
         self.node_id, self.voters = parts.config.node_id, parts.config.voters
         self.has_group_id = False  # whether all members are of a release that knows such ids
+        self.is_upgraded = False   # whether all can read the events of state/recalls.py
         self._site = parts.site
         self._since_s, self._since_ms, self.since_index = now_s, state.time_ms, state.index
         self._orders_in = {}
@@ -93,16 +95,18 @@ class Leader:
         self._lease_s = -inf
         self._lease_seq = 0
         self.changing = SiteChanges(state, parts.site, parts.workshop)
+        self.batteries = BatteryMonitor(state, parts.site, parts.robot, now_s)
         self.tasking = self._new_tasking()
         self.panels = FirePanels(state, self.node_id, term, now_s)
-        self.evacuation = Evacuation(state, self.reports, self.commanding.why_not_begin)
+        self.evacuation = Evacuation(state, self.reports, self.commanding.why_not_begin,
+                                     self.batteries.speed_mps)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
         self._take_over()
 
     def _new_tasking(self):
         return Tasking(self._parts, self.state, self.reports, self.commanding.to_place,
-                       self.commanding.why_not_begin, self.term)
+                       self.commanding.why_not_begin, self.term, self.batteries)
 
     def _take_over(self):
         """Lay the site in an empty log, and tell what was decided last."""
@@ -129,9 +133,10 @@ class Leader:
         self.reports.change_site(parts.site)
         self.devices.change_site(parts.site, parts.units)
         self.handovers.change_site(parts.site)
+        self.batteries.change_site(parts.site)
         self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
                                travel=parts.travel, pauses=state.pauses, devices=self.devices,
-                               units=parts.units)
+                               units=parts.units, obstacles=parts.floor)
         self.traffic.take_over(before)
         self.stall_monitor = StallMonitor(self, parts.planner)
         self.tasking = self._new_tasking()
@@ -146,6 +151,7 @@ class Leader:
             return
         self.changing.hear(report)
         self._mileage.hear(now_s, report)
+        self.batteries.receive(now_s, report)
         if report.mode == Mode.AUTOMATIC:
             record = self.state.robots[report.robot]
             order = self.state.live.get(record.order_id)
@@ -314,6 +320,9 @@ class Leader:
         decided = [events.RobotLost(name) for name in lost]
         decided += [events.RobotFound(name) for name in found]
         now_ms = self.log_time_ms(now_s)
+        self.tasking.charging.may_interrupt = self.is_upgraded
+        if self.is_upgraded:
+            decided += self.batteries.due(now_s)
         # A new leader would send orders to conveyors that are out of order.
         if not self.state.alarms and self.handovers.are_known(now_s):
             decided += self.tasking.decide(
@@ -415,7 +424,8 @@ class Leader:
                      keeper.nodes_of(number),
                      GrantStatus.MANUAL if name in pauses.manual else GrantStatus.VALID,
                      self.state.index, advice, stays=name in pauses.newcomers,
-                     successions=keeper.successions_of(number))
+                     successions=keeper.successions_of(number),
+                     advice_route=self.traffic.route_of(number) if advice >= 0 else ())
 
     def lease(self, now_s, contact_age_s):
         """

@@ -109,6 +109,7 @@ class Replica:
         self._group_id = group_id
         self._joins = config.join
         self.speakers = frozenset()
+        self.outdated = frozenset()  # set by the shell: coordinators of a release before 0.2.0
         self._begin()
         self._alarm, self._alarm_s = None, -inf
         self._tick_at_s = None
@@ -412,6 +413,7 @@ class Replica:
     def _tell_members(self):
         members = self.raft.members
         self._leader.voters, self._leader.has_group_id = members.voters, bool(members.group_id)
+        self._leader.is_upgraded = self.outdated.isdisjoint(members.all)
 
     def _decide(self, now_s):
         """Let the leader propose; False if it has nothing to, or hands over."""

@@ -21,6 +21,7 @@ from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Rea
 _ANSWER_PERIOD_S = 0.5
 _STRANGERS = 1000
 _FIT_WITHIN_S = 1.0
+_SPEED_MAX_MPS = 5.0  # the most that a robot can be configured to
 _TWO_ALIVE = ('another boot of it is running, so two robots or processes have this name: '
               'rename or stop one of them')
 # Not IN_DOUBT: the log says whether a doubt is open, and a command ends one that was settled.
@@ -67,6 +68,7 @@ class ReportBook:
         # The lease counts from the last word; then the robot notices, its base obeys and brakes.
         self.quiet_s = (config.lease_s + robot.tick_s + robot.actuation_delay_s
                         + robot.speed_mps / robot.brake_mps2)
+        self._top_mps, self._brake_mps2 = robot.speed_mps, robot.brake_mps2
         self.refusals = []
         self.boots = {}
         self.sites = {}            # robot -> the site that the boot to register drives by
@@ -123,6 +125,9 @@ class ReportBook:
         if report.seq <= heard.seq:
             return None
         heard.report, heard.seq, heard.heard_s = report, report.seq, now_s
+        if self._top_mps < abs(report.speed_mps) <= _SPEED_MAX_MPS:  # it brakes for longer
+            self.quiet_s += (abs(report.speed_mps) - self._top_mps) / self._brake_mps2
+            self._top_mps = abs(report.speed_mps)
         may_move = joining or report.mode == Mode.AUTOMATIC
         heard.pair = (report.robot, report.seq) if may_move else None
         if now_s - heard.refused_s < self.quiet_s:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a leader can tell people about robots that stand: who waits for what, who is silent."""
 
+from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
 from robot_swarm_orch.types import Reason
 
 _FRESH_S = 1.0
@@ -17,6 +18,7 @@ def waits(leader, now_s):
     is its name. Each stall adds a row (`Stall.as_wait`).
     """
     names, rows = leader.keeper.names, []
+    charging = dict(leader.tasking.charging.waits())
     for number, name in enumerate(names):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):
@@ -29,6 +31,9 @@ def waits(leader, now_s):
             rows.append((name, report.held[-1] if report.held else -1, 'device', device,
                          round(leader.handovers.asked_for_s(now_s, device), 1)))
             continue
+        if name in charging and report.goal < 0 and report.held:
+            rows.append((name, report.held[-1], CHARGING if charging[name] else CHARGER_QUEUE,
+                         charging[name], 0.0))
         if report.safety != Reason.AUTHORITY:
             continue
         obstacle = leader.traffic.obstacle(number)

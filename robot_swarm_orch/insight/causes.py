@@ -11,6 +11,7 @@ from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.insight.cause import (
     Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
+from robot_swarm_orch.insight.charging_causes import charging_cause
 from robot_swarm_orch.insight.picture import in_words, Picture, some
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
@@ -157,6 +158,9 @@ def _at_work(picture: Picture, report: Report) -> Cause:
                      f'{report.order_id}', f'is between two steps of order {report.order_id}')
     place = place_of(picture, report)
     place = f' at {place}' if place else ''
+    charging = charging_cause(picture, report)
+    if charging is not None:
+        return charging
     if picture.waits.get(robot, NO_WAIT).kind == 'load':
         return Cause('stray_load', robot, f'is stopped{place}: it carries a load that belongs '
                      'to no order, so it gets no orders',

@@ -24,7 +24,7 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places
 from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.replica import Lifeline, Replica
 from robot_swarm_orch.coordinator.replication.group import why_foreign
-from robot_swarm_orch.coordinator.replication.presence import Presence
+from robot_swarm_orch.coordinator.replication.presence import marked_boot_id, Presence, RANDOM_BITS
 from robot_swarm_orch.coordinator.tally import initial_counts
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.picture import waits_to_json
@@ -129,7 +129,8 @@ class CoordinatorNode(Host):
         self.clock.poll()  # building took time
         self._leads, self._led_s = False, self.clock.now_s()
         self._presence = Presence(self.site_id, config.cluster_id, config.node_id,
-                                  secrets.randbits(62), self.clock.now_s())
+                                  marked_boot_id(secrets.randbits(RANDOM_BITS)),
+                                  self.clock.now_s())
         self._has_begun = False
         self._read_due_s = self._discard_due_s = 0.0
         self._cadence = Cadence(config)
@@ -289,6 +290,7 @@ class CoordinatorNode(Host):
             self._presence.check(now_s)
             if self._presence.may_speak(now_s):
                 self._replica.found_or_join(self._presence.hears_group(now_s))
+                self._replica.outdated = self._presence.outdated
                 if not self._replica.raft.group_id:
                     self._replica.speakers = self._presence.speakers(now_s)
                 self._step(now_s)

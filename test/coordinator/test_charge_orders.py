@@ -90,7 +90,7 @@ def test_a_load_goes_to_another_robot_when_the_battery_does_not_reach_the_drop()
     group = ready(SLOTS, r0=0.9, r1=0.05)
     group.submit(move('o', 'shelf_0', 'shelf_1'))
     until(group, 'o', OrderState.CARRYING)
-    group.robots['r0'].battery, group.robots['r1'].battery = 0.001, 0.9
+    group.robots['r0'].battery, group.robots['r1'].battery = 0.0001, 0.9
     until(group, 'o', OrderState.SETTING_DOWN)
     assert 'the battery of r0, at 0 %, is too low to reach shelf_1' in group.status('o').reason
     until(group, 'o', OrderState.DONE)
@@ -105,7 +105,7 @@ def test_a_load_stays_with_its_robot_when_the_drop_is_no_farther_than_any_slot()
     until(group, 'o', OrderState.CARRYING)
     group.run(until=lambda: group.robots['r0'].node
               == group.site.places['shelf_1'].node - 1)
-    group.robots['r0'].battery = 0.001
+    group.robots['r0'].battery = 0.0001
     until(group, 'o', OrderState.DONE)
     assert len(group.robots['r0'].actions) == 2
 

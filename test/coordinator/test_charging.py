@@ -2,42 +2,60 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who charges where; and that no robot runs empty, judged by the world itself."""
 
+from functools import lru_cache
 from math import nan
+from types import SimpleNamespace
 
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes
+from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.charging import low_below, plan_charging
 from robot_swarm_orch.coordinator.assignment.energy import Energy
+from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import RobotRecord
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Mode, Pose, Report
 
 CONFIG = CoordinatorConfig(voters=('c1',))
 
 
+@lru_cache
 def hall(columns=4, **measures):
     return load_site({'name': 'hall', 'warehouse': {
         'columns': columns, 'blocks': 1, 'charger_every': 2, **measures}})
 
 
-def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=()):
+@lru_cache
+def travel_times(site, robot):
+    return TravelTimes(Planner(site, robot))
+
+
+def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=(), robot=RobotConfig()):
     """Return the plan for robots r0, r1, ... that have these charges and stand at these nodes."""
     state = FleetState()
     keeper, records = state.keeper, state.robots
     keeper.lay_site(site.hash, site.node_count)
-    idle = []
+    reports = []
     for number, node in enumerate(nodes):
         name = f'r{number}'
         keeper.enrol(name, node)
         records[name] = RobotRecord(parking=dict(parking).get(name, ''))
-        idle.append(Candidate(name, node, 0.0))
-    return plan_charging(site, CONFIG, idle, {robot.name: charge for robot, charge in zip(
-        idle, batteries)}, state, needed, wanted)
+        reports.append(Report(name, 1, 1, Mode.AUTOMATIC, site.hash, (node,), (),
+                              Pose(*site.xy[node], 0.0), battery=batteries[number]))
+    parts = SimpleNamespace(site=site, config=CONFIG, robot=robot, reach=Reachability(site),
+                            travel=travel_times(site, robot))
+    forecast = Forecast(parts, state, SimpleNamespace(report_of=reports.__getitem__),
+                        BatteryMonitor(state, site, robot, 0.0))
+    forecast.update(0.0, frozenset(), frozenset())
+    return plan_charging(state, CONFIG, forecast, list(records), {}, needed, wanted)
 
 
 def test_a_robot_that_is_low_goes_to_the_nearest_charger_and_a_full_or_unknown_one_to_none():
@@ -45,13 +63,12 @@ def test_a_robot_that_is_low_goes_to_the_nearest_charger_and_a_full_or_unknown_o
     node = site.places[site.storage[0]].node
     others = [site.places[name].node for name in site.storage[1:3]]
     plan = planned(site, [0.2, 0.5, nan], [node, *others])
-    (robot, charger), = plan.to_charge
+    (robot, charger), = plan.to_charge.items()
     assert robot == 'r0' and plan.busy == {'r0'} and not plan.leaving
-
-    def away_m(name):
-        return abs(site.xy[site.places[name].node] - site.xy[node])
-    nearest = min(sum(away_m(name) ** 2) for name in site.chargers)
-    assert sum(away_m(charger) ** 2) == nearest
+    planner = Planner(site, RobotConfig())
+    ways_s = {name: drive_time_s(site, planner.route(node, 0.0, site.places[name].node), 0.0,
+                                 planner.robot) for name in site.chargers}
+    assert ways_s[charger] == min(ways_s.values())
 
 
 def test_one_that_has_enough_makes_room_for_one_that_is_low_and_one_that_has_not_stays():
@@ -59,11 +76,19 @@ def test_one_that_has_enough_makes_room_for_one_that_is_low_and_one_that_has_not
     at = [site.places[name].node for name in site.chargers]
     low = site.places[site.storage[0]].node
     charges = [0.4] * len(at)
-    assert planned(site, [*charges, 0.1], [*at, low]).leaving == frozenset()
+    assert planned(site, [*charges, 0.1], [*at, low]).leaving == {}
     plan = planned(site, [0.7, *charges[1:], 0.1], [*at, low])
-    assert (plan.leaving, plan.to_charge) == ({'r0'}, ())
+    assert (plan.leaving, plan.to_charge) == ({'r0': f'r{len(at)}'}, {})
     assert plan.busy == {f'r{number}' for number in range(1, len(at))}
-    assert planned(site, [0.7, *charges[1:], 0.5], [*at, low]).leaving == frozenset()
+    assert planned(site, [0.7, *charges[1:], 0.5], [*at, low]).leaving == {}
+
+
+def test_a_fuller_robot_makes_room_for_one_that_could_not_wait_and_an_equal_one_does_not():
+    site, small = hall(), RobotConfig(battery_drive_h=0.2)
+    at = [site.places[name].node for name in site.chargers]
+    nodes, others = [*at, site.places[site.storage[0]].node], [0.1] * (len(at) - 1)
+    assert list(planned(site, [0.4, *others, 0.1], nodes, robot=small).leaving) == ['r0']
+    assert not planned(site, [0.15, *others, 0.1], nodes, robot=small).leaving
 
 
 @settings(max_examples=60, deadline=None)
@@ -73,23 +98,25 @@ def test_no_charger_is_given_twice_or_while_somebody_stands_there_and_the_lowest
     site = hall()
     nodes = rng.sample(range(site.real_count), len(charges))
     plan = planned(site, charges, nodes)
-    used = [charger for _, charger in plan.to_charge]
+    used = list(plan.to_charge.values())
     assert len(set(used)) == len(used)
     assert not {site.places[name].node for name in used} & set(nodes)
     at_charger = {site.places[name].node for name in site.chargers}
     low = {f'r{number}': charge for number, charge in enumerate(charges)
            if charge < CONFIG.charge_below and nodes[number] not in at_charger}
-    sent = {name for name, _ in plan.to_charge}
+    sent = set(plan.to_charge)
     assert sent <= set(low)
-    assert all(low[name] <= low[other] for name in sent for other in set(low) - sent)
+    trip = 0.003  # the trip to a charger counts too, and costs at most this
+    assert all(low[name] <= low[other] + trip for name in sent for other in set(low) - sent
+               if low[other] > trip), 'one that cannot reach a free charger waits for its nearest'
 
 
 def test_a_charger_that_is_kept_for_one_on_its_way_is_not_free():
     site = hall()
     away = [site.places[name].node for name in site.storage[:2]]
     plan = planned(site, [0.2, 0.2], away, [('r0', site.chargers[0])])
-    assert [name for name, _ in plan.to_charge] == ['r1']
-    assert plan.to_charge[0][1] != site.chargers[0]
+    assert plan.to_charge['r0'] == site.chargers[0], 'it was moved away, and returns'
+    assert plan.to_charge['r1'] != site.chargers[0]
     assert 'r0' in plan.busy
 
 
@@ -106,7 +133,8 @@ def test_one_that_has_enough_makes_room_for_an_order_to_charge_and_one_that_has_
     site = hall()
     at = [site.places[name].node for name in site.chargers]
     for wanted in ((site.chargers[0],), ('',)):
-        assert planned(site, [0.7] + [0.4] * (len(at) - 1), at, wanted=wanted).leaving == {'r0'}
+        assert planned(site, [0.7] + [0.4] * (len(at) - 1), at, wanted=wanted).leaving == {
+            'r0': ''}
         assert not planned(site, [0.4] * len(at), at, wanted=wanted).leaving
     assert not planned(site, [0.7], at[:1], wanted=('',)).leaving  # another charger is free
 
@@ -135,7 +163,7 @@ def test_bounds_that_would_leave_robots_with_nothing_are_refused():
         CoordinatorConfig(voters=('c1',), node_id='c1', charge_below=0.7)
 
 
-def drained(seconds, robots, site, believed_h=0.2, **config):
+def drained(seconds, robots, site, believed_h=0.2, has_power=True, **config):
     """Return (least charge of any robot, orders done) of a busy fleet; batteries drive 0.2 h."""
     robot = RobotConfig(scan_required=False, battery_drive_h=believed_h)
     cluster = Cluster(site, robots, 1, ClusterOptions(
@@ -143,8 +171,10 @@ def drained(seconds, robots, site, believed_h=0.2, **config):
         coordinator=CoordinatorConfig(voters=('c1',), **config),
         world=WorldOptions(drive_hours=0.2, charge_hours=0.03)))
     cluster.world.battery[:] = 0.9
+    for name in site.chargers:
+        cluster.world.set_charger_power(site.places[name].node, has_power)
     least = 1.0
-    while cluster.now_s < seconds:
+    while cluster.now_s < seconds and least > 0.0:
         cluster.run(1.0)
         least = min(least, float(cluster.world.battery.min()))
     assert not cluster.judges.violations()
@@ -156,5 +186,5 @@ def test_no_robot_runs_empty_while_orders_keep_coming_and_without_charging_some_
     site = hall()
     least, done = drained(1500.0, 4, site)
     assert least > 0.02 and done > 20
-    least, _ = drained(1500.0, 4, site, 1000.0, battery_reserve=0.0, charge_below=0.0)
+    least, _ = drained(1500.0, 4, site, 1000.0, False, battery_reserve=0.0, charge_below=0.0)
     assert least == 0.0

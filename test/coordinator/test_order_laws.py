@@ -73,6 +73,7 @@ def an_act(rng, floor):
         *[ev.OrderRedirected(one, place)] * 3, ev.OrderHeld(one, rng.choice(('', 'taken'))),
         *[ev.OrderGivenUp(one, 'taken')] * 2, *[ev.LoadHandedOver(one, place)] * 3,
         *[ev.TaskPreempted(one, order.robot, other.order_id)] * 4, ev.DeadlinesMissed((one,)),
+        *[ev.OrderReleased(one, order.robot)] * 3, ev.RobotDiverted(robot, ''),
         ev.OrderSplit(one, (order.places[:half], order.places[half:])),
         *[('answer', robot, Outcome.FAILED), ('answer', robot, Outcome.REJECTED)] * 2,
         ('doubt', robot, True), ('doubt', robot, False), ('clear', robot, True),
@@ -289,7 +290,7 @@ def test_these_walks_come_to_every_move_of_the_table(monkeypatch):
         seen.add((state, event))
         return after
     monkeypatch.setattr(saga, 'next_state', note)
-    for seed in range(250):
+    for seed in range(400):
         rng, floor = random.Random(seed), Floor()
         for _ in range(400):
             happens(floor, an_act(rng, floor))
@@ -342,7 +343,7 @@ EVERY_ACT = (
     ev.LoadHandedOver('a', 's2'), ev.TaskPreempted('a', 'r0', 'b'), ev.DeadlinesMissed(('a',)),
     ev.OrderSplit('a', (('s0',), ('d0',))), ev.SlotSet('s0', True), ev.SlotSet('s1', True),
     ev.PauseSet('r0'), ev.DrainSet('r0'), ev.ManualSet('r0'), ev.OrdersForgotten(0),
-    ev.SlotsLaid(SLOTS),
+    ev.SlotsLaid(SLOTS), ev.OrderReleased('a', 'r0'), ev.RobotDiverted('r0', ''),
     ('command', 'r0'), ('answer', 'r0', Outcome.DONE), ('answer', 'r0', Outcome.FAILED),
     ('answer', 'r0', Outcome.REJECTED), ('doubt', 'r0', True), ('doubt', 'r0', False),
     ('clear', 'r0', True), ('clear', 'r0', False), ('boot', 'r0'), ('settle', 'r0'),

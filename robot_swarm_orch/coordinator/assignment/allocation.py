@@ -16,6 +16,7 @@ from typing import NamedTuple, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.market import Market
+from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401: also here
     ALLOCATORS, warm_up)
 from robot_swarm_orch.coordinator.state import bars
@@ -31,7 +32,8 @@ class Candidate(NamedTuple):
     has_payload: whether there is a device that can take loads. payload_max_kg: what it can carry,
     0: anything. tools: what it has. range_s: how long it may drive until it must stand at a
     charger [s], NaN: unknown, so nothing is said against it. bids_s: travel times [s] that the
-    robot itself offers, (node, seconds) each. kind: of robot, '' for none.
+    robot itself offers, (node, seconds) each. kind: of robot, '' for none. pace: its travel
+    time per second of route cost. is_full: it may begin an order that outlasts its battery.
     """
 
     name: str
@@ -43,6 +45,8 @@ class Candidate(NamedTuple):
     range_s: float = nan
     bids_s: Tuple[Tuple[int, float], ...] = ()
     kind: str = ''
+    pace: float = 1.0
+    is_full: bool = False
 
     def may(self, lane) -> bool:
         """Return whether the robot may do a lane's orders, its battery aside."""
@@ -60,7 +64,8 @@ class Candidate(NamedTuple):
 
     def lasts(self, way_s, lane) -> bool:
         """Return whether the battery is enough for a lane's orders, so far away [s]."""
-        return not way_s + lane.tail_s > self.range_s  # one that is not known (NaN) is
+        tail_s = min(lane.tail_s, lane.step_s) if self.is_full else lane.tail_s
+        return not way_s + tail_s > self.range_s  # one that is not known (NaN) is
 
 
 class TravelTimes:
@@ -76,6 +81,7 @@ class TravelTimes:
         """Use the tables of an edge.planning.Planner."""
         self._planner = planner
         self._x_m, self._y_m = planner.site.xy.T.tolist()
+        self.routes = RouteCosts(planner)
 
     def admit(self, goals):
         """Return the distinct goals whose tables are known, and learn one more."""
@@ -99,6 +105,10 @@ class TravelTimes:
         result[known] = planner.costs_s(goals[known].tolist(), nodes, yaws_rad)
         way = xy[goals[~known]][:, None] - xy[nodes]
         result[~known] = np.hypot(way[..., 0], way[..., 1]) / planner.robot.speed_mps
+        for row in np.flatnonzero(~known) if planner.site.rides else ():
+            table = self.routes.within_budget(int(goals[row]))  # floors lie anywhere in the plane
+            if table is not None:
+                result[row] = table[nodes]
         return result
 
     def least_s(self, goal, node):
@@ -128,9 +138,11 @@ def allocate(strategy, robots, queues, travel, has_time=None, reach=None):
     travel.admit([queues.lanes[lane].goal for lane in chosen if queues.lanes[lane].goal >= 0])
     chosen = _some(chosen, np.diff(queues.first), len(robots))
     lanes = [queues.lanes[lane] for lane in chosen.tolist()]
-    times_s = travel_times(robots, lanes, travel)
+    costs_s = _route_costs(robots, lanes, travel)
+    times_s = _own_times(robots, lanes, costs_s)
     bonus_s, first = queues.of_lanes(chosen)
-    lane_of = strategy(Market(allowed(robots, lanes, times_s, reach), bonus_s, first), has_time)
+    lane_of = strategy(Market(allowed(robots, lanes, times_s, reach, costs_s), bonus_s, first),
+                       has_time)
     given = _pairs(lane_of, lambda lane, count: queues.order_ids(chosen[lane], count), times_s)
     whys = Reasons([robot.name for robot in robots], times_s, lane_of, dict(given))
     return [(robots[row].name, order_id, whys.of(row)) for row, order_id in given]
@@ -144,6 +156,25 @@ def _some(lanes, lengths, robots):
 
 def travel_times(robots, lanes, travel):
     """Return the travel times of Candidates to the first places of lanes, (robots, lanes) [s]."""
+    return _own_times(robots, lanes, _route_costs(robots, lanes, travel))
+
+
+def _own_times(robots, lanes, costs_s):
+    """Return route costs (robots, lanes) at each robot's pace, or as it has bid [s]."""
+    result = (costs_s.T * np.array([robot.pace for robot in robots])).T
+    bidders = [(row, robot.bids_s) for row, robot in enumerate(robots) if robot.bids_s]
+    columns = {}
+    for index, lane in enumerate(lanes) if bidders else ():
+        columns.setdefault(lane.goal, []).append(index)
+    for row, bids_s in bidders:
+        for node, offered_s in bids_s:
+            for index in columns.get(node, ()):
+                result[row, index] = offered_s
+    return result
+
+
+def _route_costs(robots, lanes, travel):
+    """Return the same for robots as the coordinator has them configured."""
     goals = sorted({lane.goal for lane in lanes} - {-1})
     result = np.zeros((len(lanes), len(robots)))  # so that a lane's times lie side by side
     if goals:
@@ -151,17 +182,18 @@ def travel_times(robots, lanes, travel):
         yaws_rad = np.array([robot.yaw_rad for robot in robots])
         by_goal = travel.to_each(goals, nodes, yaws_rad)
         column = {goal: index for index, goal in enumerate(goals)}
-        for row, robot in enumerate(robots):
-            for node, offered_s in robot.bids_s:
-                if node in column:
-                    by_goal[column[node], row] = offered_s
         at_goal = [index for index, lane in enumerate(lanes) if lane.goal >= 0]
         result[at_goal] = by_goal[[column[lanes[index].goal] for index in at_goal]]
     return result.T
 
 
-def allowed(robots, lanes, times_s, reach=None):
-    """Return travel times (robots, lanes) with inf where a robot may not or can't do the work."""
+def allowed(robots, lanes, times_s, reach=None, costs_s=None):
+    """
+    Return travel times (robots, lanes) with inf where a robot may not or can't do the work.
+
+    costs_s: the route costs that batteries must last for, if they differ from the times.
+    """
+    costs_s = times_s if costs_s is None else costs_s
     result = np.array(times_s)
     asks = [index for index, lane in enumerate(lanes)
             if lane.robot or lane.needs_payload or lane.mass_kg or lane.tools
@@ -169,15 +201,18 @@ def allowed(robots, lanes, times_s, reach=None):
     if asks:
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:
-            limits.setdefault(lanes[index]._replace(goal=0, tail_s=0.0), []).append(index)
+            limits.setdefault(lanes[index]._replace(goal=0, tail_s=0.0, step_s=0.0),
+                              []).append(index)
         for lane, columns in limits.items():
             may_not = [row for row, robot in enumerate(robots) if not robot.may(lane)]
             if may_not:
                 result[np.ix_(may_not, columns)] = np.inf
     tails_s = np.array([lane.tail_s for lane in lanes])
+    steps_s = np.minimum(tails_s, [lane.step_s for lane in lanes])
     for row, robot in enumerate(robots):
         if not isnan(robot.range_s):
-            result[row, times_s[row] + tails_s > robot.range_s] = np.inf
+            needs_s = costs_s[row] + (steps_s if robot.is_full else tails_s)
+            result[row, needs_s > robot.range_s] = np.inf
     at = [index for index, lane in enumerate(lanes) if lane.goal >= 0]
     apart = None if reach is None else reach.parts([robot.node for robot in robots],
                                                    [lanes[index].goal for index in at])

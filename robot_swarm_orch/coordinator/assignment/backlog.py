@@ -57,7 +57,8 @@ class Lane(NamedTuple):
     to pick. mass_kg: of that load, 0: unknown. tools: what the robot must have. robot: the only
     one that may do it, '': any. tail_s: time from the goal to the end and on to a charger [s],
     -inf: the goal is a charger, so that no battery is too low for it. kinds: of robots that may be
-    at all of its places, None: any.
+    at all of its places, None: any. step_s: the tail of the first of several legs, after which a
+    robot could charge; inf for a single leg.
     """
 
     goal: int
@@ -67,6 +68,7 @@ class Lane(NamedTuple):
     robot: str = ''
     tail_s: float = 0.0
     kinds: Optional[FrozenSet[str]] = None
+    step_s: float = np.inf
 
 
 class Backlog:
@@ -121,6 +123,10 @@ class Backlog:
             self._ids[row], self._rows[last_id] = last_id, row
             for column in self._columns():
                 column[row] = column[last]
+
+    def order_ids(self) -> list:
+        """Return the ids of all orders."""
+        return list(self._ids)
 
     def least_tail_s(self) -> float:
         """Return the least tail of the waiting orders for which a battery matters [s], or 0."""

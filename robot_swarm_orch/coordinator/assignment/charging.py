@@ -3,94 +3,219 @@
 """
 Who goes to which charger, and who leaves one.
 
-A charger is a place to park at which a robot charges while it stands there. So the fleet state,
-which keeps a parking place for one robot alone, keeps a charger for one robot too. A robot that
-is low goes as soon as it has no order, the lowest first; what it must not use up on orders before
-is the business of `energy.py`. It gets orders again once it has enough, and makes room for robots
-that are low, and for orders to charge.
+A charger is a parking place at which a robot charges, so the fleet state keeps it for one robot.
+Robots that need charge are served in the order in which they would run empty. A robot that has
+enough leaves for any of them, and for an order to charge. One that has not leaves only if a
+waiting robot would otherwise run empty and has clearly less, so that they take turns.
 """
 
-from dataclasses import dataclass
-from math import hypot
-from typing import FrozenSet, Tuple
+from dataclasses import dataclass, field
+from typing import Dict, List, Mapping, Sequence, Set
 
-from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.types import OrderKind
+
+AT_ONCE = 4
+"""Robots that are sent to chargers in one decision, since each may need a route search."""
+
+_LEAST_TURN = 0.1  # a robot gains at least this on a waiting one before it gives up its charger
 
 
-@dataclass(frozen=True)
+@dataclass
 class ChargingPlan:
     """
     What is decided on charging.
 
-    to_charge: (robot, charger) of those to be sent there now. busy: robots that charge, or are on
-    their way to it, and get no order. leaving: robots that have enough and stand in the way of
-    one that has not.
+    to_charge: the charger of each robot that is sent there now. busy: robots that charge or are on
+    their way, and get no order. leaving: robots that make room, each with the robot that gets the
+    charger, or ''. waiting: robots that need a charger and have none. is_urgent: whether one of
+    these is in danger of running empty.
     """
 
-    to_charge: Tuple[Tuple[str, str], ...] = ()
-    busy: FrozenSet[str] = frozenset()
-    leaving: FrozenSet[str] = frozenset()
+    to_charge: Dict[str, str] = field(default_factory=dict)
+    busy: Set[str] = field(default_factory=set)
+    leaving: Dict[str, str] = field(default_factory=dict)
+    waiting: List[str] = field(default_factory=list)
+    is_urgent: bool = False
 
 
-def low_below(config, needed) -> float:
+def low_below(config: CoordinatorConfig, needed: float) -> float:
     """
     Return the charge, 0 to 1, below which a robot without an order is low.
 
-    config: CoordinatorConfig. needed: charge without which none of the waiting orders can be done.
-    Who has less would rest, neither low nor of use. Above half way to `charge_enough` nobody is
-    low, or robots would come and go.
+    needed: charge without which none of the waiting orders can be done. Above half way to
+    `charge_enough` nobody is low for that reason, or robots would come and go.
     """
     middle = 0.5 * (config.charge_below + config.charge_enough)
     return max(config.charge_below, min(needed, middle))
 
 
-def plan_charging(site, config, idle, batteries, state, needed=0.0, wanted=(),
-                  leads=lambda node, goal: True) -> ChargingPlan:
+def plan_charging(state: FleetState, config: CoordinatorConfig, forecast: Forecast,
+                  robots: Sequence[str], targets: Mapping[str, float], needed: float = 0.0,
+                  wanted: Sequence[str] = ()) -> ChargingPlan:
     """
     Return who charges where.
 
-    config: CoordinatorConfig. idle: Candidates. batteries: charge of each by name, 0 to 1, NaN:
-    unknown. state: FleetState. needed: see `low_below`. wanted: for each order to charge that
-    waits for a charger its name, '' for any. leads(node, goal): whether there is an open way.
+    robots: those that may be sent somewhere. targets: the charge that some of them must reach,
+    whether they are low or not. needed: see `low_below`. wanted: the charger of each waiting order
+    to charge, '' for any.
     """
-    records, keeper = state.robots, state.keeper
-    chargers = {site.places[name].node: name for name in site.chargers}
-    if not chargers:
+    if not forecast.chargers:
         return ChargingPlan()
-    kept = {record.parking for record in records.values()}
-    there = {robot.name for robot in idle
-             if robot.node in chargers or _is_charger(site, records[robot.name].parking)}
-    low = sorted((batteries[robot.name], robot.name, robot.node) for robot in idle
-                 if robot.name not in there and records[robot.name].open is None
-                 and batteries[robot.name] < low_below(config, needed))
-    free = [name for node, name in chargers.items() if name not in kept
-            and keeper.is_free(node) and not state.slots.aims_at(name)]
-    to_charge = []
-    for _, name, node in low:
-        barred = site.barred_to(name)
-        able = [charger for charger in free if leads(node, site.places[charger].node)
-                and site.places[charger].node not in barred]
-        if not able:
-            continue
-        best = min(able, key=lambda charger: (
-            _distance_m(site, site.places[charger].node, node), charger))
-        free.remove(best)
-        to_charge.append((name, best))
-    enough = {name for name in there if not batteries[name] < config.charge_enough}
-    in_the_way = {robot.name for robot in idle if robot.name in enough and robot.node in chargers
-                  and (chargers[robot.node] in wanted
-                       or state.slots.aims_at(chargers[robot.node]))}
-    leaving = sorted(enough - in_the_way, key=lambda name: (-batteries[name], name))
-    count = len(low) - len(to_charge) + max(0, wanted.count('') - len(free))
-    return ChargingPlan(tuple(to_charge),
-                        frozenset(there - enough).union(name for name, _ in to_charge),
-                        in_the_way.union(leaving[:count]))
+    return _Round(state, config, forecast, targets).plan(robots, low_below(config, needed), wanted)
 
 
-def _is_charger(site, place):
-    return place in site.places and site.places[place].kind == PlaceKind.CHARGER
+class _Round:
+    """One decision on charging."""
 
+    def __init__(self, state: FleetState, config: CoordinatorConfig, forecast: Forecast,
+                 targets: Mapping[str, float]):
+        self._state, self._config, self._forecast = state, config, forecast
+        self._targets = targets
+        self._charger_at = {node: name for name, node in forecast.node_at.items()}
+        self._plan = ChargingPlan()
+        self._holders: Dict[str, str] = {}  # charger -> the robot that is there or on its way
+        self._free: List[str] = []
+        self._clearing: List[str] = []      # chargers that a robot is driving off
 
-def _distance_m(site, one, two):
-    (x, y), (other_x, other_y) = site.xy[one], site.xy[two]
-    return hypot(other_x - x, other_y - y)
+    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[str]) -> ChargingPlan:
+        needy = [name for name in robots if not self._hold(name) and self._is_low(name, low)]
+        if not needy and not wanted and not self._holders:
+            return self._plan
+        self._find_free()
+        needy.sort(key=lambda name: (self._lasts_s(name), name))
+        wait_s = max((self._forecast.turn_s(name) for name in self._holders.values()), default=0.0)
+        chargers = len(self._forecast.health.usable(self._forecast.chargers))
+        for name in needy:
+            if len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE:
+                self._plan.waiting.append(name)
+            elif not self._send(name):
+                self._plan.waiting.append(name)
+                self._make_room(name, self._is_endangered(name, needy, wait_s, chargers), needy)
+        self._make_room_for_orders(wanted)
+        return self._plan
+
+    def _hold(self, robot: str) -> bool:
+        """Note a robot that has a charger; return whether it can charge there."""
+        forecast, record = self._forecast, self._state.robots[robot]
+        charger = record.parking if record.parking in forecast.node_at else ''
+        if not charger and record.open is None and not record.order_id:
+            charger = self._charger_at.get(forecast.node(robot), '')
+            if charger and self._is_kept(charger):  # it was pushed onto another robot's charger
+                self._plan.leaving[robot] = ''
+                return False
+        if not charger:
+            return False
+        self._holders[charger] = robot
+        if not forecast.may_use(robot, charger) or forecast.health.is_failing(robot):
+            return False
+        if not self._has_enough(robot):
+            self._plan.busy.add(robot)
+            if record.open is None and forecast.node(robot) != forecast.node_at[charger]:
+                self._plan.to_charge[robot] = charger  # traffic moved it away
+        return True
+
+    def _is_kept(self, charger: str) -> bool:
+        return any(record.parking == charger for record in self._state.robots.values())
+
+    def _has_enough(self, robot: str) -> bool:
+        enough = max(self._config.charge_enough, self._targets.get(robot, 0.0))
+        return not self._forecast.battery(robot) < enough or self._forecast.is_full(robot)
+
+    def _is_low(self, robot: str, low: float) -> bool:
+        forecast = self._forecast
+        battery = forecast.battery(robot)
+        if robot in self._targets or battery < low:
+            return not forecast.is_full(robot)
+        return not (forecast.is_carefree(robot) or forecast.is_full(robot)) and battery < (
+            self._config.battery_reserve + forecast.queueing(robot) + forecast.to_charger(robot))
+
+    def _find_free(self) -> None:
+        state, keeper = self._state, self._state.keeper
+        kept = {record.parking for record in state.robots.values()}
+        for charger, node in self._forecast.node_at.items():
+            if charger in kept or charger in self._holders or state.slots.aims_at(charger):
+                continue
+            if keeper.is_free(node):
+                self._free.append(charger)
+            elif node in keeper.owner and self._is_driving(keeper.names[keeper.owner[node]]):
+                self._clearing.append(charger)
+
+    def _is_driving(self, robot: str) -> bool:
+        record = self._state.robots[robot]
+        return record.open is not None and not record.lost
+
+    def _spare(self, robot: str) -> float:
+        """Return the charge that a robot can lose before it must set out for a charger."""
+        return self._forecast.battery(robot) - self._forecast.to_charger(robot)
+
+    def _lasts_s(self, robot: str) -> float:
+        return self._spare(robot) / self._forecast.consumption(robot).rest
+
+    def _is_endangered(self, robot: str, needy: Sequence[str], wait_s: float,
+                       chargers: int) -> bool:
+        """Return whether a robot could not wait until all that need charge have had enough."""
+        wait_s += sum(self._forecast.turn_s(name) for name in needy if name != robot) / chargers
+        return (self._spare(robot) - wait_s * self._forecast.consumption(robot).rest
+                < 0.5 * self._config.battery_reserve)
+
+    def _send(self, robot: str) -> bool:
+        charger = self._forecast.best(robot, self._free)
+        if charger:
+            self._free.remove(charger)
+            self._plan.to_charge[robot] = charger
+            self._plan.busy.add(robot)
+        return bool(charger)
+
+    def _make_room(self, robot: str, is_endangered: bool, needy: Sequence[str]) -> None:
+        """Have a charger vacated for a robot, unless one is being vacated."""
+        forecast = self._forecast
+        self._plan.is_urgent |= is_endangered
+        charger = forecast.best(robot, self._clearing)
+        if charger:
+            self._clearing.remove(charger)
+            return
+        others = {charger: holder for charger, holder in self._holders.items() if holder != robot}
+        charger = forecast.best(robot, [
+            charger for charger, holder in others.items() if holder not in self._plan.busy
+            and not (forecast.health.is_failing(holder) and forecast.health.has_failed(
+                charger, robot))])
+        if not charger and is_endangered:
+            others.update(self._charging_by_order())
+            least = forecast.battery(robot) + self._turn(robot, needy)
+            charger = forecast.best(robot, [charger for charger, holder in others.items()
+                                            if forecast.battery(holder) >= min(least, 0.9)])
+        if charger:
+            self._vacate(charger, others[charger], robot)
+
+    def _turn(self, robot: str, needy: Sequence[str]) -> float:
+        """Return the lead at which a swap is worth twice what the waiting robots lose by it."""
+        forecast = self._forecast
+        resting = sum(forecast.consumption(name).rest for name in needy)
+        return max(_LEAST_TURN,
+                   2.0 * (resting * forecast.swap_s(robot) + forecast.to_charger(robot)))
+
+    def _charging_by_order(self) -> Dict[str, str]:
+        orders = map(self._state.live.__getitem__, sorted(self._state.engaged))
+        return {order.place('drop'): order.robot for order in orders
+                if order.leg_kind == OrderKind.CHARGE and order.robot
+                and order.place('drop') and order.robot not in self._plan.leaving}
+
+    def _vacate(self, charger: str, holder: str, successor: str = '') -> None:
+        self._holders.pop(charger, None)
+        self._plan.to_charge.pop(holder, None)
+        self._plan.leaving[holder] = successor
+
+    def _make_room_for_orders(self, wanted: Sequence[str]) -> None:
+        missing = wanted.count('') - len(self._free) - len(self._clearing)
+        for charger, holder in sorted(self._holders.items(), key=lambda held: (
+                self._forecast.turn_s(held[1]), held[1])):
+            if holder in self._plan.busy or holder in self._plan.waiting:
+                continue
+            if charger in wanted or self._state.slots.aims_at(charger):
+                self._vacate(charger, holder)
+            elif missing > 0:
+                self._vacate(charger, holder)
+                missing -= 1

@@ -20,8 +20,6 @@ free. A robot that is to charge anywhere goes to the nearest charger that nobody
 is sent to (`charging.py`). An order to charge waits until there is such a one, however long.
 """
 
-from math import hypot
-
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.orders import BEHIND, BY_PEOPLE
@@ -58,9 +56,11 @@ class DropPlaces:
         node_of: function from a robot's name to the node where it stands, None if unknown.
         """
         self._site, self._reach, self._state = parts.site, parts.reach, state
-        self._node_of = node_of
+        self._node_of, self._travel = node_of, parts.travel
         self.out_of_order = {}
         """Places whose conveyor or dispenser does not work, and what is wrong with it."""
+        self.no_charging = {}
+        """Chargers at which no order may charge now, and why."""
         self._wait_ms = int(parts.config.drop_wait_s * 1000.0)
 
     # Before the pick
@@ -128,13 +128,14 @@ class DropPlaces:
             if name not in aimed and self._can_charge(name, order):
                 aimed.add(name)
                 return ''
-        return f'{place} is in use' if place else 'no charger is free'
+        return (f'{place} {self.no_charging.get(place, "is in use")}' if place
+                else 'no charger is free')
 
     def _can_charge(self, name, order):
         """Return whether a waiting order could charge here; who stands here idle could do it."""
         node, state, keeper = self._site.places[name].node, self._state, self._state.keeper
         if (state.slots.aims_at(name, order.order_id) or self._is_sent_to(name, order.only_robot)
-                or self._why_blocked(name)):
+                or self._why_blocked(name) or name in self.no_charging):
             return False
         owner = keeper.owner.get(node)
         return owner is None or (
@@ -232,7 +233,7 @@ class DropPlaces:
         free = [name for name in self._site.chargers
                 if name not in chosen and not slots.aims_at(name, order.order_id)
                 and self._site.places[name].node not in self._site.barred_to(order.robot)
-                and not self._is_sent_to(name, order.robot)
+                and not self._is_sent_to(name, order.robot) and name not in self.no_charging
                 and (keeper.is_free(self._site.places[name].node)
                      or self._site.places[name].node == node)]
         return self._redirect(order, node, free, chosen, '')
@@ -243,11 +244,7 @@ class DropPlaces:
                   and self._reach.leads(node, self._site.places[name].node)]
         if not places:
             return []
-        best = min(places, key=lambda name: (self._distance_m(node, name), name))
+        ways_s = self._travel.routes.from_node(node)
+        best = min(places, key=lambda name: (ways_s[self._site.places[name].node], name))
         chosen.add(best)
         return [events.OrderRedirected(order.order_id, best, reason)]
-
-    def _distance_m(self, node, name):
-        xy = self._site.xy
-        (x, y), (other_x, other_y) = xy[node], xy[self._site.places[name].node]
-        return hypot(other_x - x, other_y - y)

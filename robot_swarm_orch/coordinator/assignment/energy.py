@@ -1,83 +1,102 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What the way costs a battery: whether a robot can finish an order and still reach a charger.
+What an order costs a battery: the route along its places, and on to the nearest charger.
 
-The unit is seconds of driving: a full battery drives `battery_drive_h`. What the leader does not
-know it takes for worse than it is: ways whose tables are not made are twice as long as flown, and
-times at work are rounded up, to powers of two, so that few kinds of orders are told apart.
+The unit is seconds of route cost (`route_costs.py`). Each robot's own consumption turns that into
+charge (`consumption.py`). Orders are grouped by cost, so it is rounded up in steps of a few
+percent of a battery.
 """
 
-from math import ceil, dist, isnan, log2, nan
+from math import ceil, inf, isnan, nan
+from typing import Dict, Optional, Sequence, Tuple
 
-import numpy as np
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.assignment.route_costs import along_s, RouteCosts
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.site import Site
 
-DETOUR = 2.0
-"""How much longer than flown a way is taken to be."""
+DETOUR = 1.5
+"""For appointments: how much longer than its route cost a trip may take."""
 
 WORK_S = 30.0
-"""What each stop is taken to cost, in seconds of driving [s]; resting costs less than driving."""
+"""For appointments: how long a stop may take [s]."""
 
-# Tails are told apart from so many seconds on, or from this share of a small battery on.
-_LEAST_S, _LEAST_SHARE = 300.0, 1.0 / 16.0
+STOP_S = 3.0
+"""What a stop costs a battery, in seconds of driving; resting costs less than driving."""
+
+_STEPS = 32
+_REMEMBERED = 50_000
 
 
 class Energy:
-    """The batteries of one fleet on one site."""
+    """The cost of orders on one site; `rough` counts costs that were only bounded from above."""
 
-    def __init__(self, site, robot, reserve):
-        """Take a Site, the fleet's RobotConfig, and the charge to be left at a charger."""
-        self._site, self._speed_mps = site, robot.speed_mps
-        self._full_s, self._reserve = 3600.0 * robot.battery_drive_h, reserve
-        nodes = [site.places[name].node for name in site.chargers]
-        self._chargers_xy = site.xy[nodes] if nodes else None
-        self._least_s = min(_LEAST_S, _LEAST_SHARE * self._full_s)
-        self._known, self._charger_m = {}, {}
+    def __init__(self, site: Site, robot: RobotConfig, reserve: float,
+                 routes: Optional[RouteCosts] = None):
+        """Take the fleet's configuration, and the charge to be left on arrival at a charger."""
+        self._site, self._reserve = site, reserve
+        self._routes = routes or RouteCosts(Planner(site, robot))
+        self._full_s = 3600.0 * robot.battery_drive_h
+        self._step_s = self._full_s / _STEPS
+        self._chargers = self._nodes(site.chargers)
+        self._known: Dict[Tuple[int, ...], float] = {}
+        self.rough = 0
 
-    def range_s(self, battery) -> float:
+    def adapt(self, chargers: Sequence[str], full_s: float) -> bool:
         """
-        Return how long a robot with this charge, 0 to 1, may drive until it stands at a charger.
+        Use the working chargers and the fleet's shortest range [s]; return whether costs changed.
+
+        The step of rounding changes only when it is far off, since all orders are regrouped then.
+        """
+        nodes, step_s = self._nodes(chargers), full_s / _STEPS
+        if nodes == self._chargers and 0.5 < step_s / self._step_s < 2.0:
+            return False
+        self._chargers, self._step_s, self._known = nodes, step_s, {}
+        return True
+
+    def range_s(self, battery: float) -> float:
+        """
+        Return how far a charge, 0 to 1, takes a robot as configured before its reserve [s].
 
         NaN, which bounds nothing, if the charge is unknown or the site has no charger.
         """
-        if isnan(battery) or self._chargers_xy is None:
+        if isnan(battery) or not self._chargers:
             return nan
         return (battery - self._reserve) * self._full_s
 
-    def tail_s(self, nodes) -> float:
-        """Return the driving time of a way along nodes and on to the nearest charger [s]."""
+    def tail_s(self, nodes: Sequence[int]) -> float:
+        """Return the cost along nodes and on to the nearest charger [s]; 0 without chargers."""
         nodes = tuple(nodes)
-        found = self._known.get(nodes)
-        if found is None:
-            way_s = self.way_s(nodes)
-            found = self._known[nodes] = way_s and (
-                self._least_s * 2.0 ** max(0, ceil(log2(way_s / self._least_s))))
-        return found
+        if not self._chargers or not nodes:
+            return 0.0
+        if nodes in self._known:
+            return self._known[nodes]
+        end_s = self._end_s(nodes)
+        way_s, is_exact = sum(map(self._routes.at_most_s, nodes, nodes[1:])), True
+        if way_s + end_s > self._step_s:  # otherwise the exact cost is rounded to the same
+            way_s, is_exact = along_s(self._routes, nodes)
+        tail_s = self._step_s * ceil((_finite(way_s) + end_s) / self._step_s)
+        if len(self._known) >= _REMEMBERED:
+            self._known.clear()
+        if is_exact:
+            self._known[nodes] = tail_s
+        else:
+            self.rough += 1
+        return tail_s
 
-    def charge_for(self, way_s) -> float:
-        """Return the charge that a robot must have to drive for so long [s], 0 to 1 or more."""
+    def charge_for(self, way_s: float) -> float:
+        """Return the charge that a robot as configured needs to drive so far, 0 to 1 or more."""
         return self._reserve + way_s / self._full_s
 
-    def reaches(self, battery, nodes) -> bool:
-        """
-        Return whether a charge, 0 to 1, takes a robot along nodes and on to the nearest charger.
+    def _end_s(self, nodes: Sequence[int]) -> float:
+        """Return the cost of the stops, and of the trip from the last one to a charger."""
+        return STOP_S * len(nodes) + _finite(self._routes.to(*self._chargers).item(nodes[-1]))
 
-        The reserve may be used up for it. One that is unknown does.
-        """
-        return not battery * self._full_s < self.way_s(nodes)
+    def _nodes(self, chargers: Sequence[str]) -> Tuple[int, ...]:
+        return tuple(self._site.places[name].node for name in chargers)
 
-    def way_s(self, nodes) -> float:
-        """Return the same as `tail_s`, not rounded [s]; 0 on a site without a charger."""
-        if self._chargers_xy is None or not nodes:
-            return 0.0
-        spots = [self._site.xy[node].tolist() for node in nodes]
-        way_m = sum(dist(a, b) for a, b in zip(spots, spots[1:])) + self._to_charger_m(nodes[-1])
-        return DETOUR * way_m / self._speed_mps + WORK_S * len(nodes)
 
-    def _to_charger_m(self, node):
-        """Return how far the nearest charger is from a node, as flown [m]."""
-        found = self._charger_m.get(node)
-        if found is None:
-            found = self._charger_m[node] = float(np.hypot(
-                *(self._chargers_xy - self._site.xy[node]).T).min())
-        return found
+def _finite(way_s: float) -> float:
+    """Return 0 for a missing route, which is not a matter of the battery."""
+    return way_s if way_s < inf else 0.0

@@ -12,6 +12,7 @@ pushed out of its refuge, or whose way was closed, is sent again.
 """
 
 from heapq import heappop, heappush
+from math import inf
 from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
@@ -29,8 +30,9 @@ _LOOKED_AT = 1500  # nodes at most, in the search for one robot's refuge
 _NOWHERE: FrozenSet[int] = frozenset()
 # What it costs to enter a doorway or an escape route, or to pass where somebody stands [m].
 _BARRIER_M = 1e6
-# Who was under way to a refuge for this long stands at the next node where it may [s].
-_UNDER_WAY_S = 20.0
+# Who was under way to a refuge for this long stands at the next node where it may [s]; a slow
+# robot, or one on long lanes, gets the time for so many lanes.
+_UNDER_WAY_S, _UNDER_WAY_LANES = 20.0, 10
 
 
 class Floor(NamedTuple):
@@ -120,13 +122,15 @@ class Evacuation:
     """For one leadership: who is sent where while there is an alarm."""
 
     def __init__(self, state: FleetState, reports: ReportBook,
-                 why_not_begin: Callable[[float, str], Optional[Bar]]):
+                 why_not_begin: Callable[[float, str], Optional[Bar]],
+                 speed_mps: Callable[[str], float] = lambda name: inf):
         """
         Begin to watch.
 
         state: FleetState. reports: ReportBook. why_not_begin(now_s, robot): what keeps a robot
-        from a command to do something new (Bar), or None.
+        from a command to do something new (Bar), or None. speed_mps(robot): its top speed.
         """
+        self._speed_mps = speed_mps
         self._state, self._reports, self._why_not_begin = state, reports, why_not_begin
         self._ways: Dict[str, Tuple[int, ...]] = {}
         self._since_s: Dict[str, float] = {}  # robot -> when it was sent to a refuge
@@ -174,8 +178,17 @@ class Evacuation:
 
     def _is_late(self, now_s: float, name: str, site: Site) -> bool:
         """Return whether a robot that is in nobody's way looks for its refuge for too long."""
-        return (now_s - self._since_s.setdefault(name, now_s) > _UNDER_WAY_S
-                and not self.is_in_the_way(name, site))
+        under_way_s = now_s - self._since_s.setdefault(name, now_s)
+        return (under_way_s > _UNDER_WAY_S and not self.is_in_the_way(name, site)
+                and under_way_s > _UNDER_WAY_LANES * self._lane_s(name, site))
+
+    def _lane_s(self, name: str, site: Site) -> float:
+        """Return how long a robot takes for an average lane on the way to its refuge [s]."""
+        way = self._ways.get(name, ())
+        times_s = [site.rides.get(lane) or site.edge_length_m(*lane) / min(
+            self._speed_mps(name), site.speed_mps(*lane))
+            for lane in zip(way, way[1:]) if site.is_edge(*lane)]
+        return sum(times_s) / max(1, len(times_s))
 
     def _may_go(self, now_s: float, name: str) -> bool:
         """Return whether a robot could set out now."""

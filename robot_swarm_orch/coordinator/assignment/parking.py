@@ -14,8 +14,8 @@ from robot_swarm_orch.site import PlaceKind
 AT_ONCE = 8
 """Robots that are sent to park in one decision; the others come next time."""
 
-_S_PER_M = 0.1
-"""What a metre to a parking place counts beside a second from there to the next load."""
+_THERE = 0.15
+"""What a second to a parking place counts beside a second from there to the next load."""
 
 
 def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), gone=frozenset(),
@@ -35,7 +35,7 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
     due_ms = now_ms - int(parts.config.park_after_s * 1000.0)
     leaving = [(robot.name, robot.node) for robot in idle
                if robot.name in leaving or robot.node in gone
-               or records[robot.name].parking not in site.places
+               or not _has_place(site, records[robot.name])
                and (records[robot.name].idle_ms <= due_ms or site.is_in_area(robot.node)
                     or robot.node in site.escape)
                and not _is_out_of_the_way(site, robot.node)][:AT_ONCE]
@@ -73,16 +73,24 @@ def _off(name, node, site, keeper, gone):
 
 def _costs(places, node, goal, parts):
     """
-    Return what parking at each place costs a robot at a node: the way there, as flown [m].
+    Return what parking at each place costs a robot at a node: the route there [s].
 
-    goal: where it will be needed, or None; then the way on to it counts, and much more so [s].
+    goal: where it will be needed, or None; then the way on to it counts, and much more so.
     """
+    if len(places) == 1:
+        return [0.0]
     nodes = np.array([place.node for place in places])
-    there_m = np.hypot(*(parts.site.xy[nodes] - parts.site.xy[node]).T)
+    there_s = parts.travel.routes.from_node(node)[nodes]
     if goal is None:
-        return there_m.tolist()
+        return there_s.tolist()
     on_s, = parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))
-    return (on_s + _S_PER_M * there_m).tolist()
+    return (on_s + _THERE * there_s).tolist()
+
+
+def _has_place(site, record):
+    """Return whether a place is kept for a robot; one that stands aside parks when it can."""
+    place = site.places.get(record.parking)
+    return place is not None and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)
 
 
 def _is_out_of_the_way(site, node):

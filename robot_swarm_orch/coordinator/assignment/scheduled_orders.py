@@ -18,18 +18,17 @@ is done once, and not again for each moment that was missed.
 from dataclasses import replace
 from datetime import datetime, timezone
 from heapq import heappop, heappush
-from math import dist, inf
+from math import inf
 from typing import Callable, Dict, List, Sequence, Tuple
 
-import numpy as np
 from robot_swarm_orch.coordinator.assignment.energy import DETOUR, WORK_S
+from robot_swarm_orch.coordinator.assignment.route_costs import along_s, longest, RouteCosts
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.order_forms import order_asked, order_placed
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.orders import COMES_AFTER, NOT_YET, Order
 from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s, next_s
-from robot_swarm_orch.site import Site
 
 
 def first_of(event: OrderPlaced, now_s: float) -> OrderPlaced:
@@ -49,13 +48,16 @@ def first_of(event: OrderPlaced, now_s: float) -> OrderPlaced:
 class ScheduledOrders:
     """Says for one leadership which orders can't begin yet, and which can again."""
 
-    def __init__(self, state: FleetState, site: Site, speed_mps: float,
+    def __init__(self, state: FleetState, routes: RouteCosts, pace: Callable[[], float],
                  ros_time: Callable[[], float], nodes_of: Callable[[OrderRecord], Sequence[int]]):
-        """Take the time from `ros_time` [s]; nodes_of(order): where an order leads, in turn."""
-        self._state, self._site, self._speed_mps = state, site, speed_mps
+        """
+        Take the time from `ros_time` [s]; nodes_of(order): where an order leads, in turn.
+
+        pace(): the slowest robot's travel time per second of route cost.
+        """
+        self._state, self._routes, self._pace = state, routes, pace
         self._ros_time, self._nodes_of = ros_time, nodes_of
         self._next: List[Tuple[float, str]] = []  # when orders may begin, a heap
-        self._farthest_m: Dict[int, float] = {}
         self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
         self._for_others_s: Dict[str, float] = {}  # order -> when those after it need its begin
 
@@ -160,13 +162,11 @@ class ScheduledOrders:
 
     def _lead_s(self, order: OrderRecord) -> float:
         """Return how long an order takes at the most, and until a robot is free for it [s]."""
-        nodes, xy = self._nodes_of(order), self._site.xy
+        nodes, routes = self._nodes_of(order), self._routes
         if not nodes:
             return 0.0
-        first = nodes[0]
-        if first not in self._farthest_m:
-            self._farthest_m[first] = float(np.hypot(*(xy - xy[first]).T).max())
-        way_m = self._farthest_m[first] + sum(
-            dist(xy[a], xy[b]) for a, b in zip(nodes, nodes[1:]))
-        takes_s = DETOUR * way_m / self._speed_mps + WORK_S * len(nodes)
+        to_first = routes.within_budget(nodes[0])
+        way_s = routes.longest_s if to_first is None else longest(to_first)
+        way_s += min(along_s(routes, nodes)[0], routes.longest_s * len(nodes))
+        takes_s = DETOUR * way_s * self._pace() + WORK_S * len(nodes)
         return takes_s * (1.0 + 1.0 / max(1, len(self._state.robots)))

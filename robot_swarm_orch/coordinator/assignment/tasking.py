@@ -9,54 +9,72 @@ were to be given out: they are held back until it can.
 """
 
 from dataclasses import replace
-from itertools import takewhile
-from math import inf, nan
+from itertools import islice, takewhile
+from math import inf
 
 from robot_swarm_orch.coordinator.assignment.allocation import allocate, Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
-from robot_swarm_orch.coordinator.assignment.charging import plan_charging
+from robot_swarm_orch.coordinator.assignment.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
 from robot_swarm_orch.coordinator.assignment.energy import Energy
+from robot_swarm_orch.coordinator.assignment.energy_manager import EnergyManager
+from robot_swarm_orch.coordinator.assignment.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
+from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS
 from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
-from robot_swarm_orch.types import CommandKind, NO_PLACE, OrderKind
+from robot_swarm_orch.domain.charging import NO_CURRENT
+from robot_swarm_orch.types import NO_PLACE, OrderKind
 
 # A robot that lacked a payload device gets no load for this long [s]; then it is tried again.
 _BARE_S = 60.0
 # Orders that may take a robot from a less urgent one in one decision: those that matter most.
 _TAKERS = 32
+# The most urgent lanes for which robots charge more than usual.
+_DEMANDING = 8
+# Waiting orders whose cost is estimated anew in one decision, and how often that is checked [s].
+_REGROUPED, _ADAPT_S = 200, 1.0
 
 
 class Tasking:
     """For one leadership: which robots are idle, and what each of them is given."""
 
-    def __init__(self, parts, state, reports, command, why_not_begin, term):
+    def __init__(self, parts, state, reports, command, why_not_begin, term, batteries):
         """
         Begin with what waits.
 
         parts: parts.Parts. state: FleetState. reports: ReportBook. command(robot, kind, place,
         order_id): makes an events.CommandSent. why_not_begin(now_s, robot): what keeps a robot
-        from a command to do something new (Bar), or None. term: that it leads in.
+        from a command to do something new (Bar), or None. term: that it leads in. batteries:
+        BatteryMonitor.
         """
         self._parts, self._state, self._reports = parts, state, reports
         self._command, self._why_not_begin = command, why_not_begin
         self._term = term
         self._strategy = ALLOCATORS[parts.config.allocator]
-        self._energy = Energy(parts.site, parts.robot, parts.config.battery_reserve)
+        self._energy = Energy(parts.site, parts.robot, parts.config.battery_reserve,
+                              parts.travel.routes)
+        self._batteries = batteries
+        self._forecast = Forecast(parts, state, reports, batteries)
+        self.charging = EnergyManager(parts, state, self._forecast, command,
+                                      lambda now_s, name: why_not_begin(now_s, name) is None)
+        self._reassignment = Reassignment(parts, state, reports, self._way_s)
+        self._targets = {}  # robot -> the charge that it needs for a waiting order
+        self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
+        self._adapt_s = -inf
         self._drop_places = DropPlaces(parts, state, self._node_of)
         self._held = set()  # waiting orders whose drop place can't be used
         self._bids = BidBook(term, parts.config.bid_period_s)
         self._call = None
         self._charging = frozenset()  # robots that got no order since they charge
         self._bare_until_s = {}  # robot without a payload device -> when it is tried again
-        self._later = ScheduledOrders(state, parts.site, parts.robot.speed_mps, parts.ros_time,
-                                      self._nodes_of)
+        self._later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
+                                      parts.ros_time, self._nodes_of)
         self._backlog = Backlog(self._lane_of)
         for order_id in state.waiting:
             self._put(state.live[order_id])
@@ -94,7 +112,23 @@ class Tasking:
 
     def _queue(self, order):
         """Let an order wait for a robot, as urgent as it is now."""
+        rough = self._energy.rough
         self._backlog.put(order, self._later.since_ms(order), self._later.must_begin_s(order))
+        if self._energy.rough != rough:
+            self._outdated[order.order_id] = None
+
+    def _regroup(self, now_s):
+        """Estimate some waiting orders anew whose cost was rough, or has changed."""
+        forecast = self._forecast
+        if now_s >= self._adapt_s and self._state.robots:
+            self._adapt_s = now_s + _ADAPT_S
+            most = max(forecast.consumption(name).route for name in self._state.robots)
+            if self._energy.adapt(forecast.health.usable(forecast.chargers), 1.0 / most):
+                self._outdated = dict.fromkeys(self._backlog.order_ids())
+        for order_id in list(islice(self._outdated, _REGROUPED)):
+            del self._outdated[order_id]
+            if order_id in self._backlog:
+                self._queue(self._state.live[order_id])
 
     def idle(self, now_s, excluded) -> list:
         """Return the robots that could start on something new now, as Candidates."""
@@ -187,8 +221,9 @@ class Tasking:
         node = report.held[-1]
         return Candidate(
             name, node, report.pose.yaw_rad, self._bare_until_s.get(name, -inf) <= now_s,
-            *self._limits(name), self._energy.range_s(report.battery),
-            self._bids.offers(now_s, name, self._boot_of(name), node), self._kind_of(name))
+            *self._limits(name), self._forecast.range_s(name, report.battery),
+            self._bids.offers(now_s, name, self._boot_of(name), node), self._kind_of(name),
+            self._forecast.consumption(name).pace, self._forecast.is_full(name))
 
     def _kind_of(self, name):
         """Return the name of a robot's kind, '' if it has none."""
@@ -211,35 +246,80 @@ class Tasking:
         whose conveyors or dispensers are, and what is wrong with them.
         """
         parts, state = self._parts, self._state
-        parts.reach.close(state.keeper.shut_nodes.union(state.keeper.blocked, closed),
-                          parts.floor.barred(now_s, parts.site).union(state.keeper.shut_edges),
-                          self._robots_at())
+        nodes = frozenset(state.keeper.shut_nodes).union(state.keeper.blocked, closed)
+        lanes = frozenset(parts.floor.barred(now_s, parts.site)).union(state.keeper.shut_edges)
+        parts.reach.close(nodes, lanes, self._robots_at())
+        self._forecast.update(now_s, nodes, lanes)
         self._drop_places.out_of_order = dict(out_of_order)
         for order_id in self._later.due():
             if order_id in state.waiting:
                 self._put(state.live[order_id])
         decided = self._drop_places.decide(now_ms)
-        decided += hand_overs(state, parts.site, self._energy, self._battery_of, self._node_of,
+        decided += hand_overs(state, parts.site, self._forecast, self.charging.may_interrupt,
                               self._drop_places.why_unusable)
         settled = [robot for robot in idle if robot.name not in state.pauses.newcomers]
-        plan = plan_charging(
-            parts.site, parts.config, settled,
-            {robot.name: self._battery_of(robot.name) for robot in settled}, state,
-            self._energy.charge_for(self._backlog.least_tail_s()),
-            self._drop_places.chargers_wanted(self._in_turn(self._held)), parts.reach.leads)
-        self._charging = plan.busy
-        given = set()
+        decided += self._plan_charging(now_s, settled)
+        given, about = self._reassign(now_s, idle)
+        decided += about
+        self._targets = {}
         if len(self._backlog):
-            given, about = self._allocate(now_s, now_ms, idle, plan.busy)
-            decided += about
-        decided += [self._command(name, CommandKind.PARK, place)
-                    for name, place in plan.to_charge if name not in given]
-        idle = [robot for robot in settled if robot.name not in plan.busy | given]
+            more, about = self._allocate(
+                now_s, now_ms, [robot for robot in idle if robot.name not in given],
+                self._charging)
+            given, decided = given.union(more), decided + about
+        decided += self.charging.moves(now_s, given, self._parking(now_ms, settled, given))
+        parts.travel.routes.renew_budget()
+        self._regroup(now_s)
+        return decided
+
+    def _plan_charging(self, now_s, idle):
+        """Decide who charges; return the events that take robots off their orders for it."""
+        health = self._forecast.health
+        decided = self.charging.decide(
+            now_s, [robot.name for robot in idle], self._targets,
+            self._energy.charge_for(self._backlog.least_tail_s()),
+            self._drop_places.chargers_wanted(self._in_turn(self._held)))
+        plan = self.charging.plan
+        self._charging = frozenset(plan.busy)
+        self._drop_places.no_charging = {
+            **dict.fromkeys(self._forecast.chargers if plan.is_urgent else (),
+                            'is needed by robots with low batteries'),
+            **{name: NO_CURRENT for name in health.failed if not health.is_due(now_s, name)}}
+        return decided
+
+    def _reassign(self, now_s, idle):
+        """Return (robots that take over an order, the events) where another robot cannot go on."""
+        given, decided = set(), []
+        if not self.charging.may_interrupt:
+            return given, decided
+        able = [robot.name for robot in idle
+                if robot.name not in self._charging and self._why_no_order(robot.name) is None]
+        for released, order, name in self._reassignment.decide(
+                now_s, able, self._drop_places.out_of_order,
+                lambda robot: self._has_other_work(now_s, robot, able)):
+            decided.append(released)
+            if name:
+                given.add(name)
+                decided += self._begin(name, order, released.reason, order.target)
+        return given, decided
+
+    def _has_other_work(self, now_s, name, idle):
+        """Return whether an urgent order waits that this robot could do, and no idle one."""
+        orders = map(self._state.live.get, self._backlog.of_highest_priority(_TAKERS, self._held))
+        return any(self._way_s(now_s, name, order) is not None
+                   and not self._drop_places.why_not(order)
+                   and all(self._way_s(now_s, other, order) is None for other in idle)
+                   for order in orders)
+
+    def _parking(self, now_ms, idle, given):
+        """Return where robots park; also while orders wait, so that they are out of the way."""
+        parts, state, plan = self._parts, self._state, self.charging.plan
+        idle = [robot for robot in idle if robot.name not in given and (
+            robot.name in plan.leaving or state.robots[robot.name].open is None and (
+                robot.name not in plan.busy or robot.name in plan.waiting))]
         latest = state.ended.newest() if parts.config.park_near_demand else ()
-        # Also while orders wait: a robot that can't take them must not stand in others' way.
-        return decided + [self._command(name, CommandKind.PARK, place) for name, place in
-                          places_to_park(idle, state.robots, parts, state.keeper, now_ms,
-                                         plan.leaving, state.versions.leaves, latest)]
+        return dict(places_to_park(idle, state.robots, parts, state.keeper, now_ms,
+                                   frozenset(plan.leaving), state.versions.leaves, latest))
 
     def _allocate(self, now_s, now_ms, idle, busy):
         """
@@ -274,7 +354,21 @@ class Tasking:
         told = round_.waiting.union(order.order_id for order in given.values())
         decided += [events.OrderHeld(order.order_id, '') for order in again
                     if order.order_id not in told]
+        self._targets = self._charge_targets(
+            queues, given, [robot for robot in idle if robot.name not in given])
         return given.keys(), decided
+
+    def _charge_targets(self, queues, given, idle):
+        """Return the charge that idle robots need for the most urgent orders that are left."""
+        forecast, robots = self._forecast, self._state.robots
+        idle = [robot for robot in idle if self._why_no_order(robot.name) is None]
+        if not idle or not forecast.chargers:
+            return {}
+        begun = {order.order_id for order in given.values()}
+        lanes = [queues.lanes[lane] for lane in (-queues.heads_s()).argsort()[:_DEMANDING].tolist()
+                 if queues.order_ids(lane, 1)[0] not in begun]
+        return charge_targets(lanes, idle, forecast, self._parts.travel, self._can_go,
+                              lambda name: robots[name].parking in forecast.node_at)
 
     def _in_turn(self, order_ids):
         """Return waiting OrderRecords, the first that came first."""
@@ -333,11 +427,6 @@ class Tasking:
         """Return the nodes where the robots of the fleet are."""
         return filter(lambda node: node is not None, map(self._node_of, self._state.robots))
 
-    def _battery_of(self, name):
-        """Return a robot's charge, 0 to 1; NaN: unknown."""
-        report = self._report_of(name)
-        return nan if report is None else report.battery
-
     def hear_bid(self, now_s, bid) -> None:
         """Take in a robot's Bid."""
         self._bids.hear(now_s, bid)
@@ -377,8 +466,10 @@ class Tasking:
         goal = self._parts.site.places[first].node if first else -1
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
-                    self._energy.tail_s((goal, *nodes)) if once else -inf,
-                    self._parts.site.kinds_at(goal, *self._nodes_along(legs)))
+                    self._energy.tail_s((goal, *nodes[1:])) if once else -inf,
+                    self._parts.site.kinds_at(goal, *self._nodes_along(legs)),
+                    self._energy.tail_s((goal, *self._nodes_along(once[:1])[1:]))
+                    if len(once) > 1 else inf)
 
     def _nodes_of(self, order):
         """Return the nodes to which the legs left of an OrderRecord lead, in turn."""

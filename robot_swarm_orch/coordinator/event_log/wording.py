@@ -251,6 +251,14 @@ _WORDS = {
     events.LoadHandedOver: lambda e: (
         f'the load of order {e.order_id} is handed over at {e.place}{_because(e.reason)}'),
     events.TaskPreempted: lambda e: f'order {e.by} preempts order {e.order_id} on {e.robot}',
+    events.OrderReleased: lambda e: (
+        f'order {e.order_id} is taken from {e.robot}{_because(e.reason)}'),
+    events.RobotDiverted: lambda e: (
+        f'{e.robot} is diverted to {e.place}{_because(e.reason)}' if e.place
+        else f'{e.robot} continues its order'),
+    events.EnergyMeasured: lambda e: (
+        f'new consumption estimates for {_counted(len(e.robots), "robot")}; chargers without '
+        f'current: {_named(e.failed_chargers) or "none"}'),
     events.PauseSet: _pause_set,
     events.DrainSet: lambda e: (
         f'{e.robot} is {"drained" if e.is_drained else "no longer drained"}'),

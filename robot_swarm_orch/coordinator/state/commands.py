@@ -43,6 +43,17 @@ def wanted(state, name) -> Optional[Tuple[CommandKind, str]]:
     return kind, place
 
 
+def is_loaded(state, name) -> bool:
+    """Return whether a robot carries the load of its order, and is not setting it down."""
+    order = state.live.get(state.robots[name].order_id)
+    return order is not None and order.state in saga.CARRYING
+
+
+def is_diverted(state, name) -> bool:
+    """Return whether a loaded robot parks to charge, so that its order calls for nothing."""
+    return bool(state.robots[name].parking) and not state.alarms and is_loaded(state, name)
+
+
 def is_outdated(state, name) -> bool:
     """Return whether a robot's open command is one that its order no longer wants."""
     record = state.robots[name]
@@ -58,7 +69,8 @@ def is_outdated(state, name) -> bool:
 def due(state, name) -> Optional[Tuple[CommandKind, str]]:
     """Return (kind, place) of the command to send to a robot now, None if there is none."""
     command = state.robots[name].open
-    if state.alarms or command is not None and not is_outdated(state, name):
+    if (state.alarms or command is not None and not is_outdated(state, name)
+            or is_diverted(state, name)):
         return None
     what = wanted(state, name)
     if what is None and command is not None:
@@ -107,10 +119,12 @@ def send(state, event, effects) -> str:
 
 
 def _may_park(state, event):
-    return state.is_idle(event.robot) and not _is_kept(state, event)
+    if is_diverted(state, event.robot):
+        return event.place == state.robots[event.robot].parking
+    return state.is_idle(event.robot) and not is_kept(state, event)
 
 
-def _is_kept(state, event):
+def is_kept(state, event):
     """Return whether the place of a PARK is kept for another robot."""
     return any(record.parking == event.place for name, record in state.robots.items()
                if name != event.robot)
@@ -125,7 +139,7 @@ def _why_not_in_alarm(state, event, record) -> str:
         return '' if command is not None and may_break_off(command) else 'no command to stop'
     if not state.can_leave(event.robot):
         return 'the robot cannot leave now'
-    return 'another robot is going there' if _is_kept(state, event) else ''
+    return 'another robot is going there' if is_kept(state, event) else ''
 
 
 def may_break_off(command) -> bool:
@@ -152,6 +166,8 @@ def answer(state, event, effects) -> str:
         if failed:
             record.parking = ''
         record.idle_ms = state.time_ms
+    elif failed and command.kind == CommandKind.PARK and is_diverted(state, event.robot):
+        record.parking = ''
     state.refresh_due(event.robot)
     return ''
 

@@ -507,3 +507,41 @@ class PanelsHeard:
     """These fire panels, silent when an alarm was ended, speak again."""
 
     panels: Tuple[str, ...]
+
+
+@register(83)
+@dataclass(frozen=True, slots=True)
+class OrderReleased:
+    """An order is taken from its robot before anything was touched, and waits again."""
+
+    order_id: str
+    robot: str
+    reason: str = ''
+
+
+@register(84)
+@dataclass(frozen=True, slots=True)
+class RobotDiverted:
+    """
+    A robot gives up its drive in order to park at `place`, which is kept for it.
+
+    A loaded robot keeps its order, which is suspended until this event comes with no place.
+    """
+
+    robot: str
+    place: str
+    reason: str = ''
+
+
+@register(85)
+@dataclass(frozen=True, slots=True)
+class EnergyMeasured:
+    """
+    What the leader has measured, as a hint for the next one.
+
+    robots: (name, charge used per second of driving, and of rest, pace, whether the first is
+    measured) of those whose estimate has changed. failed_chargers: all that give no current.
+    """
+
+    robots: Tuple[Tuple[str, float, float, float, bool], ...]
+    failed_chargers: Tuple[str, ...] = ()

@@ -13,7 +13,8 @@ from hashlib import blake2b
 from itertools import islice
 
 from robot_swarm_orch.coordinator.state import (
-    alarms, bars, commands, events, order_acts, renaming, robot_events, saga, site_versions)
+    alarms, bars, commands, events, order_acts, recalls, renaming, robot_events, saga,
+    site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
@@ -62,6 +63,7 @@ class FleetState(OrderBook):
         self.alarms = Alarms()
         self.ties = Dependencies()
         self.versions = Versions()
+        self.energy_hints = recalls.EnergyHints()
         self.done = 0
         self.failed = 0
         self.cancelled = 0
@@ -300,6 +302,9 @@ _APPLY = {
     events.OrderGivenUp: order_acts.give_up,
     events.LoadHandedOver: order_acts.hand_over,
     events.TaskPreempted: order_acts.preempt,
+    events.OrderReleased: recalls.release,
+    events.RobotDiverted: recalls.divert,
+    events.EnergyMeasured: recalls.note_energy,
     events.LoadStranded: order_acts.strand,
     events.OrderSplit: order_acts.split,
     events.OrderRepeated: order_acts.repeat,

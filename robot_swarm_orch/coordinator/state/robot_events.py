@@ -120,6 +120,7 @@ def lose(state: _Fleet, event: events.RobotLost, effects: Effects) -> str:
     elif record.open is not None and record.open.kind == CommandKind.PARK:
         # It may never get there; others need the place, such as a charger.
         record.open, record.parking = None, ''
+        state.refresh_due(event.robot)
     return ''
 
 

@@ -42,6 +42,9 @@ a new one fetches the load from there.
 When there is an alarm (`alarms.py`) a robot drives to a refuge with its order. Where it stood
 before a pick, a drop or work, or broke work off, it has LEFT, and drives there again afterwards.
 
+A robot that has to charge, or cannot get to its place, has its order RELEASED while nothing is
+touched. With a load it keeps the order, has LEFT as in an alarm, and comes back.
+
 An order that is too large for one robot is SPLIT into parts, which are orders of their own, and
 ends when they have all ended.
 
@@ -119,6 +122,7 @@ class Event(IntEnum):
     PARTS_CANCELLED = 27
     ACT_SENT = 28
     LEFT = 40
+    RELEASED = 41
 
 
 TRANSITIONS = {
@@ -134,6 +138,7 @@ TRANSITIONS = {
         Event.STEP_DONE: State.AT_PICK,
         Event.STEP_FAILED: State.WAITING,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.PREEMPTED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
@@ -142,6 +147,7 @@ TRANSITIONS = {
         Event.PICK_SENT: State.PICKING,
         Event.LEFT: State.TO_PICK,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
     },
@@ -196,6 +202,7 @@ TRANSITIONS = {
         Event.STEP_DONE: State.LEG_DONE,
         Event.STEP_FAILED: State.WAITING,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.PREEMPTED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
@@ -205,6 +212,7 @@ TRANSITIONS = {
         Event.STEP_FAILED: State.WAITING,
         Event.REDIRECTED: State.TO_WORK,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.PREEMPTED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
@@ -214,6 +222,7 @@ TRANSITIONS = {
         Event.ACT_SENT: State.ACTING,
         Event.LEFT: State.TO_WORK,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
     },
@@ -223,6 +232,7 @@ TRANSITIONS = {
         Event.NOT_STARTED: State.TO_WORK,
         Event.LEFT: State.TO_WORK,
         Event.SILENT: State.WAITING,
+        Event.RELEASED: State.WAITING,
         Event.CLEARED: State.WAITING,
         Event.CANCELLED: State.CANCELLED,
     },

@@ -125,11 +125,12 @@ def tell(state: _Fleet, event: events.SiteTold, effects: Effects) -> str:
         return f'orders still use affected places: {_named(orders)}'
     versions.is_told, versions.taken = True, {}
     keeper.node_count = max(keeper.node_count, coming.coming.count)
-    for robot in state.robots.values():
+    for name, robot in state.robots.items():
         if robot.parking in coming.places:
             robot.parking = ''
         if robot.open is not None and robot.open.place in coming.places:
             robot.open = None
+        state.refresh_due(name)
     effects.ways = True
     return str(keeper.shut((), coming.closing))
 

@@ -1,0 +1,46 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Has one robot charge beyond the usual level for an urgent order that no idle robot can afford.
+
+Without that, robots would leave their chargers at `charge_enough` and the order would never start.
+"""
+
+from typing import Callable, Dict, Sequence
+
+import numpy as np
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
+from robot_swarm_orch.coordinator.assignment.backlog import Lane
+from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+
+_SPARE = 0.02
+
+
+def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast: Forecast,
+                   travel: TravelTimes, can_go: Callable[[int, Lane], bool],
+                   has_charger: Callable[[str], bool]) -> Dict[str, float]:
+    """
+    Return the charge that some robots should reach; above 1 means full.
+
+    lanes: of the most urgent orders that found no robot. robots: those that are still idle.
+    """
+    targets: Dict[str, float] = {}
+    for lane in lanes:
+        able = [robot for robot in robots if robot.may(lane) and can_go(robot.node, lane)]
+        if not able or lane.goal < 0 or any(
+                robot.lasts(2.0 * travel.routes.longest_s, lane) for robot in able):
+            continue
+        ways_s = dict(zip(able, travel.to_each(
+            [lane.goal], np.array([robot.node for robot in able]),
+            np.array([robot.yaw_rad for robot in able]))[0].tolist()))
+        if any(robot.lasts(way_s, lane) for robot, way_s in ways_s.items()):
+            continue
+        from_charger_s = min(travel.least_s(lane.goal, node) for node in forecast.node_at.values())
+        able = [robot for robot in able if robot._replace(
+            range_s=forecast.range_s(robot.name, 1.0), is_full=True).lasts(from_charger_s, lane)]
+        if able:
+            robot = max(able, key=lambda one: (has_charger(one.name), one.range_s, one.name))
+            missing_s = ways_s[robot] + lane.tail_s - robot.range_s
+            targets.setdefault(robot.name, forecast.battery(robot.name) + _SPARE
+                               + missing_s * forecast.consumption(robot.name).route)
+    return targets

@@ -1,0 +1,162 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Travel times along the roadmap for estimates: lanes, speed limits, turns and lift rides.
+
+The planner's tables add penalties that steer traffic, and belong to one goal. These tables hold
+plain time, may lead to the nearest of several goals, and can also be searched from a start.
+"""
+
+from collections import OrderedDict
+from functools import cached_property
+from math import inf, pi
+from typing import FrozenSet, List, Optional, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.routing.planning import Planner, stop_cost_s, turn_time_s
+from scipy.sparse import csr_matrix
+from scipy.sparse.csgraph import dijkstra
+
+Lanes = FrozenSet[Tuple[int, int]]
+
+_TABLES = 256
+_VARIANTS = 8
+_ARCS_PER_DECISION = 20_000  # a few milliseconds of searching
+_NO_TIME_S = 1e-9            # a sparse matrix cannot hold a cost of zero
+
+
+class RouteCosts:
+    """
+    Travel times [s] between nodes, from rest to rest; inf where there is no route.
+
+    The graph has a vertex for each arc of the planner, and a departure and an arrival vertex for
+    each node.
+    """
+
+    def __init__(self, planner: Planner, closed_nodes: FrozenSet[int] = frozenset(),
+                 closed_lanes: Lanes = frozenset()):
+        """Use a planner's site and robot; no route enters a closed node or lane."""
+        self._planner, self._closed = planner, (closed_nodes, closed_lanes)
+        self._departure = planner.graph.count
+        self._arrival = self._departure + planner.site.node_count
+        self._tables: 'OrderedDict[Tuple[bool, Tuple[int, ...]], np.ndarray]' = OrderedDict()
+        self._variants: 'OrderedDict[Tuple[FrozenSet[int], Lanes], RouteCosts]' = OrderedDict()
+        self._searches_left = 0
+        self.renew_budget()
+
+    def without(self, nodes: FrozenSet[int], lanes: Lanes) -> 'RouteCosts':
+        """Return the costs when these nodes and lanes are closed."""
+        if not nodes and not lanes:
+            return self
+        if (nodes, lanes) not in self._variants:
+            self._variants[nodes, lanes] = RouteCosts(self._planner, nodes, lanes)
+            if len(self._variants) > _VARIANTS:
+                self._variants.popitem(last=False)
+        return self._variants[nodes, lanes]
+
+    def to(self, *goals: int) -> np.ndarray:
+        """Return the time from each node to the nearest of some goals."""
+        return self._table(True, goals)
+
+    def from_node(self, start: int) -> np.ndarray:
+        """Return the time from a node to each node."""
+        return self._table(False, (start,))
+
+    def route(self, start: int, goal: int) -> List[int]:
+        """Return the nodes behind `start` on the quickest route to a goal; [] if there is none."""
+        _, before = dijkstra(self._forward, indices=self._departure + start,
+                             return_predecessors=True)
+        nodes: List[int] = []
+        arc = int(before[self._arrival + goal]) if start != goal else -1
+        while 0 <= arc < self._departure:
+            nodes.append(int(self._planner.graph.end[arc]))
+            arc = int(before[arc])
+        return nodes[::-1]
+
+    # A decision must stay short, however many orders to new places arrive.
+
+    def renew_budget(self) -> None:
+        """Allow the searches of one more decision."""
+        self._searches_left = max(2, _ARCS_PER_DECISION // self._departure)
+        for variant in self._variants.values():
+            variant.renew_budget()
+
+    def within_budget(self, *goals: int) -> Optional[np.ndarray]:
+        """Return the same as `to`, or None if this decision has searched enough."""
+        if (True, goals) not in self._tables:
+            if self._searches_left <= 0:
+                return None
+            self._searches_left -= 1
+        return self.to(*goals)
+
+    def at_most_s(self, start: int, goal: int) -> float:
+        """Return an upper bound that needs no search: the time by way of a central node."""
+        inward, outward = self._by_hub
+        return 0.0 if start == goal else inward.item(start) + outward.item(goal)
+
+    @cached_property
+    def longest_s(self) -> float:
+        """Return an upper bound of the time between any two connected nodes."""
+        return sum(longest(table) for table in self._by_hub)
+
+    @cached_property
+    def _by_hub(self) -> Tuple[np.ndarray, np.ndarray]:
+        site = self._planner.site
+        hub = site.node_near(*site.xy[list(site.points)].mean(axis=0))
+        return self.to(hub), self.from_node(hub)
+
+    def _table(self, is_backward: bool, nodes: Tuple[int, ...]) -> np.ndarray:
+        key = is_backward, nodes
+        if key in self._tables:
+            self._tables.move_to_end(key)
+            return self._tables[key]
+        graph, source, target = ((self._backward, self._arrival, self._departure) if is_backward
+                                 else (self._forward, self._departure, self._arrival))
+        found = dijkstra(graph, indices=[source + node for node in nodes], min_only=True)
+        table = self._tables[key] = found[target:target + self._planner.site.node_count].copy()
+        table[list(nodes)] = 0.0
+        if len(self._tables) > _TABLES:
+            self._tables.popitem(last=False)
+        return table
+
+    @cached_property
+    def _backward(self) -> csr_matrix:
+        return self._forward.T.tocsr()
+
+    @cached_property
+    def _forward(self) -> csr_matrix:
+        graph, robot = self._planner.graph, self._planner.robot
+        arcs = np.arange(graph.count)
+        following = np.repeat(arcs, np.diff(graph.row))
+        drive_s = self._drive_s()
+        start_s = stop_cost_s(robot) + turn_time_s(0.5 * pi, robot)
+        costs = np.concatenate([graph.turn_s + drive_s[following], start_s + drive_s,
+                                np.full(graph.count, _NO_TIME_S)])
+        tails = np.concatenate([graph.before, self._departure + graph.start, arcs])
+        heads = np.concatenate([following, arcs, self._arrival + graph.end])
+        is_open, size = costs < inf, self._arrival + self._planner.site.node_count
+        return csr_matrix((costs[is_open], (tails[is_open], heads[is_open])), shape=(size, size))
+
+    def _drive_s(self) -> np.ndarray:
+        """Return the time of each arc, inf for a closed one."""
+        graph, (nodes, lanes) = self._planner.graph, self._closed
+        drive_s = np.where(np.isin(graph.end, list(nodes)), inf, graph.plain_s)
+        for start, end in lanes:
+            if self._planner.site.is_edge(start, end):
+                drive_s[graph.arc(start, end)] = inf
+        return drive_s
+
+
+def longest(table: np.ndarray) -> float:
+    """Return the largest finite time of a table [s]."""
+    return float(table[table < inf].max(initial=0.0))
+
+
+def along_s(routes: RouteCosts, nodes: Sequence[int]) -> Tuple[float, bool]:
+    """Return the time along nodes [s], and whether it is exact; otherwise it is an upper bound."""
+    total_s, is_exact = 0.0, True
+    for start, goal in zip(nodes, nodes[1:]):
+        table = routes.within_budget(goal)
+        is_exact = is_exact and table is not None
+        total_s += routes.at_most_s(start, goal) if table is None else table.item(start)
+    return total_s, is_exact

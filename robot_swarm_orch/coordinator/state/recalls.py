@@ -1,0 +1,87 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Applies the events that take a robot off its order or its drive, and keeps energy hints."""
+
+from dataclasses import dataclass, field
+from typing import Dict, Protocol, Tuple
+
+from robot_swarm_orch.coordinator.state import commands, events, saga
+from robot_swarm_orch.coordinator.state.alarms import Alarms
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.saga import Event
+
+
+@dataclass
+class EnergyHints:
+    """
+    The latest `events.EnergyMeasured`, as a starting point for the next leader.
+
+    No event depends on them, so they are in neither snapshots nor digests.
+    """
+
+    consumption: Dict[str, Tuple[float, float, float, bool]] = field(default_factory=dict)
+    failed_chargers: Tuple[str, ...] = ()
+
+
+class _Fleet(Protocol):
+    """The part of `FleetState` that this module uses; importing it would be circular."""
+
+    alarms: Alarms
+    robots: Dict[str, RobotRecord]
+    energy_hints: EnergyHints
+
+    @property
+    def live(self) -> Dict[str, OrderRecord]:
+        """Return the live orders by id."""
+
+    def can_leave(self, name: str) -> bool:
+        """Return whether a robot could drive elsewhere now."""
+
+    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
+        """Apply an event to an order's saga."""
+
+    def touch(self, order: OrderRecord, effects: Effects) -> None:
+        """Note that an order changed."""
+
+    def refresh_due(self, name: str) -> None:
+        """Update whether a command is due for a robot."""
+
+
+def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str:
+    """Apply an OrderReleased."""
+    order = state.live.get(event.order_id)
+    if (order is None or order.robot != event.robot
+            or Event.RELEASED not in saga.TRANSITIONS[order.state]):
+        return 'the order can no longer be taken from this robot'
+    state.move(order, Event.RELEASED, effects, event.reason)
+    state.refresh_due(event.robot)
+    return ''
+
+
+def divert(state: _Fleet, event: events.RobotDiverted, effects: Effects) -> str:
+    """Apply a RobotDiverted."""
+    record = state.robots.get(event.robot)
+    if record is None or state.alarms or not state.can_leave(event.robot):
+        return 'the robot cannot leave now'
+    if record.order_id and not commands.is_loaded(state, event.robot):
+        return 'the robot has an order whose load it does not carry'
+    if not event.place and not commands.is_diverted(state, event.robot):
+        return 'the robot is not diverted'
+    if event.place and commands.is_kept(state, event):
+        return 'another robot is going there'
+    record.open, record.parking = None, event.place
+    order = state.live.get(record.order_id)
+    if order is not None and Event.LEFT in saga.TRANSITIONS[order.state]:
+        state.move(order, Event.LEFT, effects, event.reason)
+    elif order is not None:
+        order.reason = event.reason
+        state.touch(order, effects)
+    state.refresh_due(event.robot)
+    return ''
+
+
+def note_energy(state: _Fleet, event: events.EnergyMeasured, effects: Effects) -> str:
+    """Apply an EnergyMeasured."""
+    state.energy_hints.consumption.update((row[0], row[1:]) for row in event.robots)
+    state.energy_hints.failed_chargers = event.failed_chargers
+    return ''
