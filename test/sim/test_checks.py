@@ -103,8 +103,19 @@ def test_an_order_picked_or_dropped_twice_is_found():
     judge.close({'o1': 'dock'})
     assert not judge.violations
     judge.feed(happen('drop_started', robot='b'))
-    judge.feed(happen('pick_started', robot='b'))
+    judge.feed(happen('pick_started', robot='b', place='shelf'))
     assert len(judge.violations) == 2 and 'drop of o1' in judge.violations[0]
+
+
+def test_a_load_may_be_fetched_once_from_where_it_was_handed_over():
+    judge = OrderJudge()
+    for kind, place in (('pick', 'shelf'), ('drop', 'slot'), ('pick', 'slot'), ('drop', 'dock')):
+        judge.feed(happen(f'{kind}_started', place=place))
+        judge.feed(happen(kind, place=place))
+    judge.close({'o1': 'dock'})
+    assert not judge.violations
+    judge.feed(happen('pick_started', place='slot'))
+    assert 'pick of o1 was started twice' in judge.violations[0]
 
 
 def test_a_drop_without_a_pick_is_found():

@@ -227,12 +227,17 @@ class OrderJudge:
         """Start without any order."""
         self._starts = {}  # (order, 'pick' or 'drop') -> count
         self.dropped = {}  # order -> (place, time)
+        self._stands = {}  # order -> where its load was set down, until it is picked again
         self.violations = []
 
     def feed(self, happening) -> None:
         """Judge one `Happening` of the world."""
         kind, order = happening.kind, happening.order
-        if kind in ('pick_started', 'drop_started'):
+        if kind == 'pick_started' and self._stands.pop(order, None) == happening.place:
+            # A hand-over: the load is fetched from where it was set down, and is dropped anew.
+            self._starts.pop((order, 'drop'), None)
+            self._starts[order, 'pick'] = 1
+        elif kind in ('pick_started', 'drop_started'):
             key = (order, kind[:4])
             self._starts[key] = self._starts.get(key, 0) + 1
             if self._starts[key] == 2:
@@ -243,6 +248,7 @@ class OrderJudge:
                                        'picked')
         elif kind == 'drop':
             self.dropped[order] = (happening.place, happening.time_s)
+            self._stands[order] = happening.place
 
     def close(self, ended) -> None:
         """Judge the orders called DONE, as {order id: name of its drop}."""
