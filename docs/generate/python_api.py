@@ -21,6 +21,7 @@ PUBLIC_MODULES = {
     'site': 'Loads and validates site files.',
     'domain.kinematics': 'Angles and stopping distances.',
     'domain.error_codes': 'Parses the error code in the `reason` of a rejected order or command.',
+    'sim.scenarios': 'Loads, runs and draws scenario files.',
     'nodes.topics': 'The name, type and QoS of every topic and service.',
 }
 INTRODUCTION = """

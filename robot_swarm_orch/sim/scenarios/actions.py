@@ -60,7 +60,7 @@ class Director:
         if event.action in UNDONE_BY:
             self._last_leader[UNDONE_BY[event.action]] = self._fleet.leader()
             return replace(event, target=self._fleet.leader())
-        return replace(event, target=self._last_leader.pop(event.action, None)
+        return replace(event, target=self._last_leader.pop(event.action, '')
                        or self._fleet.leader() or next(iter(self._fleet.hosts)))
 
     def _begin(self, number: int, event: Event) -> None:

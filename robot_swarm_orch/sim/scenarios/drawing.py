@@ -3,9 +3,10 @@
 """Draws a scenario run: the robots' paths on the site, above timelines."""
 
 from itertools import groupby
+from math import ceil
 from os import PathLike
 from textwrap import fill
-from typing import Dict, Iterable, List, Sequence, Tuple, TYPE_CHECKING, Union
+from typing import Dict, Iterable, List, Sequence, Set, Tuple, TYPE_CHECKING, Union
 import warnings
 
 import numpy as np
@@ -29,7 +30,7 @@ _PHASE_OF = {'ACCEPTED': 'queued', 'ASSIGNED': 'assigned', 'SPLIT': 'assigned',
              'CARRYING': 'carrying', 'SETTING_DOWN': 'carrying', 'PICKING': 'working',
              'DROPPING': 'working', 'WORKING': 'working', 'IN_DOUBT': 'in doubt'}
 _WIDTH_IN, _SITE_IN, _ROW_IN = 12.0, 5.5, 0.2
-_LABELS_MAX = 24  # rows, robots and events beyond this are drawn without names
+_LABELS_MAX = 24  # of more robots or events, not all are named
 _PLACE_LABELS_MAX = 40
 _JUMP_MPS = 6.0  # faster than any robot: a ride in a lift
 _BESIDE = {'loc': 'upper left', 'bbox_to_anchor': (1.005, 1.0), 'fontsize': 8, 'frameon': False}
@@ -113,13 +114,14 @@ def _draw_path(axes: 'Axes', result: Result, index: int, label: str) -> None:
 def _draw_rows(axes: 'Axes', title: str, rows: Dict[str, Iterable[Span]],
                colors: Dict[str, str]) -> None:
     from matplotlib.patches import Patch
-    used = set()
+    used: Set[str] = set()
     for row, spans in enumerate(map(list, rows.values())):
         used.update(key for *_, key in spans)
         axes.broken_barh([(start, end - start) for start, end, _ in spans], (row - 0.4, 0.8),
                          facecolors=[colors[key] for *_, key in spans])
-    names = list(rows) if len(rows) <= _LABELS_MAX else []
-    axes.set_yticks(range(len(names)), names, fontsize=8)
+    every = ceil(len(rows) / (1.5 * _LABELS_MAX))
+    axes.set_yticks(range(0, len(rows), every))
+    axes.set_yticklabels(list(rows)[::every], fontsize=8)
     axes.set_ylim(len(rows) - 0.4, -0.6)
     axes.set_ylabel(title)
     axes.legend(handles=[Patch(color=color, label=key) for key, color in colors.items()

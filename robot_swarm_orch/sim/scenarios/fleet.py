@@ -42,7 +42,6 @@ class ScenarioFleet(MixedCluster):
                          judges=checkers, placement=[(one.name, one.node) for one in robots],
                          bought=[one.name for one in robots if one.is_vda5050])
         self.world.battery[:] = [one.battery for one in robots]
-        self.overhear = self._receive
         self.statuses: Dict[str, OrderStatus] = {}
         self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
         self._open: Dict[str, Order] = {}
@@ -96,7 +95,8 @@ class ScenarioFleet(MixedCluster):
             self._is_commanding = True
             replica.operate(steady_s, self._commands[0][0], self._term)
 
-    def _receive(self, name: str, outputs: Outputs) -> None:
+    def _carry_out(self, name: str, outputs: Outputs) -> None:
+        super()._carry_out(name, outputs)
         if outputs.view is not None:
             self._view = outputs.view
         if outputs.lease is not None:

@@ -127,8 +127,9 @@ def _robot(name: str, section: Section, node: int, site: Site,
     if node in site.barred_to(name):
         raise section.error(f'{node_name(site, node)} is in an area for other robot types')
     config = section.applied_to(options.robot)
-    too_large = why_too_large(
-        config if 'footprint_radius_m' in section else sized(config, site, name), site, name)
+    inherits_size = 'footprint_radius_m' not in section and (
+        config.footprint_radius_m <= site.footprint_radius_m)
+    too_large = why_too_large(sized(config, site, name) if inherits_size else config, site, name)
     if too_large:
         raise section.error(f'{name} is {too_large}')
     is_vda5050 = section.flag('vda5050')

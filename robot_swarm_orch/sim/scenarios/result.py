@@ -95,7 +95,7 @@ class Result:
         return '\n'.join(_summary(self))
 
     def to_dict(self) -> Document:
-        """Return what `swarm simulate --json` prints: everything but the samples."""
+        """Return everything but the samples, as the option --json prints it."""
         return {'scenario': self.scenario.name, 'passed': self.passed, 'seed': self.seed,
                 'time_s': self.time_s, 'driven_m': self.driven_m,
                 'violations': list(self.violations), 'events_skipped': self.events_skipped,
