@@ -18,8 +18,9 @@ It stays stalled until its cost reaches a new minimum, it is on a detour, or its
 Each step samples a tenth of the fleet and searches at most one route table.
 """
 
+from collections import defaultdict
 from math import hypot, inf
-from typing import Dict, List, NamedTuple, Optional, Tuple, Union
+from typing import Dict, List, NamedTuple, Optional, Set, Tuple, Union
 
 from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
@@ -176,16 +177,26 @@ class StallMonitor:
         trip.blockers.add(ahead)
         return ahead
 
+    def _linked(self, now_s: float) -> Dict[int, Set[int]]:
+        """Return for each robot that does not advance those like it that it blocks or awaits."""
+        quiet = {number: trip for number, trip in self._trips.items()
+                 if now_s - trip.advanced_s >= QUIET_S}
+        linked: Dict[int, Set[int]] = defaultdict(set)
+        for number, trip in quiet.items():
+            for other in trip.blockers:
+                if other in quiet:
+                    linked[number].add(other)
+                    linked[other].add(number)
+        return linked
+
     def _reports(self, now_s: float) -> Tuple[Stall, ...]:
-        """Return the reports of the stalled robots, and of the suspects that these wait for."""
+        """Return the reports of the stalled robots, and of the suspects in a queue with them."""
         since_s = {number: stalled.since_s for number, stalled in self._stalled.items()}
-        numbers = list(since_s)
+        numbers, linked = list(since_s), self._linked(now_s)
         for number in numbers:  # it grows
-            for other in self._trips[number].blockers:
-                ahead = self._trips.get(other)
-                if other not in since_s and ahead and now_s - ahead.advanced_s >= QUIET_S:
-                    since_s[other] = max(since_s[number], ahead.advanced_s)
-                    numbers.append(other)
+            for other in [one for one in linked[number] if one not in since_s]:
+                since_s[other] = max(since_s[number], self._trips[other].advanced_s)
+                numbers.append(other)
         for number, trip in self._trips.items():
             if number not in since_s:
                 trip.stalled_at = -1
