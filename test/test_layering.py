@@ -33,9 +33,10 @@ BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'site',
         'stops')
 # What each other unit may import, besides those.
 ALLOWED = {
-    **dict.fromkeys(('bringup', 'client', 'devices', 'insight', 'maps', 'raft', 'routing',
+    **dict.fromkeys(('bringup', 'client', 'devices', 'insight', 'raft', 'routing',
                      'security', 'sheets', 'telemetry', 'viz'), set()),
     'edge': {'routing'},
+    'maps': {'routing'},
     'perception': {'routing'},
     'coordinator': {'raft', 'routing'},
     'gateway': {'bringup', 'client', 'security'},

@@ -2,9 +2,28 @@
 # SPDX-License-Identifier: Apache-2.0
 """What `swarm map check` says of a site that may be driven: facts, and hints for traffic."""
 
-from typing import List
+from typing import List, NamedTuple, Tuple
 
+from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import PlaceKind, Site
+
+
+class Progress(NamedTuple):
+    """The progress guarantee for a fleet in words; `advice` is about the named `nodes`."""
+
+    robots: int
+    holds: bool
+    text: str
+    advice: Tuple[str, ...]
+    nodes: Tuple[str, ...]
+
+
+def progress(site: Site, robots: int) -> Progress:
+    """Return whether the progress guarantee holds for so many robots, and else what to add."""
+    verdict = check_progress(site, robots)
+    text = (f'progress guarantee: {"holds" if verdict.holds else "does NOT hold"} for {robots} '
+            f'robot{"s" * (robots > 1)}: {verdict.reason}')
+    return Progress(robots, verdict.holds, text, verdict.advice, verdict.nodes)
 
 
 def facts(site: Site) -> List[str]:
@@ -43,8 +62,8 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     if only:
         one, two = (site.node_names[node] for node in only[0])
         found.append(f'{len(only)} edges are the only connection between two parts of the map '
-                     f'(such as {one} - {two}): robots that meet there must back out; if they '
-                     'pick or drop behind it, an area with robots_max: 1 is much faster')
+                     f'(such as {one} - {two}): robots take turns there, so a second lane or '
+                     'passing bays raise the throughput')
     for kind, why in ((PlaceKind.STORAGE, 'no load can be picked up'),
                       (PlaceKind.STATION, 'no load can be delivered'),
                       (PlaceKind.PARKING, 'idle robots will block others')):

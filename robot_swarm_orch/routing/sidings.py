@@ -20,8 +20,8 @@ from typing import AbstractSet, Collection, Dict, FrozenSet, Iterable, List, Seq
 from robot_swarm_orch.routing.move_graph import Move
 from robot_swarm_orch.site import Site
 
-_WORK_MAX = 3_000_000
-"""Candidates are tried one by one until this many moves have been looked at; some seconds."""
+_WORK_MAX = 1_000_000
+"""Candidates are tried one by one until this many moves have been looked at."""
 
 
 def is_strongly_connected(nodes: Collection[int], moves: Sequence[Move]) -> bool:

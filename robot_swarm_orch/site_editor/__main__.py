@@ -4,7 +4,7 @@
 Serves requests about site drafts, one JSON line each, on standard input and output.
 
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
-    {"do": "check", "site"}                      {"flaws", "facts", "hints"}
+    {"do": "check", "site", "robots"}            {"flaws", "facts", "hints", "progress"}
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
     {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
@@ -26,7 +26,7 @@ from typing import Callable, Dict, Iterator
 import psutil
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps import report
-from robot_swarm_orch.site import load_site, written_out
+from robot_swarm_orch.site import load_site, Site, written_out
 from robot_swarm_orch.site.changes import changes_between, in_words
 from robot_swarm_orch.site.drafts import judge
 from robot_swarm_orch.site.editing import drawing_in, edited_text
@@ -38,6 +38,7 @@ from robot_swarm_orch.util.documents import Document
 MEMORY_BYTES_MAX = 3 * 2 ** 30
 ANSWER_BYTES_MAX = 16 * 2 ** 20
 _REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
+_PROGRESS_NODES_MAX = 10_000  # the check runs after every edit
 _HEAD = 'Drawn with `swarm map edit`; docs/reference/site_format.md explains the keys.'
 
 Answer = Document
@@ -53,7 +54,18 @@ def check(asked: Answer) -> Iterator[Answer]:
     site, flaws = judge(asked['site'])
     yield {'flaws': [flaw._asdict() for flaw in flaws],
            'facts': report.facts(site) if site else [],
-           'hints': report.hints(site) if site else []}
+           'hints': report.hints(site) if site else [],
+           'progress': _progress(site, asked.get('robots', 0)) if site else None}
+
+
+def _progress(site: Site, robots: int) -> Answer:
+    """Return the progress guarantee for a fleet; 0 robots: one for each parking place."""
+    robots = robots or max(2, len(site.parking))
+    if site.real_count > _PROGRESS_NODES_MAX:
+        return report.Progress(robots, False, 'progress guarantee: not checked on a site of this '
+                               f'size; run `swarm map check FILE --robots {robots}`', (),
+                               ())._asdict()
+    return report.progress(site, robots)._asdict()
 
 
 def write(asked: Answer) -> Iterator[Answer]:

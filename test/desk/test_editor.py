@@ -89,6 +89,14 @@ def test_a_node_is_moved_and_the_file_keeps_its_comment(page, small):
     assert small.path.read_text() == SMALL.replace('a: [0, 0] ', 'a: [-2, 0] ')
 
 
+def test_the_progress_guarantee_follows_the_fleet_size(page, small):
+    progress = page.locator('#progress')
+    expect(progress).to_contain_text('Progress guarantee: holds for 2 robots')
+    page.get_by_label('Robots in the fleet').fill('4')
+    expect(progress).to_have_attribute('data-state', 'bad')
+    expect(progress).to_contain_text('or use at most 3 robots')
+
+
 def test_what_is_wrong_is_said_and_shown_and_undone(page, small):
     small.draw('Lane', (4, 4), (4, 6))
     page.keyboard.press('Escape')

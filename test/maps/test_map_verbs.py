@@ -191,3 +191,24 @@ def test_files_of_other_programs_are_called_by_their_name(tmp_path, capsys, name
     (tmp_path / name).write_text(content)
     status, text = said(capsys, 'import', name)
     assert status == 2 and re.search(words, text) and 'Traceback' not in text
+
+
+def test_check_says_where_a_corridor_needs_a_passing_bay_and_accepts_it_then(tmp_path, capsys):
+    site = {'nodes': {f'n{index}': [3 * index, 0] for index in range(7)},
+            'edges': [[f'n{index}', f'n{index + 1}'] for index in range(6)]}
+    path = tmp_path / 'corridor.yaml'
+    path.write_text(json.dumps(site))
+    assert said(capsys, 'check', path)[0] == said(capsys, 'check', path, '--robots', 1)[0] == 0
+    status, text = said(capsys, 'check', path, '--robots', 2)
+    assert status == 1 and 'does NOT hold for 2 robots' in text
+    assert 'add a passing bay beside n3, on the single lane from n0 to n6' in text
+    site['nodes']['bay'] = [9, 3]
+    path.write_text(json.dumps({**site, 'edges': [*site['edges'], ['n3', 'bay']]}))
+    status, text = said(capsys, 'check', path, '--robots', 4)
+    assert status == 0 and 'holds for 4 robots' in text
+    assert 'or use at most 4 robots' in said(capsys, 'check', path, '--robots', 5)[1]
+
+
+def test_the_guarantee_holds_for_the_demo(capsys):
+    status, text = said(capsys, 'check', default_site_file(), '--robots', 100)
+    assert status == 0 and 'holds for 100 robots' in text

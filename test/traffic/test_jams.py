@@ -17,7 +17,7 @@ import random
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
-from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
+from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -120,7 +120,7 @@ def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
 
 
 def test_without_pushing_robots_that_meet_head_on_stand_for_ever(monkeypatch):
-    monkeypatch.setattr(Traffic, '_push', lambda traffic, now_s: None)
+    monkeypatch.setattr(MakingWay, '_advise', lambda making_way, now_s: None)
     path, = [path for path in SCENARIOS if path.stem == 'dead_end']
     _, errands, going, _ = run(path, QUIET)
     assert len(errands.reached) < len(going)

@@ -50,7 +50,7 @@ class Scene:
                       pauses=Pauses(robots={f'r{one}' for one in self.paused},
                                     areas=self.paused_areas))
         keeper = floor.keeper
-        floor.traffic._advisor.holds_back = self.planned.__contains__
+        floor.traffic._making_way.advisor.holds_back = self.planned.__contains__
         for other in self.gone | self.bodies:
             keeper.clear(f'r{other}', () if other in self.gone else self.ways[other][:1])
         drivers = [one for one in range(len(self.ways)) if one not in self.gone | self.bodies]

@@ -8,8 +8,8 @@ import sys
 from types import ModuleType
 
 import pytest
-from robot_swarm_orch.coordinator.right_of_way import joint_plan
-from robot_swarm_orch.routing import deadlock_solver, progress_guarantee, sidings, trips
+from robot_swarm_orch.routing import (
+    deadlock_solver, joint_plan, progress_guarantee, sidings, trips)
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from small_graphs import one_way_graphs, Reference, restricted_site, site_of, two_way_graphs
 

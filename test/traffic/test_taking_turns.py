@@ -69,8 +69,9 @@ def test_the_far_end_of_a_lane_gets_on_although_six_full_streets_join_it():
     lane, joins = street(80), range(3, 21, 3)
     sides = [[(x, y) for y in range(6, -1, -1)] for x in joins]
     starts = [*lane[:20], *(cell for side in sides for cell in side[:-1])]
-    fleet = Fleet({*lane, *starts}, [(start, lane[-1]) for start in starts], edges=[
-        edge for way in (lane, *sides) for edge in pairwise(way)])
+    fork = [(79, -1), lane[-1], (79, 1)]  # a dead end would admit one robot at a time
+    fleet = Fleet({*lane, *starts, *fork}, [(start, lane[-1]) for start in starts], edges=[
+        edge for way in (lane, fork, *sides) for edge in pairwise(way)])
     fleet.until(lambda: fleet.world.x[0] > PITCH_M, 90.0)  # 169 s if each join took its turn
 
 

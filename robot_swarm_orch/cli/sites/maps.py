@@ -29,6 +29,8 @@ Inspect, validate, import, draw and edit site roadmaps. FILE is a site file or
 an importable map: a MovingAI grid (.map), a Nav2 occupancy grid (map.yaml), a
 nav2_route graph (.geojson) or a LIF layout (.json). See
 docs/reference/site_format.md for the formats and checks."""
+_FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
+               'add otherwise; with --scenario, use its first N robots (default: no such check)')
 
 
 def add_map(verbs) -> None:
@@ -37,7 +39,7 @@ def add_map(verbs) -> None:
                                formatter_class=argparse.RawDescriptionHelpFormatter)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     check = acts.add_parser('check', help='validate and summarize a map; exit status 1 if it is '
-                            'invalid')
+                            'invalid, or if robots can deadlock for good (see --robots)')
     check.add_argument('--picture', default='', metavar='IMAGE',
                        help='draw the map to this file, with errors in red (default: only an '
                        'invalid map is drawn, to FILE.wrong.png in the current folder)')
@@ -66,11 +68,11 @@ def add_map(verbs) -> None:
     add_reading(places.add_argument)
     places.set_defaults(verb=_places)
     for act in (check, show, places, take):
-        _add_reading(act)
+        _add_reading(act, act is check)
     add_edit(acts)
 
 
-def _add_reading(act):
+def _add_reading(act, is_check=False):
     """Add what says how a file is read."""
     chosen, add = ImportOptions(), act.add_argument
     # A point such as -3,5 is no option either.
@@ -101,8 +103,8 @@ def _add_reading(act):
         '(default: the largest part)')
     add('--scenario', default='', metavar='SCEN', help='scenario file for a MovingAI map: starts '
         'become parking places, goals alternate between storage and stations (default: none)')
-    add('--robots', type=a_count, default=0, metavar='N', help='use only the first N robots of '
-        'the scenario (default: all)')
+    add('--robots', type=a_count, default=0, metavar='N', help=_FLEET_HELP if is_check
+        else 'use only the first N robots of the scenario (default: all)')
     add('--layout', default='', metavar='ID',
         help='for a LIF file with several layouts: the layout ID, a level ID (all its layouts) or '
         'a mapId (the nodes on that map)')
@@ -135,6 +137,7 @@ def _checked(options, found):
 
 
 def _check(options) -> int:
+    robots, options.robots = options.robots, options.robots if options.scenario else 0
     found = _found(options)
     try:
         site = _checked(options, found)
@@ -144,13 +147,17 @@ def _check(options) -> int:
     print('\n'.join(report.facts(site)))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {text}')
+    progress = report.progress(site, robots) if robots else None
+    print('progress guarantee: not checked; pass --robots N' if progress is None
+          else '\n  '.join((progress.text, *progress.advice)))
     if options.picture:
-        _draw(found, options.picture)
-    return 0
+        _draw(found, options.picture, wrong=() if progress is None else progress.nodes)
+    # With --scenario, released versions took --robots and exited 0 for every valid map.
+    return int(progress is not None and not progress.holds and not options.scenario)
 
 
-def _draw(found, path, out=None):
-    draw_mapping(found.mapping, path, walls=found.walls)
+def _draw(found, path, out=None, wrong=()):
+    draw_mapping(found.mapping, path, wrong, walls=found.walls)
     print(f'image written to {path}', file=out)
 
 

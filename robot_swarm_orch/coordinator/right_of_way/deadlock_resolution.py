@@ -15,15 +15,14 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Callable, Collection, Dict, List, Mapping, Optional, Sequence, Set, Tuple
 
-from robot_swarm_orch.coordinator.right_of_way.joint_plan import JointPlan
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
-from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.routing.deadlock_solver import Problem, solve, Work
+from robot_swarm_orch.routing.joint_plan import JointPlan
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.trips import Trip, trips_of
-from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.types import Nodes, Reason
 
 SLICE = 1200
 """Units of solver work in one traffic decision; a few milliseconds."""
@@ -36,6 +35,9 @@ _HORIZON = 16
 
 _RETRY_S = 2.0
 """A robot for which no plan was found gets its next search after this long [s]."""
+
+_HINDERED = 8
+"""After 8, 16, 32 ... searches in vain beside other plans, no new plan starts before the next."""
 
 _IDLE_S = 8.0
 """A plan fails if for this long no robot on its nodes moves, turns or waits for a door [s]."""
@@ -58,16 +60,16 @@ class _Effort:
     goal: int
     slices: int = _SLICES
     retry_s: float = 0.0
+    hindered: int = 0  # searches that failed while other plans kept nodes
 
 
 class DeadlockResolution:
     """The searches and plans of one leader on one version of the site."""
 
-    def __init__(self, graph: MoveGraph, keeper: Keeper,
-                 requests: Mapping[int, ReservationRequest], situation: Situation,
-                 watch: ProgressWatch, cost_s: Callable[[int, int], float]):
+    def __init__(self, graph: MoveGraph, requests: Mapping[int, ReservationRequest],
+                 situation: Situation, watch: ProgressWatch, cost_s: Callable[[int, int], float]):
         """Start without plans; cost_s(goal, node) estimates a travel time."""
-        self._graph, self._keeper, self._requests = graph, keeper, requests
+        self._graph, self._keeper, self._requests = graph, situation.keeper, requests
         self._situation, self._watch, self._cost_s = situation, watch, cost_s
         self._plans: Dict[JointPlan, float] = {}  # -> when it was last seen to advance
         self._search: Optional[_Search] = None
@@ -141,9 +143,9 @@ class DeadlockResolution:
         """Return whether a robot waits for a door or rides a lift; a failed one cuts the plan."""
         guards = self._graph.site.guards
         return bool(guards) and self.involves(request.number) and (
-            request.obstacle is not None and request.obstacle.kind == 'device'
+            request.waits_at == 'device'
             or request.end not in guards and not guards.keys().isdisjoint(request.report.held)
-            and request.report.safety.name in ('NONE', 'AUTHORITY'))
+            and request.report.safety in (Reason.NONE, Reason.AUTHORITY))
 
     def _is_cut(self, now_s: float, plan: JointPlan) -> bool:
         """Return whether something that a plan needs has been closed."""
@@ -165,7 +167,7 @@ class DeadlockResolution:
         if self._search is not None or self._has_worked:
             return
         if self._next is not None:
-            if self._plans:
+            if self._plans and not self._frozen:
                 return
             robots, self._next = [self._next], None
         for robot in robots:
@@ -219,10 +221,13 @@ class DeadlockResolution:
             self._begin(now_s, search.problem, search.result)
 
     def _give_up(self, now_s: float, robot: int, ran_out: bool) -> None:
-        """Leave the turn to others. If plans of others were in the way, go first after them."""
+        """Leave the turn to others, unless their plans have often been in the way."""
         effort = self._effort(robot)
         effort.retry_s = now_s + _RETRY_S
         effort.slices *= 1 + ran_out
+        effort.hindered += bool(self._plans)
+        if self._plans and effort.hindered >= _HINDERED and effort.hindered.bit_count() == 1:
+            self._next, effort.retry_s = robot, now_s
         self._frozen.clear()
 
     def _begin(self, now_s: float, problem: Problem, trips: List[Trip]) -> None:

@@ -110,6 +110,6 @@ class ProgressWatch:
         request = self._requests.get(robot)
         return request is not None and (
             now_s - request.active_s < _QUIET_S or request.report.safety == Reason.PAYLOAD
-            or request.obstacle is not None and request.obstacle.kind in _NOT_TRAFFIC
+            or request.waits_at in _NOT_TRAFFIC
             or request.end not in self._doorways  # it is on its way through one
             and not self._doorways.isdisjoint(request.report.held))

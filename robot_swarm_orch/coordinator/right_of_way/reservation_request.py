@@ -60,6 +60,16 @@ class ReservationRequest:
         self.next_unit: Nodes = ()
         self.awaits: Tuple[Tuple[int, int], ...] = ()
 
+    @property
+    def needs(self) -> Nodes:
+        """Return the nodes that the robot has to be granted next, () if it wants none."""
+        return self.next_unit or self.report.wanted[:1]
+
+    @property
+    def waits_at(self) -> str:
+        """Return the kind of the robot's obstacle, '' if it has none."""
+        return '' if self.obstacle is None else self.obstacle.kind
+
     def hear(self, now_s: float, report: Report, priority: int) -> None:
         """Note the newest report of the robot's present incarnation."""
         self.report, self.heard_s, self.priority = report, now_s, priority

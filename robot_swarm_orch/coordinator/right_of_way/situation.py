@@ -34,14 +34,14 @@ class Situation:
                  restrictions: Restrictions, devices: Devices, manual: ManualMode,
                  obstacles: ObstacleBoard):
         """Keep the sources."""
-        self._graph, self._keeper, self._requests, self._units = graph, keeper, requests, units
+        self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
         self._obstacles = obstacles
 
     def rests_at(self, robot: int) -> Optional[int]:
         """Return the node on which a robot stands, if it has reserved no way on."""
         request, guards = self._requests[robot], self._graph.site.guards
-        report, owned = request.report, self._keeper.owned[robot]
+        report, owned = request.report, self.keeper.owned[robot]
         if request.moved_s >= request.heard_s or not owned.isdisjoint(report.wanted):
             return None
         node = next((node for node in report.held if self._units.is_at(report.pose, node)), None)
@@ -66,13 +66,13 @@ class Situation:
 
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""
-        keeper = self._keeper
+        keeper = self.keeper
         return {*keeper.shut_nodes, *keeper.blocked, *self._manual.holder, *self._devices.closed,
                 *self._restrictions.paused_nodes()}
 
     def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
         """Return the lanes that people have closed, or on which robots have seen an obstacle."""
-        return self._obstacles.barred(now_s, self._graph.site).union(self._keeper.shut_edges)
+        return self._obstacles.barred(now_s, self._graph.site).union(self.keeper.shut_edges)
 
     def problem(self, now_s: float, first: int, horizon: int, reserved: Iterable[int],
                 busy: FrozenSet[int], estimate_s: Callable[[int], float]) -> Optional[Problem]:
@@ -81,7 +81,7 @@ class Situation:
 
         reserved, busy: the nodes and robots of other plans.
         """
-        keeper, graph = self._keeper, self._graph
+        keeper, graph = self.keeper, self._graph
         positions = self._positions(now_s, first, busy)
         if first not in positions:
             return None
@@ -104,6 +104,6 @@ class Situation:
                     request.end == request.goal and request.report.order_id and robot != first):
                 continue
             node = self.position(robot)
-            if self._keeper.owner.get(node) == robot:  # a next holder does not have it yet
+            if self.keeper.owner.get(node) == robot:  # a next holder does not have it yet
                 robots[robot] = node
         return robots

@@ -36,7 +36,9 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 10. *Doors.* A doorway is given only while its door says that it is open, and with what lies behind
     it (`devices.py`).
 11. *Pushing.* Robots that wait for each other all the same, or for one who has nothing to do, are
-    told to make way (`pushing.py`); newcomers are not (`pauses.py`).
+    told to make way (`making_way.py`); newcomers are not (`pauses.py`). The nodes of a plan are
+    given in its order, and to nobody else.
+12. *Single lanes.* A robot does not enter one against oncoming traffic (`oncoming.py`).
 
 What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
@@ -47,21 +49,18 @@ A row is due when it would free a node, give one, or when the robot still wants 
 
 from math import hypot
 
-from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
 from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
-from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
+from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
-from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
-from robot_swarm_orch.coordinator.right_of_way.pushing import deadlocked, Stander
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
@@ -70,7 +69,7 @@ from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
-from robot_swarm_orch.types import incarnation_of, Reason
+from robot_swarm_orch.types import incarnation_of
 
 _QUEUE_S = 0.1
 """Allowance for queues between two processes on a busy machine [s]."""
@@ -83,12 +82,6 @@ _PROMISE_S = 1.0
 
 _HEARING_S = 1.0
 """Within this time a new leader has heard every robot that can be heard [s]."""
-
-_PUSH_PERIOD_S = 0.3
-"""How often to look for robots that wait for ever, and to repeat what they were told [s]."""
-
-_STANDS_S = 0.4
-"""A robot that has not moved for this long stands [s]."""
 
 
 class Traffic:
@@ -116,25 +109,23 @@ class Traffic:
         self._devices = devices or Devices(site, 0, robot, coordinator, 0.0)
         limits = self._limits = Restrictions(site, keeper, pauses or Pauses(), self._areas,
                                              self._devices)
-        self._advisor = Advisor(site, self._free_neighbours, cost_s, admit, limits.barred_to)
         self._junction = self._units.junction
         self._wishes = {}
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._rings = WaitCycles(keeper, self._by_hand, self._wishes, self._claims)
-        self._graph = MoveGraph(site, robot.speed_mps)
-        self._watch = ProgressWatch(self._wishes, set(site.guards))
-        self._resolution = DeadlockResolution(self._graph, keeper, self._wishes, Situation(
-            self._graph, keeper, self._wishes, self._survey, limits, self._devices, self._by_hand,
-            obstacles or ObstacleBoard()), self._watch, cost_s)
-        self._hindrances = GrantRule(site, keeper, self._survey, self._claims, self._rings,
-                                     self._areas, limits, self._advisor, self._resolution,
-                                     Oncoming(self._units.single_lanes, self._wishes,
-                                              self._claims))
+        graph = MoveGraph(site, robot.speed_mps)
+        situation = Situation(graph, keeper, self._wishes, self._survey, limits, self._devices,
+                              self._by_hand, obstacles or ObstacleBoard())
+        self._making_way = MakingWay(graph, self._wishes, situation, self._survey, self._claims,
+                                     self._areas, limits, cost_s, admit)
+        self._resolution = self._making_way.resolution
+        self._hindrances = GrantRule(
+            site, keeper, self._survey, self._claims, self._rings, self._areas, limits,
+            self._making_way.advisor, self._resolution,
+            Oncoming(self._units.single_lanes, self._wishes, self._claims))
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
         self.queues, self.loads = Queues(self._wishes), Congestion(self._units, self.ways.edges)
-        self._push_s = 0.0
-        self._told, self._routes = [], {}
         self._since_s = None
 
     def take_over(self, other):
@@ -143,7 +134,7 @@ class Traffic:
             wish.told = None
         self._wishes.update(other._wishes)
         for wish in self._wishes.values():
-            self._watch.observe(wish)
+            self._making_way.observe(wish.heard_s, wish)
         self._rings.is_new, self._since_s = other._rings.is_new, other._since_s
         self._by_hand.take_over(other._by_hand)
 
@@ -153,8 +144,7 @@ class Traffic:
         if wish is None:
             wish = self._wishes[number] = ReservationRequest(number)
         wish.hear(now_s, report, priority)
-        self._watch.observe(wish)
-        self._advisor.hear(now_s, number, report.held)
+        self._making_way.observe(now_s, wish)
         if number in self._by_hand.nodes and any(
                 self._survey.is_at(report.pose, node) for node in report.held):
             self._by_hand.take(number)
@@ -199,11 +189,7 @@ class Traffic:
                 keep = tuple(sorted({*report.held, *report.wanted}))
                 rows.append((wish.number, report.seq, keep, grant or ()))
         self._devices.need(now_s, self.keeper.owner, self._wishes.values())
-        self._resolution.search(now_s)
-        is_due = now_s >= self._push_s and not self._rings.is_new
-        if is_due:
-            self._push(now_s)
-        self._note_routes(is_due)
+        self._making_way.step(now_s, not self._rings.is_new)
         return tuple(rows)
 
     def _forget(self):
@@ -222,10 +208,7 @@ class Traffic:
 
     def _look(self, wish):
         """Find out what a robot needs next; return whether it gives something back."""
-        aim = self._advisor.to.get(wish.number, wish.report.goal)
-        if wish.number in self._routes:
-            aim = self._resolution.next_stop(wish.number, aim)
-        freed = self._survey.look(wish, aim)
+        freed = self._survey.look(wish, self._making_way.aim(wish))
         self._claims.free(freed)
         wish.obstacle = None
         return self.heirs.hear(wish) or bool(freed)
@@ -306,100 +289,11 @@ class Traffic:
 
     def advise(self):
         """Return (robot, the node that it should go to) of what is to be said now."""
-        told, self._told = self._told, []
-        return told
+        return self._making_way.take_advice()
 
     def route_of(self, number):
         """Return the route that a plan has for a robot now, () if none."""
-        return self._routes[number][1] if number in self._routes else ()
-
-    def _note_routes(self, repeat):
-        """Send the routes of plans: a new trip at once, the others when advice is repeated."""
-        before, self._routes = self._routes, self._resolution.routes()
-        self._told += [(number, node) for number, (node, route) in sorted(self._routes.items())
-                       if repeat or number not in before or before[number][1][-1] != route[-1]]
-
-    def _free_neighbours(self, node):
-        return [after for after in self._limits.open_neighbours(node)
-                if not self._resolution.reserves(after)]
-
-    def _push(self, now_s):
-        """Find robots that wait for ever, and where they should go."""
-        self._push_s = now_s + _PUSH_PERIOD_S
-        for number in self._advisor.to:
-            wish = self._wishes.get(number)
-            if wish is not None and (now_s - wish.active_s < _PROMISE_S or (
-                    wish.obstacle is not None and wish.obstacle.kind == 'device')):
-                self._advisor.wait(now_s, number)
-        standers = {wish.number: Stander(wish.number, wish.end, wish.goal, wish.goal_s,
-                                         wish.next_unit or wish.report.wanted[:1],
-                                         wish.report.wanted)
-                    for wish in self._wishes.values() if self._stands(now_s, wish)}
-        waits_for = {number: self._waits_for(self._wishes[number], standers)
-                     for number, stander in standers.items() if stander.needs}
-        self._resolution.resolve(now_s, self._stalled(now_s, standers, waits_for))
-        if self._resolution.is_active:
-            self._advisor.withdraw(self._resolution.involves)
-            standers = {number: stander for number, stander in standers.items()
-                        if not self._resolution.involves(number)}
-            waits_for = {number: others for number, others in waits_for.items()
-                         if number in standers}
-        self._advisor.advise(now_s, standers, waits_for, self._claims.holder)
-        self._told = sorted(self._advisor.to.items())
-
-    def _stalled(self, now_s, standers, waits_for):
-        """Return the robots to solve for: those without progress, then deadlocks at bridges."""
-        stalled = self._watch.stalled(
-            now_s, lambda number: self._waits_for(self._wishes[number], None), self._move_s)
-        at_bridges = [standers[number] for number in deadlocked(standers, waits_for)
-                      if self._advisor.is_near_a_bridge(standers[number], waits_for, standers)]
-        at_bridges.sort(key=lambda one: (one.since_s, one.number))
-        return stalled + [one.number for one in at_bridges]
-
-    def _move_s(self, number):
-        moves = self._graph.moves_from(self._wishes[number].end)
-        return max((move.time_s for move in moves), default=0.0)
-
-    def _stands(self, now_s, wish):
-        """Return whether a robot rests on one node, with nothing given, and could be pushed."""
-        report, end = wish.report, wish.end
-        return (self._is_one_place(report.held, end) and now_s - wish.moved_s >= _STANDS_S
-                and now_s - wish.heard_s < _PROMISE_S
-                and not self._advisor.is_involved(wish.number)
-                and not self._resolution.involves(wish.number)
-                and self._limits.may_be_pushed(wish.number)
-                and report.safety in (Reason.NONE, Reason.AUTHORITY)
-                and (report.goal >= 0 or not report.order_id)
-                and (not wish.count or report.wanted[:1] == ())
-                and any(self._survey.is_at(report.pose, node) for node in report.held))
-
-    def _is_one_place(self, held, end):
-        """Return whether a robot holds nothing but where it stands, which may be a cabin."""
-        return held == (end,) or end in self._site.guards and (
-            self._site.guards[end].cabin.issuperset(held))
-
-    def _waits_for(self, wish, standers):
-        """
-        Return the numbers of those whose nodes a robot needs, or whose ring it would close.
-
-        Before an area that is full it waits for any of those inside, so for nobody in particular
-        while one of them is on its way; without `standers`, for all of them.
-        """
-        number, needs = wish.number, wish.next_unit or wish.report.wanted[:1]
-        if wish.obstacle is not None and wish.obstacle.kind == 'plan' and any(
-                map(self._resolution.reserves, needs)):
-            return []
-        if wish.obstacle is not None and wish.obstacle.kind == 'oncoming':
-            return [wish.obstacle.holder]
-        others = {self._claims.holder(node) for node in needs}
-        others |= {self._claims.promised.get(node) for node in needs}
-        others -= {None, number}
-        if not others:
-            inside = self._areas.robots_in(self._areas.closed_to(number, needs))
-            others = inside if standers is None or standers.keys() >= inside else others
-        if not others and wish.unit is not None:
-            others = set(self._claims.in_the_way(self._survey.after_next(wish))) - {number}
-        return sorted(others)
+        return self._making_way.route_of(number)
 
     def _distance_m(self, one, two):
         (x_m, y_m), (to_x_m, to_y_m) = self._site.xy[one], self._site.xy[two]

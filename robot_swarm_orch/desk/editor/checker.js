@@ -11,7 +11,8 @@ import { nothing } from './choosing.js';
  * One question is under way at a time, and the next one asks for what is drawn then.
  *
  * @typedef {{text: string, nodes: string[]}} Flaw
- * @typedef {{flaws: Flaw[], facts: string[], hints: string[]}} Verdict
+ * @typedef {{robots: number, holds: boolean, text: string, advice: string[], nodes: string[]}} Progress
+ * @typedef {{flaws: Flaw[], facts: string[], hints: string[], progress?: Progress | null}} Verdict
  */
 
 const SETTLE_MS = 150;
@@ -27,7 +28,9 @@ export class Checker {
     /** Whether the drawing has changed since the question that is under way. */
     this.isDue = false;
     this.timer = 0;
+    this.fleet = byId('fleet-size', HTMLInputElement);
     editor.addEventListener('change', () => this.wait());
+    this.fleet.addEventListener('input', () => this.wait());
   }
 
   /** Whether the drawing is a site on which robots can drive; null while that is not known. */
@@ -55,7 +58,8 @@ export class Checker {
     }
     this.isAsking = true;
     try {
-      this.take(await this.link.call('POST', '/drafts/check', { site: drawing.site() }));
+      const robots = this.fleet.validity.valid ? Number(this.fleet.value) : 0;
+      this.take(await this.link.call('POST', '/drafts/check', { site: drawing.site(), robots }));
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       this.take({ flaws: [{ text: error.message, nodes: [] }], facts: [], hints: [] });
@@ -89,6 +93,21 @@ export class Checker {
       ...facts.slice(0, 2).map((text) => el('p', {}, text)),
       hints.length > 0 && el('details', {}, el('summary', {}, 'Suggestions'), el(
         'ul', {}, ...hints.map((text) => el('li', {}, text))))]);
+    this.showProgress(this.verdict?.progress ?? null);
+  }
+
+  /** Say whether the fleet can always resolve its deadlocks, and else what to add. @param {Progress | null} progress */
+  showProgress(progress) {
+    const section = byId('progress', HTMLElement);
+    section.hidden = !progress;
+    if (!progress) return;
+    section.dataset.state = progress.holds ? 'good' : 'bad';
+    this.fleet.placeholder = String(progress.robots);
+    refill(byId('progress-verdict', HTMLElement), [
+      el('p', {}, progress.text[0].toUpperCase() + progress.text.slice(1)),
+      progress.advice.length > 0 && el('ul', {}, ...progress.advice.map((text) => el('li', {}, text))),
+      progress.nodes.length > 0 && el('button', {
+        type: 'button', onclick: () => this.lead({ text: '', nodes: this.verdict?.progress?.nodes ?? [] }) }, 'Show where')]);
   }
 
   /** Show where something is wrong, and choose it. @param {Flaw} flaw */

@@ -51,6 +51,12 @@ class GivenFile(GivenDraft):
     renamed: Dict[str, str] = {}
 
 
+class GivenCheck(GivenDraft):
+    """A draft and the fleet size to check it for; 0: one robot for each parking place."""
+
+    robots: Annotated[int, Field(ge=0, le=100_000)] = 0
+
+
 class GivenTrial(GivenDraft):
     """A draft and the number of robots to simulate on it."""
 
@@ -72,9 +78,9 @@ def add_draft_routes(app: FastAPI, studio: SiteWorkers,
         return await _relay(studio, do='read', text=given.text)
 
     @app.post(f'{PATH}/check', include_in_schema=False, openapi_extra=_VIEWER)
-    async def check_draft(given: GivenDraft) -> Response:
+    async def check_draft(given: GivenCheck) -> Response:
         """Validate a draft: return its errors with the affected nodes, or a summary."""
-        return await _relay(studio, do='check', site=given.site)
+        return await _relay(studio, do='check', site=given.site, robots=given.robots)
 
     @app.post(f'{PATH}/write', include_in_schema=False, openapi_extra=_VIEWER)
     async def write_draft(given: GivenFile) -> Response:

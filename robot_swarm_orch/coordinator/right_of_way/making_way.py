@@ -1,0 +1,161 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds robots that cannot get on by themselves, and tells robots where to go so that they can.
+
+Deadlocks are first left to pushing (`advice.py`), which is quick where robots have alternatives.
+The complete solver (`deadlock_resolution.py`) takes those at a bridge of the roadmap, and every
+robot that makes no progress (`progress_watch.py`).
+"""
+
+from typing import Callable, Dict, Iterable, List, Mapping, Optional, Tuple
+
+from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.areas import Areas
+from robot_swarm_orch.coordinator.right_of_way.claims import Claims
+from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
+from robot_swarm_orch.coordinator.right_of_way.pushing import deadlocked, Stander
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.situation import Situation
+from robot_swarm_orch.routing.move_graph import MoveGraph
+from robot_swarm_orch.types import Nodes, Reason
+
+_PERIOD_S = 0.3
+"""How often to look for deadlocks, and to repeat advice [s]."""
+
+_STANDS_S = 0.4
+"""A robot that has not moved for this long stands [s]."""
+
+_RECENT_S = 1.0
+"""A report, or a movement, is recent for this long [s]."""
+
+
+class MakingWay:
+    """The deadlock handling of one leader on one version of the site."""
+
+    def __init__(self, graph: MoveGraph, requests: Mapping[int, ReservationRequest],
+                 situation: Situation, units: NextUnits, claims: Claims, areas: Areas,
+                 restrictions: Restrictions, cost_s: Callable[[int, int], float],
+                 admit: Optional[Callable[[Iterable[int]], object]]):
+        """Look at what the traffic policy knows; `cost_s` and `admit` are those of an Advisor."""
+        self._graph, self._requests, self._units = graph, requests, units
+        self._claims, self._areas, self._restrictions = claims, areas, restrictions
+        self._watch = ProgressWatch(requests, set(graph.site.guards))
+        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to)
+        self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
+        self._due_s = 0.0
+        self._advice: List[Tuple[int, int]] = []
+        self._routes: Dict[int, Tuple[int, Nodes]] = {}
+
+    def observe(self, now_s: float, request: ReservationRequest) -> None:
+        """Take in a robot's newest report."""
+        self._watch.observe(request)
+        self.advisor.hear(now_s, request.number, request.report.held)
+
+    def aim(self, request: ReservationRequest) -> int:
+        """Return the node at which a robot is to stop next: as advised, else its goal."""
+        aim: int = self.advisor.to.get(request.number, request.report.goal)
+        if request.number in self._routes:
+            return self.resolution.next_stop(request.number, aim)
+        return aim
+
+    def step(self, now_s: float, knows_all: bool) -> None:
+        """Do what is due after a traffic decision; knows_all: whether all robots have reported."""
+        self.resolution.search(now_s)
+        is_due = knows_all and now_s >= self._due_s
+        if is_due:
+            self._due_s = now_s + _PERIOD_S
+            self._advise(now_s)
+        before, self._routes = self._routes, self.resolution.routes()
+        self._advice += [
+            (robot, node) for robot, (node, route) in sorted(self._routes.items())
+            if is_due or robot not in before or before[robot][1][-1] != route[-1]]
+
+    def take_advice(self) -> List[Tuple[int, int]]:
+        """Return (robot, the node that it should go to) of what is to be sent now."""
+        advice, self._advice = self._advice, []
+        return advice
+
+    def route_of(self, robot: int) -> Nodes:
+        """Return the route that a plan has for a robot now, () if none."""
+        return self._routes[robot][1] if robot in self._routes else ()
+
+    def _neighbours(self, node: int) -> List[int]:
+        return [other for other in self._restrictions.open_neighbours(node)
+                if not self.resolution.reserves(other)]
+
+    def _advise(self, now_s: float) -> None:
+        for robot in self._requests.keys() & self.advisor.to:
+            request = self._requests[robot]
+            if now_s - request.active_s < _RECENT_S or request.waits_at == 'device':
+                self.advisor.wait(now_s, robot)
+        standers = {robot: Stander(robot, request.end, request.goal, request.goal_s,
+                                   request.needs, request.report.wanted)
+                    for robot, request in self._requests.items() if self._stands(now_s, request)}
+        waits_for = {robot: self._waits_for(robot, standers)
+                     for robot, stander in standers.items() if stander.needs}
+        self.resolution.resolve(now_s, self._to_solve(now_s, standers, waits_for))
+        if self.resolution.is_active:
+            self.advisor.withdraw(self.resolution.involves)
+            for robot in list(filter(self.resolution.involves, standers)):
+                del standers[robot]
+                waits_for.pop(robot, None)
+        self.advisor.advise(now_s, standers, waits_for, self._claims.holder)
+        self._advice = sorted(self.advisor.to.items())
+
+    def _to_solve(self, now_s: float, standers: Mapping[int, Stander],
+                  waits_for: Mapping[int, List[int]]) -> List[int]:
+        """Return the robots without progress, then those in a deadlock at a bridge."""
+        at_bridges = [standers[robot] for robot in deadlocked(standers, waits_for)
+                      if self.advisor.is_near_a_bridge(standers[robot], waits_for, standers)]
+        at_bridges.sort(key=lambda one: (one.since_s, one.number))
+        return (self._watch.stalled(now_s, self._waits_for, self._move_s)
+                + [one.number for one in at_bridges])
+
+    def _move_s(self, robot: int) -> float:
+        moves = self._graph.moves_from(self._requests[robot].end)
+        return max((move.time_s for move in moves), default=0.0)
+
+    def _stands(self, now_s: float, request: ReservationRequest) -> bool:
+        """Return whether a robot rests on one node, with nothing granted, and could be pushed."""
+        report, robot = request.report, request.number
+        return (self._is_one_place(report.held, request.end)
+                and now_s - request.moved_s >= _STANDS_S and now_s - request.heard_s < _RECENT_S
+                and not self.advisor.is_involved(robot) and not self.resolution.involves(robot)
+                and self._restrictions.may_be_pushed(robot)
+                and report.safety in (Reason.NONE, Reason.AUTHORITY)
+                and (report.goal >= 0 or not report.order_id)
+                and (not request.count or not report.wanted)
+                and any(self._units.is_at(report.pose, node) for node in report.held))
+
+    def _is_one_place(self, held: Nodes, end: int) -> bool:
+        """Return whether a robot holds nothing but where it stands, which may be a cabin."""
+        guards = self._graph.site.guards
+        return held == (end,) or end in guards and guards[end].cabin.issuperset(held)
+
+    def _waits_for(self, robot: int,
+                   standers: Optional[Mapping[int, Stander]] = None) -> List[int]:
+        """
+        Return the robots whose nodes a robot needs, or whose wait cycle it would close.
+
+        Before a full area it waits for any of those inside. So with `standers` it waits for nobody
+        in particular while one of them is on its way.
+        """
+        request, claims = self._requests[robot], self._claims
+        needs, obstacle = request.needs, request.obstacle
+        if request.waits_at == 'plan' and any(map(self.resolution.reserves, needs)):
+            return []
+        if obstacle is not None and obstacle.kind == 'oncoming' and obstacle.holder is not None:
+            return [obstacle.holder]
+        others = {other for node in needs for other in (claims.holder(node),
+                                                        claims.promised.get(node))
+                  if other is not None and other != robot}
+        if not others:
+            inside = self._areas.robots_in(self._areas.closed_to(robot, needs))
+            others = inside if standers is None or standers.keys() >= inside else others
+        if not others and request.unit is not None:
+            others = set(claims.in_the_way(self._units.after_next(request))) - {robot}
+        return sorted(others)
