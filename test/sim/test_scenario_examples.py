@@ -8,7 +8,9 @@ import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 
 EXAMPLES = Path(__file__).resolve().parents[2] / 'examples' / 'scenarios'
-SLOW = {'head_on_long_lanes', 'lift_opposite_ways_in_area'}  # variants of cases that always run
+# Variants of cases that always run, and those that simulate many minutes.
+SLOW = {'head_on_long_lanes', 'lift_opposite_ways_in_area', 'long_patrol', 'short_lanes',
+        'stuck_dispenser'}
 
 
 @pytest.mark.parametrize('path', [

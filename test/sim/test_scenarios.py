@@ -273,7 +273,7 @@ def test_a_crash_of_the_code_under_test_is_a_failed_run(monkeypatch):
 
 @pytest.mark.parametrize('places, violation', [
     ('a b  b c', ''), ('a x  x b  b c', ''), ('a b', 'nothing was dropped at c'),
-    ('a b  b c  b c', 'was started twice')])
+    ('a b  b c  b c', 'was started twice'), ('a b  b c  c b', 'was started twice')])
 def test_the_delivery_checker_allows_legs_and_handovers_but_no_repetition(places, violation):
     checker = DeliveryChecker([Order('o', 'o', OrderKind.SEQUENCE, '', '', legs=(
         Leg(OrderKind.MOVE, 'a', 'b'), Leg(OrderKind.MOVE, 'b', 'c')))])

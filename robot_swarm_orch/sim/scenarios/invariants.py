@@ -44,6 +44,7 @@ class DeliveryChecker(OrderJudge):
         left = self._left.get(happening.order)  # None: the fleet created it, such as a repetition
         if left and happening.place in left[0]:
             del left[0]
+        self._stands.pop(happening.order, None)  # a delivered load must not be picked again
         if left != []:
             for step in ('pick', 'drop'):
                 self._starts.pop((happening.order, step), None)
