@@ -24,7 +24,8 @@ _TROUBLE = (
     'node_held', 'node_promised', 'area_full', 'barred', 'battery', 'paused', 'drained',
     'oncoming',
     'node_kept_free', 'making_way', 'junction', 'grant', 'payload', 'driving', 'riding',
-    'starting', 'between_steps', 'charger_queue', 'charging', 'newcomer', 'idle', 'simulation_paused')
+    'starting', 'between_steps', 'charger_queue', 'charging', 'newcomer', 'idle',
+    'simulation_paused')
 _RANK = {kind: rank for rank, kind in enumerate(_TROUBLE)}
 _WORK = _RANK['payload']
 

@@ -1488,6 +1488,7 @@ types:
   - uint32[] successions
   - uint64[] succession_entries
   - bool queue_moves
+  - uint32[] advice_route
   robot_swarm_orch/msg/OrderBatch:
   - std_msgs/Header header
   - string site_id

@@ -15,7 +15,7 @@ AROUND = ((3.0, 0.0), (0.0, 3.0), (0.0, -3.0))
 IN_A_ROW = ((3.0, -3.0), (3.0, -1.0), (3.0, 1.0), (3.0, 3.0))  # each lane locks a neighbor
 
 
-def tower(cabins, floors=2, apart_m=20.0, rides_s=0.5):
+def tower(cabins, floors=2, apart_m=20.0):
     """Return floors with two desks, a lobby at the origin and a lift at each of `cabins`."""
     nodes, edges, places = {}, [], {}
     for floor in range(floors):
@@ -26,12 +26,11 @@ def tower(cabins, floors=2, apart_m=20.0, rides_s=0.5):
         edges += [[f'{name}{floor}', f'{"hall" if name in "ab" else "lobby"}{floor}']
                   for name in points if name != 'lobby']
         places.update({f'desk_{name}{floor}': ['parking', f'{name}{floor}'] for name in 'ab'})
+    lifts = {lift: {'kind': 'lift', 'opens_s': 1.0, 'rides_s': 0.5,
+                    'nodes': {f'f{floor}': f'{lift}_{floor}' for floor in range(floors)}}
+             for lift in (f'lift{number}' for number in range(len(cabins)))}
     return load_site({'name': 'tower', 'nodes': nodes, 'edges': edges, 'places': places,
-                      'devices': {f'lift{number}': {
-                          'kind': 'lift', 'opens_s': 1.0, 'rides_s': rides_s,
-                          'nodes': {f'f{floor}': f'lift{number}_{floor}'
-                                    for floor in range(floors)}}
-                          for number in range(len(cabins))}})
+                      'devices': lifts})
 
 
 def travel(site, trips, stuck=(), within_s=120.0, **robot):
