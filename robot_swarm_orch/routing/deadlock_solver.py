@@ -47,12 +47,12 @@ POSITIONS_MAX = 2_000_000
 """The search gives up when it has stored this many robot positions, about 100 MB."""
 
 # Costs in typical moves. They decide which plan is found and how soon, never whether one is.
-_BLOCKER = 6.0       # for each robot on the route
-_PUSH = 2.0          # for pushing a further robot
+_BLOCKER = 6.0        # for each robot on the route
+_PUSH = 2.0           # for pushing a further robot
 _IN_THE_WAY = 1000.0  # for leaving a robot on the route
-_ESCAPE_ROUTE = 10.0  # for leaving a robot in an escape route
-_NEXT_KIND = 30.0    # added to a state before its next kind of successors is tried
-_REPEATED = 100.0    # for each earlier state with the same numbers of robots in the branches
+_UNWELCOME = 4.0      # for leaving a robot on a node of `Problem.unwelcome`
+_NEXT_KIND = 30.0     # added to a state before its next kind of successors is tried
+_REPEATED = 100.0     # for each earlier state with the same numbers of robots in the branches
 
 _BRANCH_NODES = 64
 """A branch is explored for this many nodes."""
@@ -68,6 +68,7 @@ class Problem:
     use, such as the nodes of robots that cannot be moved. taken: area -> how many of those are in
     it. horizon: the plan ends after this many moves of the route, if the goal is further away.
     estimate_s: roughly the travel time from a node to the goal; it only speeds up routing.
+    unwelcome: nodes on which other robots had better not be left.
     """
 
     positions: Mapping[int, int]
@@ -79,6 +80,7 @@ class Problem:
     taken: Mapping[int, int] = field(default_factory=dict)
     horizon: Optional[int] = None
     estimate_s: Optional[Callable[[int], float]] = None
+    unwelcome: AbstractSet[int] = frozenset()
 
 
 class _State(NamedTuple):
@@ -247,7 +249,8 @@ class _Solver:
             ahead = [branch for branch in dict.fromkeys(branches) if here not in branch]
             for source, sink in permutations(ahead, 2):
                 others = move.locks.union(*ahead) - (sink - source)
-                after, moves = dict(occupancy), ()
+                after = dict(occupancy)
+                moves: Moves = ()
                 for _ in range(len(occupancy.keys() & source)):
                     nodes = sorted(after.keys() & (source | move.locks))
                     chain = yield from self._evict_one(after, nodes, others)
@@ -290,7 +293,8 @@ class _Solver:
     def _clear(self, occupancy: _Occupancy, nodes: Sequence[int], forbidden: FrozenSet[int],
                avoided: FrozenSet[int]) -> Work[Moves]:
         """Return moves that take as many robots as they can from some nodes."""
-        occupancy, moves, tried = dict(occupancy), [], -1
+        moves: List[Move] = []
+        tried = -1
         while tried < len(moves):  # one robot that leaves may open the way for another
             tried = len(moves)
             for node in nodes:
@@ -327,8 +331,8 @@ class _Solver:
             if node in occupancy:
                 mover = node
             elif node not in forbidden:
-                extra = _IN_THE_WAY * (node in avoided) + _ESCAPE_ROUTE * (
-                    node in self._graph.site.escape)
+                extra = _IN_THE_WAY * (node in avoided) + _UNWELCOME * (
+                    node in self._problem.unwelcome)
                 heappush(queue, (cost_s + extra * self._move_s, True, next(tie), node, node, None))
             for move in self._moves(node, occupancy[mover]):
                 if (move.end not in done and occupancy.get(move.end) != _FIRST

@@ -8,7 +8,8 @@ heartbeat. Robots keep driving meanwhile. If that has outdated the plan, its nod
 newcomers while the search is repeated.
 
 A plan ends when it is done, or when it cannot go on; the stall is then detected again. Nothing is
-replicated: a new leader finds the same situation and plans again.
+replicated: a new leader finds the same situation and plans again. A plan for a robot that must
+charge urgently replaces the plans that are in its way.
 """
 
 from dataclasses import dataclass, field
@@ -72,6 +73,7 @@ class DeadlockResolution:
         self._graph, self._keeper, self._requests = graph, situation.keeper, requests
         self._situation, self._watch, self._cost_s = situation, watch, cost_s
         self._plans: Dict[JointPlan, float] = {}  # -> when it was last seen to advance
+        self._urgent: Set[JointPlan] = set()  # those that bring a robot to a charger urgently
         self._search: Optional[_Search] = None
         self._efforts: Dict[int, _Effort] = {}
         self._frozen: Set[int] = set()
@@ -123,6 +125,7 @@ class DeadlockResolution:
         """Advance the plans by the newest reports; call it before anything is granted."""
         self._plans = {plan: advanced_s for plan, last_s in self._plans.items()
                        if (advanced_s := self._advance(now_s, plan, last_s)) is not None}
+        self._urgent.intersection_update(self._plans)
 
     def _advance(self, now_s: float, plan: JointPlan, last_s: float) -> Optional[float]:
         """Return when a plan last advanced, None if it is done or has failed."""
@@ -166,16 +169,21 @@ class DeadlockResolution:
         """Start a search for the first of some robots whose turn it is, unless one is running."""
         if self._search is not None or self._has_worked:
             return
-        if self._next is not None:
-            if self._plans and not self._frozen:
-                return
+        if self._next is not None and (self._frozen or not self._plans):
             robots, self._next = [self._next], None
+        elif self._next is not None:
+            robots = list(filter(self._situation.is_urgent, robots))
         for robot in robots:
             if (robot in self._requests and self._requests[robot].goal >= 0
-                    and not self.involves(robot) and now_s >= self._effort(robot).retry_s
-                    and self._start(now_s, robot)):
+                    and not any(robot in plan.robots for plan in self._respected_by(robot))
+                    and now_s >= self._effort(robot).retry_s and self._start(now_s, robot)):
                 return
         self._frozen.clear()
+
+    def _respected_by(self, robot: int) -> List[JointPlan]:
+        """Return the plans that a plan for a robot has to leave alone."""
+        is_urgent = self._situation.is_urgent(robot)
+        return [plan for plan in self._plans if not is_urgent or plan in self._urgent]
 
     def _effort(self, robot: int) -> _Effort:
         goal = self._requests[robot].goal
@@ -187,11 +195,11 @@ class DeadlockResolution:
         """Start a search; return False if the robot cannot drive."""
         if not self._situation.can_drive(now_s, robot):
             return False
-        goal = self._requests[robot].goal
+        goal, others = self._requests[robot].goal, self._respected_by(robot)
         problem = self._situation.problem(
             now_s, robot, _HORIZON << min(self._watch.attempts(robot), 20),
-            [node for plan in self._plans for node in plan.nodes],
-            frozenset(other for plan in self._plans for other in plan.robots),
+            [node for plan in others for node in plan.nodes],
+            frozenset(other for plan in others for other in plan.robots),
             lambda node: self._cost_s(goal, node))
         if problem is None:
             return False
@@ -239,7 +247,12 @@ class DeadlockResolution:
         if len(concerned) >= len(plan.robots) and all(
                 situation.position(robot) == problem.positions[robot] if robot in plan.robots
                 else situation.position(robot) not in locked for robot in concerned):
+            self._plans = {other: last_s for other, last_s in self._plans.items()
+                           if other.nodes.isdisjoint(plan.nodes)
+                           and other.robots.isdisjoint(plan.robots)}
             self._plans[plan] = now_s
+            if situation.is_urgent(problem.first):
+                self._urgent.add(plan)
             self._watch.planned(problem.first)
             self._efforts.pop(problem.first, None)
             self._frozen.clear()

@@ -43,6 +43,7 @@ class MakingWay:
         """Look at what the traffic policy knows; `cost_s` and `admit` are those of an Advisor."""
         self._graph, self._requests, self._units = graph, requests, units
         self._claims, self._areas, self._restrictions = claims, areas, restrictions
+        self._situation = situation
         self._watch = ProgressWatch(requests, set(graph.site.guards))
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
@@ -108,12 +109,23 @@ class MakingWay:
 
     def _to_solve(self, now_s: float, standers: Mapping[int, Stander],
                   waits_for: Mapping[int, List[int]]) -> List[int]:
-        """Return the robots without progress, then those in a deadlock at a bridge."""
-        at_bridges = [standers[robot] for robot in deadlocked(standers, waits_for)
-                      if self.advisor.is_near_a_bridge(standers[robot], waits_for, standers)]
-        at_bridges.sort(key=lambda one: (one.since_s, one.number))
-        return (self._watch.stalled(now_s, self._waits_for, self._move_s)
-                + [one.number for one in at_bridges])
+        """Return who is in a deadlock at a bridge, makes no progress, or cannot wait to charge."""
+        robots = {robot for robot in deadlocked(standers, waits_for)
+                  if self.advisor.is_near_a_bridge(standers[robot], waits_for, standers)}
+        robots.update(self._watch.stalled(now_s, self._waits_for, self._move_s))
+        robots.update(
+            robot for robot, request in self._requests.items() if self._situation.is_urgent(robot)
+            and (self.resolution.involves(robot)
+                 or request.obstacle is not None and request.waits_at != 'device'
+                 and now_s - request.active_s > _RECENT_S))
+        return sorted(robots, key=self._precedence)
+
+    def _precedence(self, robot: int) -> Tuple[int, float, int]:
+        """Rank a robot: on its way to charge, by battery; then with an order, by its goal's age."""
+        request = self._requests[robot]
+        if self._situation.goes_to_charge(robot) and request.report.battery < 1.0:
+            return 0, request.report.battery, robot
+        return 1 if request.report.order_id else 2, request.goal_s, robot
 
     def _move_s(self, robot: int) -> float:
         moves = self._graph.moves_from(self._requests[robot].end)

@@ -73,7 +73,7 @@ class ProgressWatch:
     def stalled(self, now_s: float, waits_for: Callable[[int], Collection[int]],
                 move_s: Callable[[int], float]) -> List[int]:
         """
-        Return the robots without progress, those with the oldest goal first.
+        Return the robots without progress.
 
         waits_for(robot): the robots that keep it waiting. move_s(robot): about how long a move
         takes where it is [s].
@@ -89,7 +89,7 @@ class ProgressWatch:
                     waited_s > _STARVED_S
                     and waited_s > _STARVED_S + _STARVED_MOVES * move_s(robot)):
                 found.append(robot)
-        return sorted(found, key=lambda robot: (self._requests[robot].goal_s, robot))
+        return found
 
     def _gets_on(self, now_s: float, robot: int, waits_for: Callable[[int], Collection[int]],
                  known: Dict[int, bool]) -> bool:

@@ -5,6 +5,7 @@
 from collections import Counter
 from typing import Callable, Dict, FrozenSet, Iterable, Mapping, Optional, Set
 
+from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
@@ -14,6 +15,7 @@ from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.routing.deadlock_solver import Problem
 from robot_swarm_orch.routing.move_graph import Lane, MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
+from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.types import Reason
 
 _SILENT_S = 3.0
@@ -32,11 +34,12 @@ class Situation:
     def __init__(self, graph: MoveGraph, keeper: Keeper,
                  requests: Mapping[int, ReservationRequest], units: NextUnits,
                  restrictions: Restrictions, devices: Devices, manual: ManualMode,
-                 obstacles: ObstacleBoard):
+                 obstacles: ObstacleBoard, config: CoordinatorConfig):
         """Keep the sources."""
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
         self._obstacles = obstacles
+        self._urgent_below = 0.5 * (config.battery_reserve + config.charge_below)
 
     def rests_at(self, robot: int) -> Optional[int]:
         """Return the node on which a robot stands, if it has reserved no way on."""
@@ -63,6 +66,17 @@ class Situation:
         return ((report.safety in _TRAFFIC or now_s - request.moved_s < _STILL_S)
                 and (report.goal >= 0 or not report.order_id)
                 and self._restrictions.may_be_pushed(robot))
+
+    def goes_to_charge(self, robot: int) -> bool:
+        """Return whether a robot's goal is a charger."""
+        place = self._graph.site.place_at(self._requests[robot].goal)
+        return place is not None and place.kind == PlaceKind.CHARGER
+
+    def is_urgent(self, robot: int) -> bool:
+        """Return whether a robot is on its way to charge, and has too little left to wait."""
+        request = self._requests.get(robot)
+        return (request is not None and request.report.battery < self._urgent_below
+                and self.goes_to_charge(robot))
 
     def closed_nodes(self) -> Set[int]:
         """Return the nodes that are closed to every robot."""
@@ -94,7 +108,8 @@ class Situation:
         barred = {robot: self._restrictions.barred_to(robot) for robot in positions
                   } if graph.site.only else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
-                       self.closed_lanes(now_s), taken, horizon, estimate_s)
+                       self.closed_lanes(now_s), taken, horizon, estimate_s,
+                       graph.site.escape.union(one.goal for one in self._requests.values()))
 
     def _positions(self, now_s: float, first: int, busy: FrozenSet[int]) -> Dict[int, int]:
         """Return where the robots are that can be moved; one that arrives for work cannot."""

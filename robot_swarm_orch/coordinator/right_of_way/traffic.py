@@ -115,14 +115,14 @@ class Traffic:
         self._rings = WaitCycles(keeper, self._by_hand, self._wishes, self._claims)
         graph = MoveGraph(site, robot.speed_mps)
         situation = Situation(graph, keeper, self._wishes, self._survey, limits, self._devices,
-                              self._by_hand, obstacles or ObstacleBoard())
+                              self._by_hand, obstacles or ObstacleBoard(), coordinator)
         self._making_way = MakingWay(graph, self._wishes, situation, self._survey, self._claims,
                                      self._areas, limits, cost_s, admit)
         self._resolution = self._making_way.resolution
         self._hindrances = GrantRule(
             site, keeper, self._survey, self._claims, self._rings, self._areas, limits,
             self._making_way.advisor, self._resolution,
-            Oncoming(self._units.single_lanes, self._wishes, self._claims))
+            Oncoming(graph, self._units.single_lanes, self._wishes, self._claims, cost_s))
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
         self.queues, self.loads = Queues(self._wishes), Congestion(self._units, self.ways.edges)
