@@ -125,7 +125,7 @@ def _makespan_s(result: Result) -> float:
 def _compare_with_solo(generated: Generated, fleet_s: float, is_full: bool) -> _Solo:
     scenario = generated.solo_scenario()
     if not is_full:
-        scenario['duration_s'] = round(fleet_s + 1.0, 1)
+        scenario = {**scenario, 'duration_s': round(fleet_s + 1.0, 1)}
     result, _ = _run(scenario)
     if not result.passed:
         if not is_full and not result.violations and result.time_s >= scenario['duration_s']:
