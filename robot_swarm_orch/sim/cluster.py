@@ -39,7 +39,7 @@ from robot_swarm_orch.sim.world import sized, World, WorldOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Lease, Mode, STANDSTILL
 
-STEP_S = 0.01
+STEP_S, COARSE_STEP_S = 0.01, 0.05
 _WORLD_STEPS = 2  # the world moves every so many steps
 _SLOTS = 10       # robots tick every so many steps, a tenth of them in each
 _GROUP_ID = 2     # any: there is one group
@@ -60,6 +60,7 @@ class ClusterOptions:
     scans: bool = True        # False: robots without lasers, which a robot's config must allow
     disks: bool = False       # True: logs are files on simulated disks (`disk.py`)
     drift_ratio: float = 0.0  # clocks are fast or slow by up to this share
+    step_s: float = STEP_S    # or COARSE_STEP_S, which is faster, and rounds delays up to that
     # Robots whose settings differ from `robot`, which is all that the coordinators know.
     own: Mapping[str, RobotConfig] = field(default_factory=dict, hash=False)
 
@@ -67,6 +68,10 @@ class ClusterOptions:
         """Check relations."""
         check(self.scans or not self.robot.scan_required,
               'scans is off but scan_required is set: no robot could ever move')
+        check(self.step_s in (STEP_S, COARSE_STEP_S),
+              f'step_s is {self.step_s:g}: it must be {STEP_S} or {COARSE_STEP_S}')
+        check(self.step_s == STEP_S or len(self.coordinator.voters) == 1,
+              f'step_s {self.step_s} is too coarse for Raft: use {STEP_S}, or one coordinator')
 
 
 class Cluster:
@@ -106,7 +111,7 @@ class Cluster:
         self.overhear = None   # called with (name, outputs) when a coordinator has spoken
         self.customers = None  # takes answers to calls, if there is somebody who calls
         self.now_s = 0.0
-        self.steps = 0
+        self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S
         self.joysticks = {}  # robot -> the Motion that a person gives it in manual mode
         self.cpu_s = {'agents': 0.0, 'coordinators': 0.0, 'world': 0.0, 'judges': 0.0,
                       'leader': 0.0}
@@ -244,22 +249,27 @@ class Cluster:
             self.step()
 
     def step(self) -> None:
-        """Let 10 ms pass."""
-        self.steps += 1
+        """Let `step_s` pass."""
+        self.steps += self.stride
         self.now_s = self.steps * STEP_S
         self._deliver()
         started = perf_counter()
         for name in list(self.replicas):
             self._tick_replica(name)
         self.cpu_s['coordinators'] += perf_counter() - started
-        if self.steps % _WORLD_STEPS == 0:
+        if self.steps % _WORLD_STEPS < self.stride:
             self._move_world()
-        self._tick_robots(self._by_slot[self.steps % _SLOTS])
+        self._tick_robots(self.due_robots())
         if self.client is not None and self.steps % 10 == 0:
             for order in self.client.submissions(self.now_s):
                 for name in self.hosts:
                     self.network.send(self.now_s, 'client', name, ('submit', order), True)
         self.judges.stepped()
+
+    def due_robots(self) -> list:
+        """Return the names of the robots that tick in this step."""
+        return [name for step in range(self.steps - self.stride, self.steps)
+                for name in self._by_slot[(step + 1) % _SLOTS]]
 
     def call(self, number: int, order) -> None:
         """Send a customer's call, an order to hand in or to ask about, to all coordinators."""

@@ -227,9 +227,7 @@ class StrictJudges(Judges):
                 self._look_at_leader(name, replica)
         possible = self._look_at_links()
         self._moving = (abs(world.v) > _MOVING) | (abs(world.w) > _MOVING)
-        slot = cluster.steps % 10
-        self._look_at_beliefs([robot for robot in cluster.robots.values()
-                               if robot.index % 10 == slot])
+        self._look_at_beliefs([cluster.robots[name] for name in cluster.due_robots()])
         for robot in cluster.robots.values():
             if robot.agent is None or now < robot.frozen_until_s:
                 self._program_s[robot.name] = now

@@ -23,7 +23,7 @@ from robot_swarm_orch.util.yaml_files import read_yaml
 SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
-         'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar')
+         'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',

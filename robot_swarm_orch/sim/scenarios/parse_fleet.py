@@ -69,6 +69,7 @@ def _options(top: Section, site: Site) -> ClusterOptions:
     check_fleet(robot, coordinator)
     return ClusterOptions(
         robot=robot, coordinator=coordinator, orders=False, scans=lidar,
+        step_s=top.number('step_s', ClusterOptions.step_s),
         network=top.section('network', parameter_names(NetworkOptions())).applied_to(
             NetworkOptions()),
         world=top.section('world', _WORLD_KEYS).applied_to(

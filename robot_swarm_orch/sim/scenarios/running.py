@@ -69,7 +69,7 @@ class Run:
     def _advance(self, steps: int, acts: bool = True) -> bool:
         """Let time pass; return False once the code under test has crashed, which is a finding."""
         try:
-            for _ in range(steps):
+            for _ in range(0, steps, self.fleet.stride):
                 if acts:
                     self._director.act()
                 self.fleet.step()

@@ -137,4 +137,6 @@ def _draw_work(rng: Random, site: Site, robots: Document, speed_mps: float,
     if has_faults:
         work.update(events=events, network={'loss_ratio': LOSS_RATIO},
                     coordinators=rng.choice((1, 1, 3)))
+    if work.get('coordinators', 1) == 1:
+        work['step_s'] = 0.05
     return work
