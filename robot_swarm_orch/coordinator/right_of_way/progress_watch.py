@@ -9,6 +9,7 @@ waits, and in the end nobody that it waits for moves (deadlock), or others alway
 (starvation). Driving and turning count as activity however long they take.
 """
 
+from math import inf
 from typing import Callable, Collection, Dict, List, Mapping, Set
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
@@ -33,6 +34,7 @@ class _Journey:
     def __init__(self, goal: int, node: int):
         self.goal, self.node, self.attempts = goal, node, 0
         self.visits = {node: 1}
+        self.held, self.granted_s = 1, -inf  # how many nodes it holds, and when that last grew
 
 
 class ProgressWatch:
@@ -53,7 +55,11 @@ class ProgressWatch:
         if journey is None or journey.goal != request.goal:
             self._journeys[robot] = _Journey(request.goal, held[0])
             self._circling.discard(robot)
-        elif journey.node != held[0]:
+            return
+        if len(held) > journey.held:
+            journey.granted_s = request.heard_s
+        journey.held = len(held)
+        if journey.node != held[0]:
             journey.node = held[0]
             journey.visits[held[0]] = journey.visits.get(held[0], 0) + 1
             if journey.visits[held[0]] >= _VISITS and journey.goal >= 0:
@@ -107,9 +113,12 @@ class ProgressWatch:
         return False
 
     def _is_active(self, now_s: float, robot: int) -> bool:
-        request = self._requests.get(robot)
-        return request is not None and (
-            now_s - request.active_s < _QUIET_S or request.report.safety == Reason.PAYLOAD
-            or request.waits_at in _NOT_TRAFFIC
-            or request.end not in self._doorways  # it is on its way through one
-            and not self._doorways.isdisjoint(request.report.held))
+        """Return whether a robot moves, is about to, works, or passes a door or lift."""
+        request, journey = self._requests.get(robot), self._journeys.get(robot)
+        if request is None or journey is None:
+            return False
+        return (now_s - max(request.active_s, request.goal_s, journey.granted_s) < _QUIET_S
+                or request.count > 0 and now_s - request.heard_s < _QUIET_S
+                or request.report.safety == Reason.PAYLOAD or request.waits_at in _NOT_TRAFFIC
+                or request.end not in self._doorways
+                and not self._doorways.isdisjoint(request.report.held))
