@@ -11,6 +11,7 @@ follower does not need is thrown away unread. Deactivated, the replica is silent
 elect a new leader.
 """
 
+import inspect
 import json
 import random
 import secrets
@@ -88,6 +89,9 @@ class CoordinatorNode(Host):
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal, self._stalls = '', ()
+        # The first log line of rclpy makes `inspect` index all modules. A leader that paused for
+        # that at its first warning could lose the lead, so it is done now.
+        inspect.getframeinfo(inspect.currentframe())
 
     # -- building -------------------------------------------------------------------------------
 
