@@ -16,13 +16,13 @@ from robot_swarm_orch.coordinator.assignment.energy import Energy
 from robot_swarm_orch.coordinator.assignment.forecast import Forecast
 from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.coordinator.state.records import RobotRecord
+from robot_swarm_orch.coordinator.state.records import OpenCommand, RobotRecord
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import Mode, Pose, Report
+from robot_swarm_orch.types import CommandKind, Mode, Pose, Report
 
 CONFIG = CoordinatorConfig(voters=('c1',))
 
@@ -38,7 +38,8 @@ def travel_times(site, robot):
     return TravelTimes(Planner(site, robot))
 
 
-def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=(), robot=RobotConfig()):
+def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=(), robot=RobotConfig(),
+            driving_off_s=0.0):
     """Return the plan for robots r0, r1, ... that have these charges and stand at these nodes."""
     state = FleetState()
     keeper, records = state.keeper, state.robots
@@ -55,7 +56,12 @@ def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=(), robot=Rob
     forecast = Forecast(parts, state, SimpleNamespace(report_of=reports.__getitem__),
                         BatteryMonitor(state, site, robot, 0.0))
     forecast.update(0.0, frozenset(), frozenset())
-    return plan_charging(state, CONFIG, forecast, list(records), {}, needed, wanted)
+    idle = list(records)
+    if driving_off_s:  # r0 has an order, and has been about to leave for so long
+        records[idle.pop(0)].open = OpenCommand('c', 1, CommandKind.GO, 0, '', 'o', 0)
+        plan_charging(state, CONFIG, forecast, idle, {})
+        forecast.update(driving_off_s, frozenset(), frozenset())
+    return plan_charging(state, CONFIG, forecast, idle, {}, needed, wanted)
 
 
 def test_a_robot_that_is_low_goes_to_the_nearest_charger_and_a_full_or_unknown_one_to_none():
@@ -79,8 +85,16 @@ def test_one_that_has_enough_makes_room_for_one_that_is_low_and_one_that_has_not
     assert planned(site, [*charges, 0.1], [*at, low]).leaving == {}
     plan = planned(site, [0.7, *charges[1:], 0.1], [*at, low])
     assert (plan.leaving, plan.to_charge) == ({'r0': f'r{len(at)}'}, {})
-    assert plan.busy == {f'r{number}' for number in range(1, len(at))}
+    assert plan.busy == {f'r{number}' for number in range(1, len(at) + 1)}
     assert planned(site, [0.7, *charges[1:], 0.5], [*at, low]).leaving == {}
+
+
+def test_a_robot_that_is_slow_to_leave_its_charger_keeps_no_full_one_from_making_room():
+    site = hall()
+    nodes = [site.places[name].node for name in (*site.chargers, site.storage[0])]
+    charges = [1.0] * (len(nodes) - 1) + [0.1]
+    assert not planned(site, charges, nodes, driving_off_s=1.0).leaving
+    assert len(planned(site, charges, nodes, driving_off_s=20.0).leaving) == 1
 
 
 def test_a_fuller_robot_makes_room_for_one_that_could_not_wait_and_an_equal_one_does_not():

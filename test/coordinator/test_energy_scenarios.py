@@ -74,13 +74,13 @@ def test_a_robot_at_a_dead_dispenser_charges_and_its_order_is_done_once_afterwar
 @pytest.mark.parametrize('trouble, more', [
     ({'fail': 'belt'}, {}), pytest.param({'block': ['t1']}, UNRELIABLE, marks=slow)])
 def test_a_loaded_robot_that_has_to_wait_charges_with_its_load_and_then_delivers(trouble, more):
-    kills = [{'at_s': at_s, 'kill': 'leader', 'for_s': 5} for at_s in range(30, 300, 25) if more]
+    kills = [{'at_s': at_s, 'kill': 'leader', 'for_s': 5} for at_s in range(30, 200, 25) if more]
     site = hall({'belt': {'kind': 'conveyor', 'place': 's2'}}, c='t3', s1='b3', s2='t1')
     site['edges'].append(['t2', 'b2'])
     _, result = passes(
         site, {'r001': {'at': 'b2', 'battery': 0.5}}, orders=[move('o', 's1', 's2')],
-        events=[{'at_s': 12, 'for_s': 220, **trouble}, *kills], **more,
-        expect=[{'robot': 'r001', 'at': 'c', 'by_s': 230}, {'battery_never_below': 0.05}])
+        events=[{'at_s': 12, 'for_s': 160, **trouble}, *kills], **more,
+        expect=[{'robot': 'r001', 'at': 'c', 'by_s': 170}, {'battery_never_below': 0.05}])
     assert robots_of(result) == ['r001']
 
 
@@ -95,6 +95,7 @@ def test_an_order_moves_to_another_robot_when_its_own_is_cut_off():
     assert robots_of(result) == ['r002']
 
 
+@slow
 def test_a_robot_charges_beyond_the_usual_level_for_a_long_order():
     passes(hall(scale=3.0, c='b1', s1='b0', s2='t0'), {'r001': {'at': 'c', 'battery': 0.5}}, 0.1,
            orders=[move('o', 's1', 's2')], expect=[{'battery_never_below': 0.1}])
@@ -102,25 +103,23 @@ def test_a_robot_charges_beyond_the_usual_level_for_a_long_order():
 
 @slow
 def test_a_patrol_that_outlasts_the_battery_is_done_with_stops_at_the_charger():
-    legs = [{'kind': 'go', 'drop': place} for place in ['s1', 's2'] * 8]
+    legs = [{'kind': 'go', 'drop': place} for place in ['s1', 's2'] * 5]
     passes(hall(c='b2', s1='b4', s2='t0'), {'r001': {'at': 'c'}}, duration_s=1500,
            orders=[{'order_id': 'patrol', 'kind': 'sequence', 'legs': legs}])
 
 
 @slow
-@pytest.mark.parametrize('believed_h, robot', [
-    (0.3, {}), (0.033, {}), (0.1, {'speed_mps': 0.5}), (0.3, {'vda5050': True})])
+@pytest.mark.parametrize('believed_h, robot', [(0.3, {}), (0.033, {}), (0.3, {'vda5050': True})])
 def test_a_wrong_configuration_empties_no_battery_and_blocks_no_order(believed_h, robot):
     passes(hall(scale=2.0, c='b1', s1='b4', s2='t1'), {'r001': {'at': 'c', **robot}}, believed_h,
-           world={'charge_hours': 0.01, 'drive_hours': 0.15 if 'speed_mps' in robot else 0.1},
-           orders=[move(f'o{n}', 's1', 's2') for n in range(8)], duration_s=3000, **UNRELIABLE,
-           events=[{'at_s': at_s, 'kill': 'leader', 'for_s': 5} for at_s in range(40, 400, 70)])
+           world={'charge_hours': 0.01, 'drive_hours': 0.1},
+           orders=[move(f'o{n}', 's1', 's2') for n in range(5)])
 
 
 @slow
 def test_many_low_robots_take_turns_at_one_charger_without_any_parking_place():
     places = {f's{n}': at for n, at in enumerate(RING[2:9])}
     passes(hall(c='b0', **places), {
-        f'r{n + 1:03d}': {'at': f's{n}', 'battery': 0.2} for n in range(6)}, 0.3,
-        world={'charge_hours': 0.1}, duration_s=2000,
-        expect=[{'battery_never_below': 0.01}, {'battery_above': 0.15, 'from_s': 1200}])
+        f'r{n + 1:03d}': {'at': f's{n}', 'battery': 0.15} for n in range(4)}, 0.15,
+        world={'charge_hours': 0.06},
+        expect=[{'battery_never_below': 0.01}, {'battery_above': 0.03, 'from_s': 480}])

@@ -7,11 +7,15 @@ from math import inf
 from coordinator_bench import ring_site
 from order_rig import Floor
 import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of, ScheduledOrders
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.routing.planning import Planner
 
 SITE = ring_site()
+ROUTES = RouteCosts(Planner(SITE, RobotConfig()))
 
 
 @pytest.fixture
@@ -22,7 +26,7 @@ def clock():
 
 def later(floor, clock, nodes=()):
     """Return what looks after the orders of a floor, all of which lead along some nodes."""
-    return ScheduledOrders(floor.state, SITE, 1.5, lambda: clock[0], lambda order: nodes)
+    return ScheduledOrders(floor.state, ROUTES, lambda: 1.0, lambda: clock[0], lambda order: nodes)
 
 
 def repeat(floor, orders):

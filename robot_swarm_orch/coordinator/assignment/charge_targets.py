@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.forecast import Forecast
 
 _SPARE = 0.02
+_TRIED = 12  # robots for each order, the fullest first
 
 
 def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast: Forecast,
@@ -30,17 +31,20 @@ def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast:
         if not able or lane.goal < 0 or any(
                 robot.lasts(2.0 * travel.routes.longest_s, lane) for robot in able):
             continue
-        ways_s = dict(zip(able, travel.to_each(
-            [lane.goal], np.array([robot.node for robot in able]),
-            np.array([robot.yaw_rad for robot in able]))[0].tolist()))
-        if any(robot.lasts(way_s, lane) for robot, way_s in ways_s.items()):
+        ways_s = travel.to_each([lane.goal], np.array([robot.node for robot in able]),
+                                np.array([robot.yaw_rad for robot in able]))[0].tolist()
+        if any(robot.lasts(way_s, lane) for robot, way_s in zip(able, ways_s)):
             continue
-        from_charger_s = min(travel.least_s(lane.goal, node) for node in forecast.node_at.values())
-        able = [robot for robot in able if robot._replace(
-            range_s=forecast.range_s(robot.name, 1.0), is_full=True).lasts(from_charger_s, lane)]
-        if able:
-            robot = max(able, key=lambda one: (has_charger(one.name), one.range_s, one.name))
-            missing_s = ways_s[robot] + lane.tail_s - robot.range_s
-            targets.setdefault(robot.name, forecast.battery(robot.name) + _SPARE
-                               + missing_s * forecast.consumption(robot.name).route)
+        to_goal_s = travel.routes.within_budget(lane.goal)
+        if to_goal_s is None:
+            break
+        from_charger_s = float(to_goal_s[list(forecast.node_at.values())].min())
+        for robot, way_s in sorted(zip(able, ways_s), reverse=True, key=lambda pair: (
+                has_charger(pair[0].name), pair[0].range_s, pair[0].name))[:_TRIED]:
+            full = robot._replace(range_s=forecast.range_s(robot.name, 1.0), is_full=True)
+            if full.lasts(from_charger_s, lane):
+                missing_s = way_s + lane.tail_s - robot.range_s
+                targets.setdefault(robot.name, forecast.battery(robot.name) + _SPARE
+                                   + missing_s * forecast.consumption(robot.name).route)
+                break
     return targets

@@ -10,6 +10,7 @@ waiting robot would otherwise run empty and has clearly less, so that they take 
 """
 
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Dict, List, Mapping, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
@@ -20,7 +21,9 @@ from robot_swarm_orch.types import OrderKind
 AT_ONCE = 4
 """Robots that are sent to chargers in one decision, since each may need a route search."""
 
-_LEAST_TURN = 0.1  # a robot gains at least this on a waiting one before it gives up its charger
+_CONSIDERED = 24  # robots at the head of the queue for which a charger is sought
+# What a robot gains on a waiting one before it gives up its charger: usually, and at least.
+_USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
 
 
 @dataclass
@@ -67,6 +70,41 @@ def plan_charging(state: FleetState, config: CoordinatorConfig, forecast: Foreca
     return _Round(state, config, forecast, targets).plan(robots, low_below(config, needed), wanted)
 
 
+class _Queue:
+    """The `robots` that need a charger, in the order in which they would run empty."""
+
+    def __init__(self, forecast: Forecast, config: CoordinatorConfig, needy: Sequence[str],
+                 holders: Sequence[str]):
+        self._forecast = forecast
+        self._chargers = len(forecast.health.usable(forecast.chargers))
+        keeps = 0.5 * config.battery_reserve
+        self._lasts_s = {name: (forecast.battery(name) - forecast.to_charger(name) - keeps)
+                         / forecast.consumption(name).rest for name in needy}
+        self.robots = sorted(needy, key=lambda name: (self._lasts_s[name], name))
+        self._resting = sum(forecast.consumption(name).rest for name in needy) / self._chargers
+        self._turns_s = {name: forecast.turn_s(name) / self._chargers for name in needy}
+        self._wait_s = (sum(self._turns_s.values())
+                        + max(map(forecast.turn_s, holders), default=0.0))
+        self._turn_s = min((self._lasts_s[name] / (1 + place // self._chargers)
+                            for place, name in enumerate(self.robots)), default=0.0)
+
+    def is_endangered(self, robot: str) -> bool:
+        """Return whether a robot could not wait until all the others have had enough."""
+        return self._lasts_s[robot] < self._wait_s - self._turns_s[robot]
+
+    def lead(self, robot: str) -> float:
+        """
+        Return how much more than this robot another one must have to give it its charger.
+
+        A turn is short enough for all to get theirs in time, but gains more than a swap loses.
+        """
+        forecast = self._forecast
+        swap_s = forecast.swap_s(robot)
+        loss = self._resting * swap_s + forecast.to_charger(robot)
+        affordable = (self._turn_s - swap_s) * forecast.charge_rate(robot)
+        return max(_LEAST_LEAD, 1.2 * loss, min(affordable, max(_USUAL_LEAD, 2.0 * loss)))
+
+
 class _Round:
     """One decision on charging."""
 
@@ -79,21 +117,23 @@ class _Round:
         self._holders: Dict[str, str] = {}  # charger -> the robot that is there or on its way
         self._free: List[str] = []
         self._clearing: List[str] = []      # chargers that a robot is driving off
+        self._jammed: List[str] = []        # those where traffic holds it up
 
     def plan(self, robots: Sequence[str], low: float, wanted: Sequence[str]) -> ChargingPlan:
         needy = [name for name in robots if not self._hold(name) and self._is_low(name, low)]
-        if not needy and not wanted and not self._holders:
-            return self._plan
         self._find_free()
-        needy.sort(key=lambda name: (self._lasts_s(name), name))
-        wait_s = max((self._forecast.turn_s(name) for name in self._holders.values()), default=0.0)
-        chargers = len(self._forecast.health.usable(self._forecast.chargers))
-        for name in needy:
-            if len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE:
+        queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
+        for name in queue.robots:
+            if (len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE
+                    or len(self._plan.waiting) >= _CONSIDERED):
                 self._plan.waiting.append(name)
-            elif not self._send(name):
+            elif self._send(name, self._free):
+                continue
+            elif self._make_room(name, queue):
                 self._plan.waiting.append(name)
-                self._make_room(name, self._is_endangered(name, needy, wait_s, chargers), needy)
+                self._plan.busy.add(name)
+            elif not self._send(name, self._jammed):  # so that traffic control makes way for it
+                self._plan.waiting.append(name)
         self._make_room_for_orders(wanted)
         return self._plan
 
@@ -142,69 +182,52 @@ class _Round:
                 self._free.append(charger)
             elif node in keeper.owner and self._is_driving(keeper.names[keeper.owner[node]]):
                 self._clearing.append(charger)
+        self._jammed = self._forecast.note_clearing(self._clearing)
+        self._clearing = [name for name in self._clearing if name not in self._jammed]
 
     def _is_driving(self, robot: str) -> bool:
         record = self._state.robots[robot]
         return record.open is not None and not record.lost
 
-    def _spare(self, robot: str) -> float:
-        """Return the charge that a robot can lose before it must set out for a charger."""
-        return self._forecast.battery(robot) - self._forecast.to_charger(robot)
-
-    def _lasts_s(self, robot: str) -> float:
-        return self._spare(robot) / self._forecast.consumption(robot).rest
-
-    def _is_endangered(self, robot: str, needy: Sequence[str], wait_s: float,
-                       chargers: int) -> bool:
-        """Return whether a robot could not wait until all that need charge have had enough."""
-        wait_s += sum(self._forecast.turn_s(name) for name in needy if name != robot) / chargers
-        return (self._spare(robot) - wait_s * self._forecast.consumption(robot).rest
-                < 0.5 * self._config.battery_reserve)
-
-    def _send(self, robot: str) -> bool:
-        charger = self._forecast.best(robot, self._free)
+    def _send(self, robot: str, chargers: List[str]) -> bool:
+        charger = self._forecast.best(robot, chargers)
         if charger:
-            self._free.remove(charger)
+            chargers.remove(charger)
             self._plan.to_charge[robot] = charger
             self._plan.busy.add(robot)
         return bool(charger)
 
-    def _make_room(self, robot: str, is_endangered: bool, needy: Sequence[str]) -> None:
-        """Have a charger vacated for a robot, unless one is being vacated."""
-        forecast = self._forecast
+    def _make_room(self, robot: str, queue: _Queue) -> bool:
+        """Have a charger vacated for a robot; return whether one is being vacated for it."""
+        forecast, is_endangered = self._forecast, queue.is_endangered(robot)
         self._plan.is_urgent |= is_endangered
         charger = forecast.best(robot, self._clearing)
         if charger:
             self._clearing.remove(charger)
-            return
+            return True
         others = {charger: holder for charger, holder in self._holders.items() if holder != robot}
         charger = forecast.best(robot, [
             charger for charger, holder in others.items() if holder not in self._plan.busy
             and not (forecast.health.is_failing(holder) and forecast.health.has_failed(
                 charger, robot))])
-        if not charger and is_endangered:
-            others.update(self._charging_by_order())
-            least = forecast.battery(robot) + self._turn(robot, needy)
+        if not charger and is_endangered and (others or self._charging_by_order):
+            others.update(self._charging_by_order)
+            least = forecast.battery(robot) + queue.lead(robot)
             charger = forecast.best(robot, [charger for charger, holder in others.items()
                                             if forecast.battery(holder) >= min(least, 0.9)])
         if charger:
             self._vacate(charger, others[charger], robot)
+        return bool(charger)
 
-    def _turn(self, robot: str, needy: Sequence[str]) -> float:
-        """Return the lead at which a swap is worth twice what the waiting robots lose by it."""
-        forecast = self._forecast
-        resting = sum(forecast.consumption(name).rest for name in needy)
-        return max(_LEAST_TURN,
-                   2.0 * (resting * forecast.swap_s(robot) + forecast.to_charger(robot)))
-
+    @cached_property
     def _charging_by_order(self) -> Dict[str, str]:
         orders = map(self._state.live.__getitem__, sorted(self._state.engaged))
         return {order.place('drop'): order.robot for order in orders
-                if order.leg_kind == OrderKind.CHARGE and order.robot
-                and order.place('drop') and order.robot not in self._plan.leaving}
+                if order.leg_kind == OrderKind.CHARGE and order.robot and order.place('drop')}
 
     def _vacate(self, charger: str, holder: str, successor: str = '') -> None:
         self._holders.pop(charger, None)
+        self._charging_by_order.pop(charger, None)
         self._plan.to_charge.pop(holder, None)
         self._plan.leaving[holder] = successor
 

@@ -13,7 +13,7 @@ from math import inf
 from typing import Callable, Collection, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.coordinator.assignment.charging import ChargingPlan, plan_charging
+from robot_swarm_orch.coordinator.assignment.charging import AT_ONCE, ChargingPlan, plan_charging
 from robot_swarm_orch.coordinator.assignment.evacuation import Floor, name_at, way_to_refuge
 from robot_swarm_orch.coordinator.assignment.forecast import Forecast, UNMEASURED
 from robot_swarm_orch.coordinator.context import Context
@@ -26,6 +26,7 @@ Command = Callable[[str, int, str], events.CommandSent]
 """Makes the event of a command from the robot, the kind and the place."""
 
 _WATCH_S = 0.5
+_WATCHED_AT_ONCE = 32  # robots whose routes are estimated in one decision
 _STANDS_S = 3.0      # a robot that has not moved for this long is waiting
 _HYSTERESIS = 0.05   # a recalled robot charges at least this much more than it needs
 _NEARLY_FULL = 0.9
@@ -49,7 +50,8 @@ class EnergyManager:
         self._released: Dict[str, float] = {}  # robot -> the charge that its last order lacked
         self._moved_s: Dict[str, float] = {}
         self._free_s: Dict[str, float] = {}    # since when a displaced robot's charger is free
-        self._loaded: List[str] = []           # loaded robots that need to charge
+        self._loaded: Dict[str, float] = {}    # loaded robot -> the charge that it needs
+        self._unwatched: List[str] = []        # robots that this round has yet to check
         self._watch_s = -inf
 
     def decide(self, now_s: float, idle: Sequence[str], targets: Dict[str, float], needed: float,
@@ -66,9 +68,9 @@ class EnergyManager:
         self._released = {name: target for name, target in self._released.items()
                           if forecast.battery(name) < target and not forecast.is_full(name)}
         targets = {**self._released, **targets}
-        loaded = [name for name in self._loaded if self._is_ready(now_s, name)
+        loaded = [name for name in sorted(self._loaded) if self._is_ready(now_s, name)
                   and commands.is_loaded(state, name)]
-        targets.update((name, self._to_resume(name)) for name in loaded)
+        targets.update((name, self._loaded[name]) for name in loaded)
         robots = [name for name in idle if self.may_interrupt or state.robots[name].open is None
                   or state.robots[name].parking in forecast.node_at]
         self.plan = plan_charging(state, self._parts.config, forecast, robots + loaded, targets,
@@ -93,7 +95,7 @@ class EnergyManager:
                                 if self._may_go(now_s, name, charger)}}
         loaded = [name for name in plan.waiting if name in self._loaded
                   and not commands.is_diverted(self._state, name)]
-        for name in (*plan.leaving, *loaded):
+        for name in (*plan.leaving, *loaded)[:AT_ONCE]:
             if name not in places and name not in given:
                 places[name] = self._aside(name, plan.leaving.get(name, ''), [*places.values()])
         return [event for name, place in places.items() if place and name not in given
@@ -103,13 +105,14 @@ class EnergyManager:
 
     def _watch(self, now_s: float) -> List[object]:
         """Release orders, and note which loaded robots must charge or can continue."""
-        if now_s < self._watch_s:
-            return []
-        self._watch_s = now_s + _WATCH_S
+        if now_s >= self._watch_s and not self._unwatched:
+            self._watch_s, self._unwatched = now_s + _WATCH_S, list(self._state.robots)
         decided: List[object] = []
-        self._loaded = []
-        for name, record in self._state.robots.items():
-            order = self._state.live.get(record.order_id)
+        names, self._unwatched = (self._unwatched[:_WATCHED_AT_ONCE],
+                                  self._unwatched[_WATCHED_AT_ONCE:])
+        for name in names:
+            self._loaded.pop(name, None)
+            order = self._state.live.get(self._state.robots[name].order_id)
             if order is None or self._forecast.node(name) < 0:
                 self._moved_s.pop(name, None)
             elif commands.is_diverted(self._state, name):
@@ -139,7 +142,7 @@ class EnergyManager:
         if order.state in saga.CARRYING:
             is_short_cut = forecast.to_charger(name) < forecast.battery(name)
             if is_short_cut and not forecast.is_full(name):
-                self._loaded.append(name)
+                self._loaded[name] = self._needs(order)
             return []
         if not self._is_ready(now_s, name) or order.state == saga.State.WORKING and (
                 now_s - self._moved_s[name] < 10.0 * _STANDS_S):
@@ -151,23 +154,21 @@ class EnergyManager:
         return released
 
     def _release(self, order: OrderRecord, reason: str) -> List[object]:
-        if not self.may_interrupt or saga.Event.RELEASED not in saga.TRANSITIONS[order.state]:
+        moves = saga.TRANSITIONS[saga.State(order.state)]
+        if not self.may_interrupt or saga.Event.RELEASED not in moves:
             return []
         return [events.OrderReleased(order.order_id, order.robot, reason)]
 
     def _watch_diverted(self, name: str) -> List[object]:
         """Let a loaded robot continue when it has enough, or has no charger and can finish."""
         forecast, parking = self._forecast, self._state.robots[name].parking
-        enough = self._to_resume(name)
+        enough = needs = self._needs(self._state.live[self._state.robots[name].order_id])
         if parking in forecast.node_at and not forecast.health.is_failing(name):
             enough = max(enough, self._parts.config.charge_enough)
         if forecast.battery(name) < enough and not forecast.is_full(name):
-            self._loaded.append(name)
+            self._loaded[name] = needs
             return []
         return [events.RobotDiverted(name, '')]
-
-    def _to_resume(self, name: str) -> float:
-        return self._needs(self._state.live[self._state.robots[name].order_id])
 
     def _needs(self, order: OrderRecord) -> float:
         return (self._forecast.for_leg(order) + self._reserve

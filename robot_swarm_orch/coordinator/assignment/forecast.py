@@ -26,6 +26,7 @@ UNMEASURED = 3.0
 
 _CHARGE_SPEED = 4.0  # until it is measured, charging is assumed so much faster than draining
 _SWAP_S = 15.0       # time that a change of robots at a charger takes, besides their trips
+_QUEUE_PERIOD_S = 1.0
 _TRIAL = 0.05        # what a robot loses on a charger until it is known to have failed
 
 
@@ -40,18 +41,25 @@ class Forecast:
         self._monitor, self.health = monitor, monitor.chargers
         self.chargers = parts.site.chargers
         self.node_at = {name: parts.site.places[name].node for name in self.chargers}
+        self._all_nodes = list(self.node_at.values())
+        self._to_charger: Dict[str, float] = {}
         self._closed_nodes: FrozenSet[int] = frozenset()
         self._closed_lanes: Lanes = frozenset()
         self._now_s = self._queue_s = 0.0
+        self._queue_due_s = -inf
+        self._clearing_s: Dict[str, float] = {}
         self._lane_m = max(self._site.edge_length_m(start, end) for start in self._site.points
                            for end in self._site.successors[start]) if self._site.rides else inf
 
     def update(self, now_s: float, closed_nodes: FrozenSet[int], closed_lanes: Lanes) -> None:
         """Take in what is closed, and estimate the queue at the chargers."""
         self._now_s, self._closed_nodes, self._closed_lanes = now_s, closed_nodes, closed_lanes
-        low = [name for name, record in self._state.robots.items()
-               if not record.lost and self.battery(name) < self._config.charge_below]
-        self._queue_s = sum(map(self.turn_s, low)) / max(1, len(self.health.usable(self.chargers)))
+        self._to_charger = {}
+        if now_s >= self._queue_due_s and self.chargers:
+            self._queue_due_s = now_s + _QUEUE_PERIOD_S
+            low = [name for name, record in self._state.robots.items()
+                   if not record.lost and self.battery(name) < self._config.charge_below]
+            self._queue_s = sum(map(self.turn_s, low)) / len(self.health.usable(self.chargers))
 
     # One robot
 
@@ -103,10 +111,17 @@ class Forecast:
 
     # Trips
 
-    def to_charger(self, robot: str, by_way_of: Sequence[int] = ()) -> float:
-        """Return what a robot needs to visit some nodes and reach a charger."""
+    def to_charger(self, robot: str) -> float:
+        """Return what a robot needs to reach the nearest charger."""
+        if robot not in self._to_charger:
+            self._to_charger[robot] = self._trip(robot, ())
+        return self._to_charger[robot]
+
+    def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
+        """Return what a robot needs to visit some nodes and then reach a charger."""
         nodes = [self.node(robot), *by_way_of]
-        chargers = [self.node_at[name] for name in self.health.usable(self.chargers, robot)]
+        chargers = ([self.node_at[name] for name in self.health.usable(self.chargers, robot)]
+                    if self.health.failed else self._all_nodes)
         way_s = sum(self._way_s(robot, start, [goal]) for start, goal in zip(nodes, by_way_of))
         way_s += self._way_s(robot, nodes[-1], chargers) + self._to_node_s(robot)
         use = self.consumption(robot)
@@ -118,7 +133,7 @@ class Forecast:
         if order.leg_kind == OrderKind.MOVE and order.state not in saga.CARRYING:
             which.insert(0, 'pick')
         places = filter(None, map(order.place, which))
-        return self.to_charger(order.robot, [self._site.places[name].node for name in places])
+        return self._trip(order.robot, [self._site.places[name].node for name in places])
 
     def _way_s(self, robot: str, start: int, goals: Sequence[int]) -> float:
         """Return the time to the nearest goal; a closure that cuts it off is expected to end."""
@@ -175,18 +190,27 @@ class Forecast:
         able: List[str] = [
             name for name in allowed if ways_s[name] < inf and ways_s[name] <= limit_s and (
                 name in working or battery - _TRIAL - 0.5 * self._config.battery_reserve
-                > self.to_charger(robot, [self.node_at[name]]))]
+                > self._trip(robot, [self.node_at[name]]))]
         return min(able, key=lambda name: (name in working, ways_s[name], name), default='')
+
+    def note_clearing(self, chargers: Sequence[str]) -> List[str]:
+        """Take in the chargers that robots are driving off; return those where it takes long."""
+        self._clearing_s = {name: self._clearing_s.get(name, self._now_s) for name in chargers}
+        return [name for name, since_s in self._clearing_s.items()
+                if self._now_s - since_s > _SWAP_S * self._monitor.slowest_pace()]
 
     def swap_s(self, robot: str) -> float:
         """Return how long a charger is unused when a robot takes it over [s]."""
         return _SWAP_S + self.to_charger(robot) / self.consumption(robot).drive
 
+    def charge_rate(self, robot: str) -> float:
+        """Return the charge that a robot gains per second on a charger."""
+        return self.health.rate or _CHARGE_SPEED * self.consumption(robot).drive
+
     def turn_s(self, robot: str) -> float:
         """Return how long a robot occupies a charger until it has enough [s]."""
-        rate = self.health.rate or _CHARGE_SPEED * self.consumption(robot).drive
         missing = self._config.charge_enough - self.battery(robot)
-        return _SWAP_S + (0.0 if isnan(missing) else max(0.0, missing) / rate)
+        return _SWAP_S + (0.0 if isnan(missing) else max(0.0, missing) / self.charge_rate(robot))
 
     def queueing(self, robot: str) -> float:
         """

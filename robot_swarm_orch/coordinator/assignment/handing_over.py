@@ -35,8 +35,8 @@ def hand_overs(state: FleetState, site: Site, forecast: Forecast, may_divert: bo
                 or forecast.is_carefree(name) or commands.is_diverted(state, name)):
             continue
         battery, drop = forecast.battery(name), order.place('drop')
-        if battery >= forecast.for_leg(order) or (
-                may_divert and battery > forecast.to_charger(name)):
+        if may_divert and battery > forecast.to_charger(name) or (
+                battery >= forecast.for_leg(order)):
             continue
         routes = forecast.routes(name)
         costs_s = routes.from_node(forecast.node(name)) + routes.to(*forecast.node_at.values())

@@ -51,7 +51,7 @@ class Reassignment:
         moves: List[Move] = []
         taken: Set[str] = set()
         for order in map(self._state.live.__getitem__, sorted(self._state.engaged)):
-            if (saga.Event.RELEASED not in saga.TRANSITIONS[order.state]
+            if (saga.Event.RELEASED not in saga.TRANSITIONS[saga.State(order.state)]
                     or order.state == saga.State.WORKING):
                 continue
             broken = order.state == saga.State.AT_PICK and out_of_order.get(order.place('pick'))

@@ -362,7 +362,8 @@ class Tasking:
         """Return the charge that idle robots need for the most urgent orders that are left."""
         forecast, robots = self._forecast, self._state.robots
         idle = [robot for robot in idle if self._why_no_order(robot.name) is None]
-        if not idle or not forecast.chargers:
+        low = self._parts.config.charge_below  # while all are low, they charge anyway
+        if not forecast.chargers or all(forecast.battery(robot.name) < low for robot in idle):
             return {}
         begun = {order.order_id for order in given.values()}
         lanes = [queues.lanes[lane] for lane in (-queues.heads_s()).argsort()[:_DEMANDING].tolist()

@@ -51,7 +51,7 @@ def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str
     """Apply an OrderReleased."""
     order = state.live.get(event.order_id)
     if (order is None or order.robot != event.robot
-            or Event.RELEASED not in saga.TRANSITIONS[order.state]):
+            or Event.RELEASED not in saga.TRANSITIONS[saga.State(order.state)]):
         return 'the order can no longer be taken from this robot'
     state.move(order, Event.RELEASED, effects, event.reason)
     state.refresh_due(event.robot)
@@ -71,7 +71,7 @@ def divert(state: _Fleet, event: events.RobotDiverted, effects: Effects) -> str:
         return 'another robot is going there'
     record.open, record.parking = None, event.place
     order = state.live.get(record.order_id)
-    if order is not None and Event.LEFT in saga.TRANSITIONS[order.state]:
+    if order is not None and Event.LEFT in saga.TRANSITIONS[saga.State(order.state)]:
         state.move(order, Event.LEFT, effects, event.reason)
     elif order is not None:
         order.reason = event.reason

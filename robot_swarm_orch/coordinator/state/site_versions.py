@@ -96,6 +96,9 @@ class _Fleet(Protocol):
     def live(self) -> Dict[str, OrderRecord]:
         """Return the live orders by id."""
 
+    def refresh_due(self, name: str) -> None:
+        """Update whether a command is due for a robot."""
+
 
 def propose(state: _Fleet, event: events.SiteProposed, effects: Effects) -> str:
     """Apply a SiteProposed."""
