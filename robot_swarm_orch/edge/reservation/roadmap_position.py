@@ -110,6 +110,9 @@ class RoadmapPosition:
             nodes = node_below(self.roadmap, seen.pose)
         if nodes:
             track = self.begin(nodes)
+            if isinstance(track, RoundTrack):
+                track.stands_in_curve(held, seen.pose,
+                                      self._config.position_error_m - seen.pose_error_m)
             self.is_inside = (self.zone() is not None
                               or self.would_be_inside(track, frozenset(held), seen))
         return track

@@ -123,17 +123,20 @@ class Roadmap:
         nodes, _ = self._index
         return sorted(filter(self.site.is_point, nodes.query_ball_point((x_m, y_m), reach_m)))
 
-    def clear(self, held: AbstractSet[int], x_m: float, y_m: float, gap_m: float) -> bool:
+    def clear(self, held: AbstractSet[int], x_m: float, y_m: float, gap_m: float,
+              empty: Optional[Tuple[int, int]] = None) -> bool:
         """
         Return whether nobody who respects the nodes held may come nearer than `gap_m`.
 
         Others may stand at nodes and drive on edges that are not held, and where an edge shares a
-        node with `held`, on the part beyond which that node may have been let go.
+        node with `held`, on the part beyond which that node may have been let go. empty: a
+        directed edge on which nobody can be, except at its end.
         """
         for a, b in self._edges_near(x_m, y_m, gap_m):
             if b in held:
                 continue
-            edge, start = self.edge(a, b), 0.0
+            edge = self.edge(a, b)
+            start = edge.length_m if (a, b) == empty else 0.0
             for node, release in edge.release_m:
                 if node in held:
                     start = max(start, release)

@@ -26,6 +26,8 @@ from robot_swarm_orch.types import Nodes, Pose
 _BEGINS_MPS = 0.05
 # Who stands in a curve for so long leaves it [s].
 _STANDS_S = 1.0
+# A robot that faces along a curve within this angle has come by it [rad].
+_ALONG_RAD = 1.0
 
 
 class RoundBase(Base):
@@ -85,7 +87,7 @@ class RoundBase(Base):
 class RoundTrack(Track):
     """Where a robot is that drives round corners."""
 
-    __slots__ = ('_corners', '_corner', '_speed_mps', '_stands_s')
+    __slots__ = ('_corners', '_corner', '_speed_mps', '_stands_s', '_way_back')
 
     def __init__(self, roadmap: Roadmap, config: RobotConfig, nodes: Iterable[int]):
         """Start as any track, in no corner."""
@@ -93,6 +95,7 @@ class RoundTrack(Track):
         self._corners = corners_of(roadmap, config)
         self._speed_mps = self._stands_s = 0.0
         self._corner: Optional[Corner] = None  # the one that the robot drives round, or will next
+        self._way_back: Optional[Tuple[int, int]] = None
 
     def _found(self, x_m: float, y_m: float) -> Optional[Tuple[Corner, Spot]]:
         """Return the corner that a robot is in, and where; None before the curve begins."""
@@ -147,6 +150,23 @@ class RoundTrack(Track):
         corner, spot = found
         return abs(spot.left_m) <= tolerance_m and corner.needs <= held
 
+    def stands_in_curve(self, held: Iterable[int], pose: Pose, tolerance_m: float) -> None:
+        """Note by which lane a robot came that has come to rest in a curve, if it has."""
+        corner = _corner_at(self.roadmap, self.config, held, pose, tolerance_m)
+        if corner is not None and abs(wrap_rad(
+                corner.spot(pose.x_m, pose.y_m).yaw_rad - pose.yaw_rad)) < _ALONG_RAD:
+            self._way_back = corner.nodes[1], corner.nodes[0]
+
+    def empty_lane(self, held: FrozenSet[int]) -> Optional[Tuple[int, int]]:
+        """
+        Return the way back from the corner in which the robot stopped, while it holds that corner.
+
+        It held both ends of that lane when it entered it, and nobody can have entered since.
+        """
+        if self._way_back is not None and self._way_back[0] not in held:
+            self._way_back = None
+        return self._way_back
+
     def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
         """Return the run under the nodes held, round its first bend if that is a corner."""
         run = super().base(held, x_m, y_m, leaving)
@@ -168,8 +188,18 @@ class RoundTrack(Track):
 def locate_round(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pose: Pose,
                  tolerance_m: float) -> Nodes:
     """Return the edge beside which a robot stands in a corner that it holds; () if in none."""
+    corner = _corner_at(roadmap, config, held, pose, tolerance_m)
+    if corner is None:
+        return ()
+    is_before = corner.spot(pose.x_m, pose.y_m).way_m < corner.middle_m
+    return corner.nodes[:2] if is_before else corner.nodes[1:]
+
+
+def _corner_at(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pose: Pose,
+               tolerance_m: float) -> Optional[Corner]:
+    """Return the held corner in whose curve a robot stands, by its heading if there are two."""
     owned, site, corners = frozenset(held), roadmap.site, corners_of(roadmap, config)
-    best, chosen = -inf, ()  # type: float, Nodes
+    best, chosen = -inf, None
     for a, b in sorted((a, b) for b in owned for a in roadmap.into(b)):
         for corner in (corners.at(a, b, c) for c in owned.intersection(site.successors[b])):
             if corner is None:
@@ -178,6 +208,5 @@ def locate_round(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pos
             rank = -abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
             if (corner.start_m < spot.way_m < corner.end_m and abs(spot.left_m) <= tolerance_m
                     and corner.needs <= owned and rank > best):
-                best = rank
-                chosen = corner.nodes[:2] if spot.way_m < corner.middle_m else corner.nodes[1:]
+                best, chosen = rank, corner
     return chosen

@@ -257,7 +257,12 @@ class Track:
             speed_mps < STRAY_MPS and edge is not None and edge.b in held
             and abs(edge.left_m(x_m, y_m)) <= STRAY_M
             and 0.0 <= edge.along_m(x_m, y_m) <= edge.length_m)
-        return strays and roadmap.clear(held, x_m, y_m, roadmap.site.clearance_m - tolerance_m)
+        return strays and roadmap.clear(held, x_m, y_m, roadmap.site.clearance_m - tolerance_m,
+                                        self.empty_lane(held))
+
+    def empty_lane(self, held: FrozenSet[int]) -> Optional[Tuple[int, int]]:
+        """Return a directed lane beside the robot on which nobody can be, None if unknown."""
+        return None
 
     def missing(self, held: Container[int], x_m: float, y_m: float) -> List[int]:
         """Return the nodes not held that the body is in, at a node or on the edge ahead."""
