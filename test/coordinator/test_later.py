@@ -80,7 +80,7 @@ def test_an_appointment_is_begun_as_late_as_is_safe(clock):
         while not orders.due():
             clock[0] += 1.0
         begins.append(clock[0])
-    way_s = max(abs(SITE.xy - SITE.xy[first]).sum(axis=1)) / 1.5
+    way_s = max(ROUTES.to(first)[list(SITE.points)])
     assert 2000.0 - 1.5 * (4.0 * way_s + 60.0) <= begins[0] < begins[1] <= 2000.0 - way_s
 
 
