@@ -72,7 +72,7 @@ def test_a_robot_at_a_dead_dispenser_charges_and_its_order_is_done_once_afterwar
 
 
 @pytest.mark.parametrize('trouble, more', [
-    ({'fail': 'belt'}, {}), pytest.param({'block': ['t1']}, UNRELIABLE, marks=slow)])
+    ({'block': ['t1']}, UNRELIABLE), pytest.param({'fail': 'belt'}, {}, marks=slow)])
 def test_a_loaded_robot_that_has_to_wait_charges_with_its_load_and_then_delivers(trouble, more):
     kills = [{'at_s': at_s, 'kill': 'leader', 'for_s': 5} for at_s in range(30, 200, 25) if more]
     site = hall({'belt': {'kind': 'conveyor', 'place': 's2'}}, c='t3', s1='b3', s2='t1')
