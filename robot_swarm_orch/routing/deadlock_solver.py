@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-A complete solver for one question: which moves bring this robot to its goal, past the others?
+A complete solver that finds the moves which bring one robot to its goal, past the others.
 
 The other robots may end anywhere, so robots of one type are interchangeable and a state is only
 the set of occupied nodes. This is graph motion planning with one robot (C. H. Papadimitriou,

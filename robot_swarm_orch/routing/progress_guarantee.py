@@ -53,7 +53,7 @@ def check_progress(site: Site, robots: int) -> Verdict:
         return Verdict(False, 'robots steer freely in free zones, where they can get stuck', (
             f'replace the free zones with lanes: {some(zone.name for zone in site.free_zones)}',))
     if robots <= 1:
-        return Verdict(True, 'a single robot is in nobody\'s way')
+        return Verdict(True, 'a single robot meets no other')
     graph = MoveGraph(site)
     nodes = [node for node in site.points if node not in site.guards]
     moves = [move for node in nodes for move in graph.moves_from(node)]

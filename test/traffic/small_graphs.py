@@ -34,7 +34,7 @@ def two_way_graphs(count):
         return ((),)
     new = count - 1  # every connected graph has a node without which it stays connected
     return tuple(sorted({
-        _canonical(count, (*arcs, *((node, new) for node in near), *((new, node) for node in near)))
+        _canonical(count, (*arcs, *product(near, [new]), *product([new], near)))
         for arcs in two_way_graphs(new) for size in range(1, count)
         for near in combinations(range(new), size)}))
 

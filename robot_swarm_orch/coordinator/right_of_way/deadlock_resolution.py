@@ -133,7 +133,7 @@ class DeadlockResolution:
             if robot not in self._requests or not plan.update(
                     robot, self._requests[robot].report.held, self._situation.rests_at(robot)):
                 return None
-        if not plan.robots or self._is_cut(now_s, plan):
+        if not plan.robots or self._is_cut(now_s, plan) or self._is_blocked(now_s, plan):
             return None
         owners = {self._keeper.owner.get(node, -1) for node in plan.nodes}
         for robot in self._requests.keys() & owners:
@@ -149,6 +149,14 @@ class DeadlockResolution:
             request.waits_at == 'device'
             or request.end not in guards and not guards.keys().isdisjoint(request.report.held)
             and request.report.safety in (Reason.NONE, Reason.AUTHORITY))
+
+    def _is_blocked(self, now_s: float, plan: JointPlan) -> bool:
+        """Return whether a robot without a trip has come to rest where the plan leads."""
+        obstacles = (self._requests[robot].obstacle for robot in plan.robots)
+        holders = {one.holder for one in obstacles if one is not None and one.kind == 'held'}
+        return any(now_s - self._requests[robot].active_s > _RETRY_S
+                   and self._situation.rests_at(robot) is not None
+                   for robot in self._requests.keys() & holders if robot not in plan.robots)
 
     def _is_cut(self, now_s: float, plan: JointPlan) -> bool:
         """Return whether something that a plan needs has been closed."""

@@ -121,7 +121,7 @@ class MakingWay:
         return sorted(robots, key=self._precedence)
 
     def _precedence(self, robot: int) -> Tuple[int, float, int]:
-        """Rank a robot: on its way to charge, by battery; then with an order, by its goal's age."""
+        """Rank a robot: on its way to charge, by battery; then with an order, oldest first."""
         request = self._requests[robot]
         if self._situation.goes_to_charge(robot) and request.report.battery < 1.0:
             return 0, request.report.battery, robot

@@ -63,7 +63,8 @@ class Queues:
             return []
         self._told_s = now_s
         return [wish.number for wish in self._wishes.values()
-                if wish.obstacle is not None and now_s - wish.moved_s > _MOVES_S
+                if wish.waits_at == 'oncoming'  # no other route avoids a single lane
+                or wish.obstacle is not None and now_s - wish.moved_s > _MOVES_S
                 and now_s - wish.since_s <= _PATIENT_S and self._moves(now_s, wish)]
 
     def _moves(self, now_s: float, wish: ReservationRequest) -> bool:
@@ -75,7 +76,8 @@ class Queues:
             seen.add(wish.number)
             wish = self._wishes[wish.obstacle.holder]
         works = wish.report.safety == Reason.PAYLOAD
-        return now_s - wish.moved_s <= (_WORKS_S if works else _MOVES_S)
+        return (now_s - wish.moved_s <= (_WORKS_S if works else _MOVES_S)
+                or now_s - wish.active_s <= _TELL_S)  # a slow robot is still turning
 
 
 def _gap_for(wish: ReservationRequest) -> Nodes:
