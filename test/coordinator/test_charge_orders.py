@@ -110,6 +110,20 @@ def test_a_load_stays_with_its_robot_when_the_drop_is_no_farther_than_any_slot()
     assert len(group.robots['r0'].actions) == 2
 
 
+def test_a_loaded_robot_stays_diverted_through_a_snapshot_until_it_has_charged():
+    group = ready(SLOTS, robots=1, r0=0.9)
+    group.submit(move('o', 'shelf_0', 'shelf_1'))
+    until(group, 'o', OrderState.CARRYING)
+    group.robots['r0'].battery = 0.02
+    group.run(until=lambda: record(group, 'r0').parking == 'shelf_3'
+              and record(group, 'r0').open is None)
+    restored = FleetState.restore(group.replicas[group.leader].state.snapshot())
+    assert restored.robots['r0'].order_id == 'o' and not restored.due
+    group.robots['r0'].battery = 0.9
+    until(group, 'o', OrderState.DONE)
+    assert len(group.robots['r0'].actions) == 2
+
+
 def test_a_charger_is_kept_for_no_robot_that_fell_silent_on_its_way_there():
     state = FleetState()
     events = (ev.SiteLaid(7, 40), ev.Enrolled('r0', 0), ev.BootRegistered('r0', 1),
