@@ -64,6 +64,8 @@ _UNPLUG_S = 10.0
 # A lost order is shown in the diagnostics for this long [s].
 _LOST_SHOWN_S = 60.0
 
+_ROUNDING_M = 0.001  # factsheets give sizes in millimeters
+
 
 class Vehicle:
     """The master's view of one robot; also its drivers for motion and load (`edge/plugins.py`)."""
@@ -186,7 +188,13 @@ class Vehicle:
     def is_unavailable(self) -> bool:
         """Return whether the fleet is to give its orders to other robots for now."""
         state = self.ears.state
-        return state is None or not self.ears.is_heard or any(blockers_of(state, self.pause.owner))
+        return (state is None or not self.ears.is_heard or self._is_too_large
+                or any(blockers_of(state, self.pause.owner)))
+
+    @property
+    def _is_too_large(self) -> bool:
+        """Return whether the factsheet exceeds the footprint by more than its own rounding."""
+        return self.ears.sheet.radius_m > self._config.footprint_radius_m + _ROUNDING_M
 
     def amend(self, outputs: Outputs) -> Outputs:
         """Return the agent's outputs, with a report that says if the vehicle takes no orders."""
@@ -449,7 +457,7 @@ class Vehicle:
             yield Condition(level, text, 'setup' if ears.is_heard else 'connection')
         if ears.state is not None:
             yield from blockers_of(ears.state, self.pause.owner)
-        if ears.sheet.radius_m > radius_m:
+        if self._is_too_large:
             yield Condition(2, f'extends {ears.sheet.radius_m:.2f} m from its center, more than '
                             f'footprint_radius_m {radius_m:.2f}: it gets no orders', 'setup')
         if self._has_strange_order:

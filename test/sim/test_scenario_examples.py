@@ -20,3 +20,12 @@ def test_the_example_passes(path):
     result = run_scenario(load_scenario(path))
     assert result.passed, result.summary()
     assert result.driven_m > 0.0 and not result.events_skipped
+
+
+def test_a_vehicle_whose_factsheet_rounds_its_size_up_still_drives():
+    result = run_scenario(load_scenario({
+        'site': {'footprint_radius_m': 0.35, 'nodes': {'a': [0, 0], 'b': [3, 0]},
+                 'edges': [['a', 'b']], 'places': {'goal': ['station', 'b']}},
+        'robots': {'r1': {'at': 'a', 'vda5050': True}}, 'duration_s': 20,
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'goal'}]}))
+    assert result.passed, result.summary()
