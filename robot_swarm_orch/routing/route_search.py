@@ -330,7 +330,9 @@ def go_on(bucket, arcs, turns_s, to_go_s, queue, cost_s, graph, towards, width_s
                     take_out(other, heads, after, before)
                 to_go_s[other] = so_far_s
                 in_all_s = so_far_s + left_s(x_m[other], y_m[other], towards)
-                put(other, int(min(in_all_s * per_s, float(last))), heads, after, before)
+                # Rounding must not put it into a bucket that has been passed.
+                put(other, max(bucket, int(min(in_all_s * per_s, float(last)))), heads, after,
+                    before)
     return bucket
 
 

@@ -141,3 +141,17 @@ def test_nobody_drives_to_or_from_a_node_of_conflict_and_nothing_counts_down():
         assert planner.table(1).finish().costs_s([4, 0], [0.0, 0.0])[0] == inf
         with pytest.raises(InvariantError):
             planner.route(0, 0.0, 1, {2: -1.0})
+
+
+def test_costs_that_round_to_the_edge_of_a_bucket_lose_no_node():
+    xs = [0.0, 1.79, 3.57, 5.36, 7.15, 8.93, 10.72, 12.5, 14.29]
+    site = load_site({
+        'nodes': {f'{row}{index}': [x, y] for index, x in enumerate(xs)
+                  for row, y in (('a', 1.79), ('b', 3.57))},
+        'edges': [*([f'a{index}', f'a{index + 1}'] for index in range(8)),
+                  *([f'a{index}', f'b{index}'] for index in range(9))]})
+    planner = Planner(site, RobotConfig(speed_mps=0.5), search=BucketSearch)
+    for goal in site.points:
+        for start in site.points:
+            table = planner.table(goal, {0: 0.001 * (start + 1)}, towards=start).finish()
+            assert all(table.least_s(node) < inf for node in site.points), (goal, start)
