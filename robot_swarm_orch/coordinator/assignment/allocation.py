@@ -111,6 +111,10 @@ class TravelTimes:
                 result[row] = table[nodes]
         return result
 
+    def for_battery(self, costs_s):
+        """Return route costs [s] cut to the longest drive: their penalties use no charge."""
+        return np.minimum(costs_s, self.routes.longest_s)
+
     def least_s(self, goal, node):
         """
         Return the travel time from a node with the best heading there [s].
@@ -140,6 +144,8 @@ def allocate(strategy, robots, queues, travel, has_time=None, reach=None):
     lanes = [queues.lanes[lane] for lane in chosen.tolist()]
     costs_s = _route_costs(robots, lanes, travel)
     times_s = _own_times(robots, lanes, costs_s)
+    if not all(isnan(robot.range_s) for robot in robots):
+        costs_s = travel.for_battery(costs_s)
     bonus_s, first = queues.of_lanes(chosen)
     lane_of = strategy(Market(allowed(robots, lanes, times_s, reach, costs_s), bonus_s, first),
                        has_time)

@@ -29,10 +29,11 @@ def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast:
     for lane in lanes:
         able = [robot for robot in robots if robot.may(lane) and can_go(robot.node, lane)]
         if not able or lane.goal < 0 or any(
-                robot.lasts(2.0 * travel.routes.longest_s, lane) for robot in able):
+                robot.lasts(travel.routes.longest_s, lane) for robot in able):
             continue
-        ways_s = travel.to_each([lane.goal], np.array([robot.node for robot in able]),
-                                np.array([robot.yaw_rad for robot in able]))[0].tolist()
+        ways_s = travel.for_battery(travel.to_each(
+            [lane.goal], np.array([robot.node for robot in able]),
+            np.array([robot.yaw_rad for robot in able]))[0]).tolist()
         if any(robot.lasts(way_s, lane) for robot, way_s in zip(able, ways_s)):
             continue
         to_goal_s = travel.routes.within_budget(lane.goal)
