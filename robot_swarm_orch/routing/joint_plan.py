@@ -72,13 +72,17 @@ class JointPlan:
                 and any(node in move.locks for move in runs[0].trip.moves))
 
     def route(self, robot: int) -> Nodes:
-        """Return the route that a robot is to drive now; () while it is to wait."""
+        """Return the route that a robot is to drive; only its first node until it stops there."""
         run = self._runs[robot][0]
-        return Trip(robot, run.trip.moves[:_ROUTE_MOVES]).path if run.has_begun else ()
+        path = Trip(robot, run.trip.moves[:_ROUTE_MOVES]).path
+        return path if run.has_begun else path[:1]
 
     def next_stop(self, robot: int, held: Nodes) -> int:
         """Return the first waiting node of a robot's trip that it has not reserved yet."""
-        moves = self._runs[robot][0].trip.moves
+        run = self._runs[robot][0]
+        moves = run.trip.moves
+        if not run.has_begun:
+            return moves[0].start
         return next((move for move in moves if move.end not in held), moves[-1]).end
 
     def update(self, robot: int, held: Nodes, rests_at: Optional[int]) -> bool:

@@ -110,14 +110,14 @@ class DeadlockResolution:
     def next_stop(self, robot: int, default: int) -> int:
         """Return where a robot's next move ends; `default` unless it drives a trip."""
         return next((plan.next_stop(robot, self._requests[robot].report.held)
-                     for plan in self._plans if robot in plan.robots and plan.route(robot)),
-                    default)
+                     for plan in self._plans if robot in plan.robots), default)
 
     def routes(self) -> Dict[int, Tuple[int, Nodes]]:
-        """Return for each robot that is to drive a trip its next waiting node, and its route."""
+        """Return for each robot with a trip its next waiting node, and its route."""
         guards = self._graph.site.guards
-        return {robot: (next(node for node in route[1:] if node not in guards), route)
-                for plan in self._plans for robot in plan.robots if (route := plan.route(robot))}
+        routes = {robot: plan.route(robot) for plan in self._plans for robot in plan.robots}
+        return {robot: (next((node for node in route[1:] if node not in guards), route[0]), route)
+                for robot, route in routes.items()}
 
     # Plans
 

@@ -34,6 +34,9 @@ _LENDS_S, _IN_VAIN_S = 10.0, 120.0
 _TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan', 'oncoming'))
 """Obstacles that a gap ends. Before others a robot would lend its turn to all who drive past."""
 
+_ORDERED = ('oncoming', 'plan')
+"""Obstacles by which the leader orders traffic. A robot that looks for a detour only turns."""
+
 
 class Queues:
     """Follows who waits for whom."""
@@ -63,7 +66,7 @@ class Queues:
             return []
         self._told_s = now_s
         return [wish.number for wish in self._wishes.values()
-                if wish.waits_at == 'oncoming'  # no other route avoids a single lane
+                if wish.waits_at in _ORDERED
                 or wish.obstacle is not None and now_s - wish.moved_s > _MOVES_S
                 and now_s - wish.since_s <= _PATIENT_S and self._moves(now_s, wish)]
 

@@ -56,10 +56,13 @@ class Advice:
         return True
 
     def _lead_along(self, track, committed: int) -> bool:
-        """Lead a track along the rest of the advised route, if the robot is on that route."""
-        if track.nodes[0] not in self._route:
+        """Lead a track along the rest of the advised route, if it is on that or leads to it."""
+        if track.nodes[0] in self._route:
+            rest = self._route[self._route.index(track.nodes[0]):]
+        elif self._route[0] in track.nodes:
+            rest = track.nodes[:track.nodes.index(self._route[0])] + self._route
+        else:
             return False
-        rest = self._route[self._route.index(track.nodes[0]):]
         if rest[:committed + 1] != track.nodes[:committed + 1] or not all(
                 map(track.roadmap.site.is_edge, rest, rest[1:])):
             return False
