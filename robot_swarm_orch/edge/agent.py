@@ -344,6 +344,8 @@ class RobotAgent:
         where, book = self.where, self.book
         if where.track is not None and body is not None and book.mode == Mode.AUTOMATIC:
             self.following.lead(inputs.now_s, body, where.track, where.committed, self.safety)
+            if self.runner.order_id and self.runner.goal < 0:
+                self.way.advice.forget()  # it has arrived for work, and must stay for that
             self.way.lead(inputs.now_s, body, where.track, where.committed, where.standing_at,
                           book.held, self.runner.goal, self.safety, book.heir_of)
             if self.way.no_way and self.where.standing_at >= 0 and not (

@@ -44,7 +44,7 @@ class MakingWay:
         self._graph, self._requests, self._units = graph, requests, units
         self._claims, self._areas, self._restrictions = claims, areas, restrictions
         self._situation = situation
-        self._watch = ProgressWatch(requests, set(graph.site.guards))
+        self._watch = ProgressWatch(requests, situation.waits_for_device)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0
@@ -65,11 +65,11 @@ class MakingWay:
 
     def step(self, now_s: float, knows_all: bool) -> None:
         """Do what is due after a traffic decision; knows_all: whether all robots have reported."""
-        self.resolution.search(now_s)
         is_due = knows_all and now_s >= self._due_s
         if is_due:
             self._due_s = now_s + _PERIOD_S
             self._advise(now_s)
+        self.resolution.search(now_s)
         before, self._routes = self._routes, self.resolution.routes()
         self._advice += [
             (robot, node) for robot, (node, route) in sorted(self._routes.items())

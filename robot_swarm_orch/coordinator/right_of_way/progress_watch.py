@@ -24,9 +24,6 @@ _QUIET_S = 3.0
 _STARVED_S, _STARVED_MOVES = 60.0, 20.0
 """A robot starves after waiting for this long [s], plus the time of this many moves."""
 
-_NOT_TRAFFIC = frozenset(('device', 'plan'))
-"""Obstacles that end by themselves."""
-
 
 class _Journey:
     """One robot's way to its current goal; `attempts` counts the plans that were made for it."""
@@ -40,9 +37,10 @@ class _Journey:
 class ProgressWatch:
     """Follows every robot's journey."""
 
-    def __init__(self, requests: Mapping[int, ReservationRequest], doorways: Set[int]):
+    def __init__(self, requests: Mapping[int, ReservationRequest],
+                 waits_for_device: Callable[[int], bool]):
         """Watch the requests of the traffic policy as they change."""
-        self._requests, self._doorways = requests, doorways
+        self._requests, self._waits_for_device = requests, waits_for_device
         self._journeys: Dict[int, _Journey] = {}
         self._circling: Set[int] = set()
 
@@ -113,12 +111,11 @@ class ProgressWatch:
         return False
 
     def _is_active(self, now_s: float, robot: int) -> bool:
-        """Return whether a robot moves, is about to, works, or passes a door or lift."""
+        """Return whether a robot moves, is about to, works, or waits for a plan or device."""
         request, journey = self._requests.get(robot), self._journeys.get(robot)
         if request is None or journey is None:
             return False
         return (now_s - max(request.active_s, request.goal_s, journey.granted_s) < _QUIET_S
                 or request.count > 0 and now_s - request.heard_s < _QUIET_S
-                or request.report.safety == Reason.PAYLOAD or request.waits_at in _NOT_TRAFFIC
-                or request.end not in self._doorways
-                and not self._doorways.isdisjoint(request.report.held))
+                or request.report.safety == Reason.PAYLOAD or request.waits_at == 'plan'
+                or self._waits_for_device(robot))

@@ -67,6 +67,14 @@ class Situation:
                 and (report.goal >= 0 or not report.order_id)
                 and self._restrictions.may_be_pushed(robot))
 
+    def waits_for_device(self, robot: int) -> bool:
+        """Return whether a robot waits for a door or a lift, or is on its way through one."""
+        request, guards = self._requests[robot], self._graph.site.guards
+        return bool(guards) and (
+            request.waits_at == 'device'
+            or request.end not in guards and not guards.keys().isdisjoint(request.report.held)
+            and request.report.safety in (Reason.NONE, Reason.AUTHORITY))
+
     def goes_to_charge(self, robot: int) -> bool:
         """Return whether a robot's goal is a charger."""
         place = self._graph.site.place_at(self._requests[robot].goal)

@@ -26,6 +26,10 @@ class Advice:
         self._node, self._route = route[-1] if route else node, tuple(route)
         self._until_s = now_s + ADVICE_S
 
+    def forget(self) -> None:
+        """Follow no advice until new advice comes."""
+        self._node = -1
+
     def lead(self, now_s: float, track, committed: int, standing_at: int, held) -> bool:
         """
         Lead a track (base.Track) to the advised node and no further; return whether that was done.

@@ -1,0 +1,115 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Whole fleets in which robots have to let each other pass, with real agents and coordinators."""
+
+import pytest
+from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
+from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
+from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
+from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
+from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+
+# west - n1 - n2 - n3 - n4 - n5 - east, with a bay beside n3
+CORRIDOR = {
+    'nodes': {**{f'n{index}': [2 * index, 0] for index in range(7)}, 'bay': [6, 2]},
+    'edges': [*([f'n{index}', f'n{index + 1}'] for index in range(6)), ['n3', 'bay']],
+    'places': {'west': ['station', 'n0'], 'east': ['station', 'n6']}}
+# A two-way ring has no bridge.
+RING = {'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'd': [4, 2], 'e': [2, 2], 'f': [0, 2]},
+        'edges': [list(pair) for pair in zip('abcdef', 'bcdefa')],
+        'places': {'goal': ['station', 'c']}}
+
+
+def go(robot, place, **more):
+    return {'order_id': f'{robot}_{place}', 'kind': 'go', 'drop': place, 'robot': robot, **more}
+
+
+def run(site, robots, orders, duration_s=90, step_s=0.05, **more):
+    return run_scenario(load_scenario({'site': site, 'robots': robots, 'orders': orders,
+                                       'duration_s': duration_s, 'step_s': step_s, **more}))
+
+
+def swap(r1=(), r2=(), **more):
+    """Let two robots change ends in the corridor."""
+    return run(CORRIDOR, {'r1': {'at': 'west', **dict(r1)}, 'r2': {'at': 'east', **dict(r2)}},
+               [go('r1', 'east'), go('r2', 'west')], **more)
+
+
+@pytest.fixture
+def plans(monkeypatch):
+    """Switch pushing off; return the plans that begin, as (time, the first robot)."""
+    begun, begin = [], RunningPlan.__init__
+
+    def record(running, now_s, plan, first, *more):
+        begun.append((now_s, first))
+        begin(running, now_s, plan, first, *more)
+    monkeypatch.setattr(RunningPlan, '__init__', record)
+    monkeypatch.setattr(Advisor, 'advise', lambda *arguments: None)
+    return begun
+
+
+@pytest.mark.parametrize('more', [
+    {}, {'r2': {'speed_mps': 0.3, 'yaw_rate_radps': 0.3}},
+    {'r1': {'vda5050': True}, 'r2': {'vda5050': True}}], ids=['default', 'slow', 'vda5050'])
+def test_one_plan_lets_two_robots_pass(plans, more):
+    result = swap(**more)
+    assert result.passed, result.summary()
+    assert len(plans) == 1
+
+
+def test_a_new_leader_plans_again_and_loss_only_delays(plans):
+    result = swap(coordinators=3, step_s=0.01, network={'loss_ratio': 0.3},
+                  events=[{'at_s': 6, 'kill': 'leader'}])
+    assert result.passed, result.summary()
+    assert plans[0][0] < 6 < plans[-1][0]
+
+
+def test_a_robot_that_restarts_during_a_plan_gets_a_new_one(plans):
+    result = swap(events=[{'at_s': 5, 'for_s': 3, 'kill': 'r2'}])
+    assert result.passed, result.summary()
+
+
+def test_a_search_that_needs_many_slices_gets_them(plans, monkeypatch):
+    monkeypatch.setattr(deadlock_resolution, 'SLICE', 1)
+    result = swap()
+    assert result.passed, result.summary()
+    assert plans[0][0] > 6
+
+
+def test_a_plan_ends_with_the_order_that_it_was_made_for(plans):
+    result = run(CORRIDOR, {'r1': {'at': 'west'}, 'r2': {'at': 'n5'}}, [go('r1', 'east')],
+                 robot={'speed_mps': 0.5}, events=[{'at_s': 20, 'cancel': 'r1_east'}],
+                 expect=[{'state': 'cancelled'}, {'robot': 'r2', 'at': 'bay', 'from_s': 45}])
+    assert result.passed, result.summary()
+    assert plans and result.robots[0].near != 'east'
+
+
+def test_a_robot_with_a_low_battery_goes_first(plans):
+    site = {**CORRIDOR, 'places': {'west': ['charger', 'n0'], 'east': ['station', 'n6']}}
+    result = run(site, {'r1': {'at': 'n1'}, 'r2': {'at': 'n5', 'battery': 0.15}},
+                 [go('r1', 'east')])
+    assert result.passed, result.summary()
+    assert plans[0][1] == 1
+
+
+def occupied_goal():
+    return run(RING, {'r1': {'at': 'a'}, 'r2': {'at': 'goal'}}, [go('r1', 'goal')], 30)
+
+
+def test_a_stall_away_from_bridges_is_found_by_its_lack_of_progress(plans, monkeypatch):
+    assert occupied_goal().passed
+    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *arguments: [])
+    assert not occupied_goal().passed
+
+
+def two_visits():
+    return run({**CORRIDOR, 'places': {**CORRIDOR['places'], 'bay': ['parking', 'bay']}},
+               {'r1': {'at': 'east', 'speed_mps': 0.6}, 'r2': {'at': 'bay'}},
+               [go('r1', 'west'), go('r2', 'east')])
+
+
+def test_a_robot_waits_in_its_bay_for_one_that_comes_the_other_way(plans, monkeypatch):
+    assert two_visits().passed and not plans
+    monkeypatch.setattr(Oncoming, 'obstacle', lambda *arguments: None)
+    assert two_visits().passed and plans
