@@ -104,8 +104,8 @@ def test_a_stall_away_from_bridges_is_found_by_its_lack_of_progress(plans, monke
 
 
 def two_visits():
-    return run({**CORRIDOR, 'places': {**CORRIDOR['places'], 'bay': ['parking', 'bay']}},
-               {'r1': {'at': 'east', 'speed_mps': 0.6}, 'r2': {'at': 'bay'}},
+    nodes = {name: [3 * x, y] for name, (x, y) in CORRIDOR['nodes'].items()}
+    return run({**CORRIDOR, 'nodes': nodes}, {'r1': {'at': 'east'}, 'r2': {'at': 'bay'}},
                [go('r1', 'west'), go('r2', 'east')])
 
 

@@ -4,12 +4,14 @@
 Which robots are told to make way, and where to: what pushing and untangling come to.
 
 Robots that wait for ever are found every now and then. Where every two neighbouring nodes lie on a
-ring, pushing is enough (`pushing.py`). Near a bridge of the roadmap, such as a dead end, a plan
-for the few robots concerned is tried first (`untangling.py`); its moves are told one after
-another, and until it is done its robots are given nothing else.
+ring, pushing is enough (`pushing.py`). The complete solver has no moves in free zones. So on sites
+with those, a plan for the few robots near a bridge is tried first (`untangling.py`); its moves are
+told one after another, and until it is done its robots are given nothing else.
 
 Advice is repeated until it was followed or is too old. It dies with its leader.
 """
+
+from functools import cache
 
 from robot_swarm_orch.coordinator.right_of_way.pushing import hopeless, nowhere, Pusher
 from robot_swarm_orch.coordinator.right_of_way.untangling import untangle
@@ -83,10 +85,10 @@ class Advisor:
         stuck.sort(key=lambda one: (one.since_s, one.number))
         if self._admit is not None:
             self._admit([one.goal for one in (*stuck, *standers.values()) if one.goal >= 0])
-        world = (standers, self._neighbours, self._site.lock_through, holder, self._cost_s,
-                 self._barred_to)
+        world = (standers, cache(self._neighbours), self._site.lock_through, holder,
+                 cache(self._cost_s), self._barred_to)
         pusher = Pusher(*world)
-        may_plan = True
+        may_plan = bool(self._site.free_zones)
         for stander in stuck:
             if pusher.has_tried(stander.number):
                 continue

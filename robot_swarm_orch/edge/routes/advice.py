@@ -1,8 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Making way: the leader advises a robot that stands in others' way to go to a neighbouring node,
-or along a route.
+Making way: the leader advises a robot to go to a neighbouring node, or along a route.
 
 Advice changes what the robot wants, never what it may do: the node is given by the keeper like any
 other. To ignore it costs somebody time.
