@@ -104,8 +104,8 @@ class RobotAgent:
                 f'through cmd_vel, and {type(driver).__name__} does not use that')
         if not self._may_meet_lifts(site):
             raise ConfigError(
-                f'{robot_id} cannot use lifts, since {type(driver).__name__} does not use '
-                'cmd_vel: keep it on its level, with areas that are `only` for other robots')
+                f'{robot_id} cannot use lifts, like all VDA 5050 vehicles and drivers that do not '
+                'use cmd_vel: keep it on its level, with areas that are `only` for other robots')
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)
         self.latch = StopLatch(journal.load().latch)

@@ -73,6 +73,8 @@ def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
         return causes, sentence(causes, ring)
     if stall.who != robot:
         return (*causes, stall), f'{sentence(causes)}. {sentence((stall,))}'
+    if causes[0].kind == 'starting':  # a stalled robot turns now and then to try another route
+        return (stall,), sentence((stall,))
     return (stall, *causes), f'{sentence((stall,))}. At the moment, {sentence(causes)}'
 
 

@@ -13,10 +13,11 @@ docs/concepts/progress.md has the argument for both.
 """
 
 from dataclasses import dataclass
-from typing import Dict, List, NamedTuple, Optional, Set, Tuple
+from itertools import islice
+from typing import Dict, FrozenSet, List, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.routing.move_graph import Move, MoveGraph
-from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected
+from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected, siding_sites
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.streets import bridges
@@ -67,11 +68,20 @@ def check_progress(site: Site, robots: int) -> Verdict:
     if len(sidings) > robots:
         return Verdict(True, 'there is a siding off the lanes for every robot, and a spare one')
     missing = robots + 1 - len(sidings)
-    more = (f'add {missing} parking place{"s" * (missing > 1)} off the lanes, open to all robot '
-            'types')
+    beside = [site.node_names[node] for node in islice(
+        siding_sites(site, nodes, moves, robots, sidings), min(missing + 1, _ADVICE_MAX))]
+    more = [f'add {missing} parking place{"s" * (missing > 1)} for all robot types, each on a '
+            f'short lane of its own from {" or ".join(beside)}'] if beside else []
     if lanes is None:
-        return _restricted(site, moves, robots, len(sidings), more)
+        return _restricted(site, moves, robots, sidings, more)
     return _too_narrow(site, lanes, len(nodes), robots, more)
+
+
+def _alternatives(*options: List[str]) -> Tuple[str, ...]:
+    """Return advice of which one option is enough; all lines of that option are needed."""
+    return tuple(('and ' if line else 'or ' if number else '') + text
+                 for number, option in enumerate(filter(None, options))
+                 for line, text in enumerate(option))
 
 
 def _restriction(site: Site, move: Move, robots: int) -> str:
@@ -116,7 +126,7 @@ def _single_lanes(site: Site, nodes: List[int], moves: List[Move]) -> List[_Sing
 
 
 def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
-                more: str) -> Verdict:
+                more: List[str]) -> Verdict:
     """Return the verdict on a site that lacks free nodes."""
     names, needs = site.node_names, lanes[0].needs
     bays = [(lane, bay) for lane in lanes
@@ -124,11 +134,12 @@ def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
     advice = [f'add a passing bay beside {names[bay]}, on the single lane from '
               f'{names[lane.nodes[0]]} to {names[lane.nodes[-1]]}'
               for lane, bay in bays[:_ADVICE_MAX]]
-    advice += [('or ' if advice else '') + more, f'or use at most {_robots(nodes - needs)}']
     reason = ('the site is one lane on which robots cannot pass each other' if needs == nodes else
               f'robots need {needs} free nodes to pass each other, but {robots} robots leave '
               f'{max(0, nodes - robots)}')
-    return Verdict(False, reason, tuple(advice), tuple(names[bay] for _, bay in bays))
+    fewer = [f'use at most {_robots(nodes - needs)}']
+    return Verdict(False, reason, _alternatives(advice, more, fewer),
+                   tuple(names[bay] for _, bay in bays))
 
 
 def _bay_for(lane: _SingleLane) -> Optional[int]:
@@ -140,16 +151,16 @@ def _robots(count: int) -> str:
     return f'{count} robots' if count > 1 else '1 robot'
 
 
-def _restricted(site: Site, moves: List[Move], robots: int, sidings: int, more: str) -> Verdict:
+def _restricted(site: Site, moves: List[Move], robots: int, sidings: FrozenSet[int],
+                more: List[str]) -> Verdict:
     """Return the verdict on a site whose areas or close lanes leave only the second condition."""
     changes = {_restriction(site, move, robots): move for move in moves}
     changes.pop('', None)
     first = list(changes)[:_ADVICE_MAX]
-    advice = [more, *(f'{"and" if index else "or"} {change}'
-                      for index, change in enumerate(first))]
-    if len(changes) > len(first):
-        advice.append(f'and {len(changes) - len(first)} more such changes')
+    rest = len(changes) - len(first)
+    found = some(site.node_names[node] for node in sorted(sidings)) if sidings else 'none'
     return Verdict(
         False, f'with its areas or close lanes the site needs {robots + 1} sidings that robots '
-        f'can always reach, and has {sidings}', tuple(advice),
+        f'can always reach, and has {len(sidings)} ({found})',
+        _alternatives(more, first + [f'make {rest} more such changes'] * bool(rest)),
         tuple(dict.fromkeys(site.node_names[changes[change].end] for change in first)))

@@ -15,7 +15,8 @@ sidings than there are, but never a wrong one.
 """
 
 from collections import Counter
-from typing import AbstractSet, Collection, Dict, FrozenSet, Iterable, List, Sequence, Set, Tuple
+from typing import (
+    AbstractSet, Collection, Dict, FrozenSet, Iterable, Iterator, List, Sequence, Set, Tuple)
 
 from robot_swarm_orch.routing.move_graph import Move
 from robot_swarm_orch.site import Site
@@ -55,6 +56,17 @@ def find_sidings(site: Site, nodes: Sequence[int], moves: Sequence[Move],
                 sidings | {node}):
             sidings |= {node}
     return sidings
+
+
+def siding_sites(site: Site, nodes: Sequence[int], moves: Sequence[Move], robots: int,
+                 sidings: FrozenSet[int]) -> Iterator[int]:
+    """Yield the core nodes beside which a new dead end would be one more siding."""
+    roadmap = _Roadmap(site, nodes, moves, robots)
+    limited = frozenset().union(*(area.nodes for area in site.areas if area.robots_max))
+    for node in roadmap.candidates()[:_WORK_MAX // max(1, len(moves))]:
+        if (node not in sidings and node not in site.stubs and node not in limited
+                and roadmap.drains(node, sidings, frozenset())):
+            yield node
 
 
 class _Roadmap:
@@ -105,13 +117,13 @@ class _Roadmap:
         drains: Set[int] = set()  # core nodes into which all of the core drains; only saves time
         for siding in sorted(sidings):
             entry = next(move.start for move in self._into[siding] if move.start not in sidings)
-            if self._drains(entry, sidings, drains):
+            if self.drains(entry, sidings, drains):
                 drains.add(entry)
-            if not self._drains(siding, sidings, drains):
+            if not self.drains(siding, sidings, drains):
                 return False
         return True
 
-    def _drains(self, target: int, sidings: FrozenSet[int], known: AbstractSet[int]) -> bool:
+    def drains(self, target: int, sidings: FrozenSet[int], known: AbstractSet[int]) -> bool:
         """Return whether the core drains into a node; it does if one of `known` gets there."""
         occupied = set(self._nodes) - {target}
         leaving: Set[Tuple[int, int]] = set()  # (node, type) that have a move towards the target

@@ -4,6 +4,7 @@
 
 import inspect
 import random
+import re
 import sys
 from types import ModuleType
 
@@ -11,6 +12,7 @@ import pytest
 from robot_swarm_orch.routing import (
     deadlock_solver, joint_plan, progress_guarantee, sidings, trips)
 from robot_swarm_orch.routing.move_graph import MoveGraph
+from robot_swarm_orch.site import load_site
 from small_graphs import one_way_graphs, Reference, restricted_site, site_of, two_way_graphs
 
 
@@ -185,3 +187,17 @@ def test_a_planted_bug_is_caught(name, monkeypatch):
                     monkeypatch.setattr(user, attribute, getattr(mutant, attribute))
     with pytest.raises((AssertionError, KeyError)):
         check()
+
+
+def test_parking_places_where_the_advice_says_make_the_guarantee_hold():
+    """The lane from c to d locks x, so places beyond it would not help."""
+    drawing = {'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0], 'd': [12, 0], 'e': [16, 0],
+                         'x': [10, 1.5]},
+               'edges': [['a', 'b'], ['b', 'c'], ['c', 'd'], ['d', 'e'], ['c', 'x']]}
+    verdict = progress_guarantee.check_progress(load_site(drawing), 2)
+    assert not verdict.holds
+    count, node = re.match(r'add (\d) parking .* from (\w+)', verdict.advice[0]).groups()
+    for number in range(int(count)):
+        drawing['nodes'][f'p{number}'] = [drawing['nodes'][node][0], (-4, 4)[number]]
+        drawing['edges'].append([node, f'p{number}'])
+    assert progress_guarantee.check_progress(load_site(drawing), 2).holds
