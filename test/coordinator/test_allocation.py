@@ -34,6 +34,9 @@ class Line:
     def to_each(self, goals, nodes, yaws):
         return np.abs(np.array(goals)[:, None] - nodes).astype(float)
 
+    def for_battery(self, costs_s):
+        return costs_s
+
 
 def shared_out(robots, orders, lane_of=lambda _: Lane(0), now_ms=0, now_s=0.0, strategy=hungarian):
     """Return order id by robot name."""
