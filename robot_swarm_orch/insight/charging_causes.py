@@ -17,7 +17,8 @@ def charging_cause(picture: Picture, report: Report) -> Optional[Cause]:
         return None
     battery = f'its battery is at {100.0 * report.battery:.0f} %'
     if wait.kind == CHARGER_QUEUE:
-        return Cause(CHARGER_QUEUE, report.robot, f'is waiting for a working charger: {battery}')
+        return Cause(CHARGER_QUEUE, report.robot, f'is waiting for a working charger: {battery}',
+                     '', 'check that a charger is free and reachable if this lasts')
     does = 'is charging at' if picture.place(wait.node) == wait.holder else 'is about to return to'
     return Cause(CHARGING, report.robot, f'{does} {wait.holder}: {battery}')
 

@@ -156,7 +156,9 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         page.get_by_role('button', name='Sign in').click()
         expect_leader(page)
         expect(page.locator('#stop')).to_be_disabled()
-        find(page, served.fleet.cluster.world.robots[0])
+        robots = served.fleet.cluster.world.robots
+        expect(page.get_by_role('list', name='Fleet status')).to_contain_text(f'/ {len(robots)} ')
+        find(page, robots[0])
         expect(page.locator('#card dl')).to_be_visible()
         expect(page.locator('#card .acts')).to_have_count(0)
 

@@ -102,12 +102,12 @@ export class Checker {
     section.hidden = !progress;
     if (!progress) return;
     section.dataset.state = progress.holds ? 'good' : 'bad';
+    const show = () => this.lead({ text: '', nodes: this.verdict?.progress?.nodes ?? [] });
     this.fleet.placeholder = String(progress.robots);
     refill(byId('progress-verdict', HTMLElement), [
       el('p', {}, progress.text[0].toUpperCase() + progress.text.slice(1)),
       progress.advice.length > 0 && el('ul', {}, ...progress.advice.map((text) => el('li', {}, text))),
-      progress.nodes.length > 0 && el('button', {
-        type: 'button', onclick: () => this.lead({ text: '', nodes: this.verdict?.progress?.nodes ?? [] }) }, 'Show where')]);
+      progress.nodes.length > 0 && el('button', { type: 'button', onclick: show }, 'Show where')]);
   }
 
   /** Show where something is wrong, and choose it. @param {Flaw} flaw */
