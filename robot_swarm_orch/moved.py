@@ -78,8 +78,9 @@ _MODULES = {
         'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
     ('coordinator.right_of_way', 'coordinator.right_of_way'):
         'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
-        'reach=reachability rings=deadlock_prevention street_loads=congestion survey=next_units '
+        'rings=deadlock_prevention street_loads=congestion survey=next_units '
         'ways=planned_routes wish=reservation_request',
+    ('coordinator.right_of_way', 'routing'): 'reach=reachability',
     ('coordinator.state', 'coordinator.state'):
         'ended=ended_orders memory=id_retention robot_acts=robot_events ties=order_dependencies '
         'versions=site_versions',
@@ -218,7 +219,7 @@ _CLASSES = {
     'coordinator.right_of_way.next_holders': 'Heirs=NextHolders',
     'coordinator.right_of_way.next_units': 'Survey=NextUnits',
     'coordinator.right_of_way.planned_routes': 'WayBook=PlannedRoutes',
-    'coordinator.right_of_way.reachability': 'Reach=Reachability',
+    'routing.reachability': 'Reach=Reachability',
     'coordinator.right_of_way.reservation_request': 'Wish=ReservationRequest',
     'coordinator.right_of_way.restrictions': 'Limits=Restrictions',
     'coordinator.robot_commands': 'Commanding=RobotCommands',

@@ -7,12 +7,12 @@ from typing import Callable, Iterable, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
-from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import OtherSite
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 from robot_swarm_orch.util.background_jobs import BackgroundJobs

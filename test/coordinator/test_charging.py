@@ -14,11 +14,11 @@ from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonit
 from robot_swarm_orch.coordinator.assignment.charging import low_below, plan_charging
 from robot_swarm_orch.coordinator.assignment.energy import Energy
 from robot_swarm_orch.coordinator.assignment.forecast import Forecast
-from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OpenCommand, RobotRecord
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
+from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site

@@ -10,10 +10,10 @@ from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
 from robot_swarm_orch.coordinator.assignment.demand import ENOUGH, foreseen
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
-from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.records import OrderRecord, RobotRecord
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import load_site
 
 WEST, EAST = 'storage_01_1_01', 'storage_12_1_01'

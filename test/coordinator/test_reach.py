@@ -6,7 +6,7 @@ from coordinator_bench import Group, move, ring_site
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.coordinator.right_of_way.reachability import Reachability
+from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Blockage, Mode, Order, OrderKind, OrderState
 from test_order_acts import ask, is_in, until

@@ -10,6 +10,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
 from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
+from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import Obstacle
 from robot_swarm_orch.edge.routes import navigator, way_finder
@@ -125,6 +126,7 @@ def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [0])
     monkeypatch.setattr(GrantRule, 'why_not', lambda self, wish, why_not=GrantRule.why_not: (
         Obstacle(0, 'ring') if node(fleet, 1, 0) in wish.next_unit else why_not(self, wish)))
+    monkeypatch.setattr(ProgressWatch, 'stalled', lambda *_: [])  # this obstacle is made up
     if not thinks_again:
         monkeypatch.setattr(way_finder, '_STUCK_S', 1e9)
     fleet.run(5.0)

@@ -37,6 +37,9 @@ _HORIZON = 16
 _RETRY_S = 2.0
 """A robot for which no plan was found gets its next search after this long [s]."""
 
+_DETOUR_S = 8.0
+"""A robot that only needs a detour is left to find it for this long; plans hold up others [s]."""
+
 _HINDERED = 8
 """After 8, 16, 32 ... searches in vain beside other plans, no new plan starts before the next."""
 
@@ -72,6 +75,7 @@ class _Effort:
     slices: int = _SLICES
     retry_s: float = 0.0
     hindered: int = 0  # searches that failed while other plans kept nodes
+    was_left_alone: bool = False
     frozen: Set[int] = field(default_factory=set)  # the nodes of its outdated plans
 
 
@@ -176,10 +180,19 @@ class DeadlockResolution:
         effort = self._efforts.get(search.problem.first)
         if effort is None or effort.goal != search.problem.goal:
             return
-        if search.trips:
-            self._begin(now_s, search.problem, search.trips)
-        else:
+        if not search.trips:
             self._give_up(now_s, search, effort)
+        elif not effort.was_left_alone and self._is_detour(search.problem.first, search.trips):
+            effort.was_left_alone, effort.retry_s = True, now_s + _DETOUR_S
+        else:
+            self._begin(now_s, search.problem, search.trips)
+
+    def _is_detour(self, robot: int, trips: List[Trip]) -> bool:
+        """Return whether a plan only leads a robot around another, past robots that drive on."""
+        others = self._requests.keys() & {trip.robot for trip in trips} - {robot}
+        return (self._requests[robot].waits_at == 'held' and not self._situation.is_urgent(robot)
+                and all(self._requests[other].goal >= 0 and self._requests[other].obstacle is None
+                        for other in others))
 
     def _start(self, now_s: float, robot: int) -> bool:
         """Start a search for a robot; return False if it is not its turn, or it cannot drive."""
@@ -216,12 +229,12 @@ class DeadlockResolution:
 
     def _begin(self, now_s: float, problem: Problem, trips: List[Trip]) -> None:
         """Execute trips, unless too much has changed since the search began."""
-        plan = JointPlan(self._graph, trips)
-        running = RunningPlan(now_s, plan, problem.first, self._requests, self._situation)
+        plan, is_urgent = JointPlan(self._graph, trips), self._situation.is_urgent(problem.first)
         in_the_way = [other for other in self._running if other.plan.nodes & plan.nodes
                       or other.plan.robots & plan.robots]
         if self._still_fits(problem, trips) and all(
-                running.is_urgent and not other.is_urgent for other in in_the_way):
+                is_urgent and not other.is_urgent for other in in_the_way):
+            running = RunningPlan(now_s, plan, problem.first, self._requests, self._situation)
             self._running = [*(one for one in self._running if one not in in_the_way), running]
             self._watch.planned(problem.first)
             self._frozen -= self._efforts.pop(problem.first).frozen

@@ -11,6 +11,9 @@ from robot_swarm_orch.routing.joint_plan import JointPlan
 _IDLE_S = 8.0
 """A plan fails if for this long no robot on its nodes moves, turns or waits for a door [s]."""
 
+_YOUNG_S = 3.0
+"""For this long a plan is dropped when one of its robots gets a goal: it may leave anyway [s]."""
+
 _BLOCKED_S = 2.0
 """A plan fails if a robot without a trip rests in its way for this long [s]."""
 
@@ -23,12 +26,17 @@ class RunningPlan:
         """Begin now."""
         self.plan, self.is_urgent = plan, situation.is_urgent(first)
         self._first, self._goal, self._active_s = first, requests[first].goal, now_s
+        self._idle = [robot for robot in plan.robots if requests[robot].goal < 0]
+        self._young_s = now_s + _YOUNG_S
         self._requests, self._situation = requests, situation
 
     def advance(self, now_s: float) -> bool:
         """Take in the newest reports; return False if the plan is done or has failed."""
         plan, requests = self.plan, self._requests
         if self._first not in requests or requests[self._first].goal != self._goal:
+            return False
+        if now_s < self._young_s and any(
+                robot in requests and requests[robot].goal >= 0 for robot in self._idle):
             return False
         for robot in list(plan.robots):
             if robot not in requests or not plan.update(
@@ -53,7 +61,8 @@ class RunningPlan:
     def _is_blocked(self, now_s: float) -> bool:
         """Return whether a robot without a trip has come to rest where the plan leads."""
         obstacles = (self._requests[robot].obstacle for robot in self.plan.robots)
-        holders = {one.holder for one in obstacles if one is not None and one.kind == 'held'}
+        holders = {one.holder for one in obstacles
+                   if one is not None and one.kind == 'held' and one.node in self.plan.nodes}
         return any(now_s - self._requests[robot].active_s > _BLOCKED_S
                    and self._situation.rests_at(robot) is not None
                    for robot in self._requests.keys() & holders if robot not in self.plan.robots)
