@@ -33,18 +33,18 @@ class _Plan:
 class Advisor:
     """What one leader has told robots; `to` maps a robot's number to the node it should go to."""
 
-    def __init__(self, site, neighbours, cost_s, admit=None, barred_to=nowhere):
+    def __init__(self, site, neighbours, cost_s, admit=None, barred_to=nowhere, searches=True):
         """
         Use a site, and functions that say where robots may go and how far it is.
 
         neighbours(node): the nodes next on the ways out. cost_s(goal, node): an estimate of the
         way to go [s]. admit: is told, once in each round, the goals that will be asked about.
-        barred_to(number): the nodes where a robot may not be.
+        barred_to(number): the nodes where a robot may not be. searches: whether to try plans.
         """
         self._site, self._neighbours = site, neighbours
         self._cost_s, self._admit, self._barred_to = cost_s, admit, barred_to
         self._bridge_ends = frozenset(node for pair in site.bridges for node in pair)
-        self._until_s = {}
+        self._searches, self._until_s = searches, {}
         self._plans = []
         self.to = {}
 
@@ -88,7 +88,7 @@ class Advisor:
         world = (standers, cache(self._neighbours), self._site.lock_through, holder,
                  cache(self._cost_s), self._barred_to)
         pusher = Pusher(*world)
-        may_plan = bool(self._site.free_zones)
+        may_plan = self._searches
         for stander in stuck:
             if pusher.has_tried(stander.number):
                 continue

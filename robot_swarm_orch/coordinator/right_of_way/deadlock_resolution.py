@@ -31,8 +31,12 @@ SLICE = 1200
 _SLICES = 8
 """Slices of a short search. A robot whose search runs out gets twice as many the next time."""
 
-_HORIZON = 16
-"""Moves that a robot's first plan covers. Each further plan on the way to one goal doubles it."""
+_HORIZON, _OPEN_HORIZON = 16, 4
+"""
+Moves that a robot's first plan covers; each further plan on the way to one goal doubles them.
+
+Away from bridges they are fewer, because the route of a plan holds up all who cross it.
+"""
 
 _RETRY_S = 2.0
 """A robot for which no plan was found gets its next search after this long [s]."""
@@ -87,6 +91,7 @@ class DeadlockResolution:
         """Start without plans; cost_s(goal, node) estimates a travel time."""
         self._graph, self._keeper, self._requests = graph, situation.keeper, requests
         self._situation, self._watch, self._cost_s = situation, watch, cost_s
+        self._bridge_ends = frozenset(node for pair in graph.site.bridges for node in pair)
         self._running: List[RunningPlan] = []
         self._short: Optional[_Search] = None
         self._long: Optional[_Search] = None
@@ -204,8 +209,9 @@ class DeadlockResolution:
         busy = frozenset(other for plan in others for other in plan.robots)
         if now_s < effort.retry_s or robot in busy:
             return False
+        horizon = _HORIZON if self._requests[robot].end in self._bridge_ends else _OPEN_HORIZON
         problem = self._situation.problem(
-            now_s, robot, _HORIZON << min(self._watch.attempts(robot), 20),
+            now_s, robot, horizon << min(self._watch.attempts(robot), 20),
             [node for plan in others for node in plan.nodes], busy,
             lambda node: self._cost_s(goal, node))
         if problem is None:

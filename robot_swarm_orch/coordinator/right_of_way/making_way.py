@@ -45,7 +45,8 @@ class MakingWay:
         self._claims, self._areas, self._restrictions = claims, areas, restrictions
         self._situation = situation
         self._watch = ProgressWatch(requests, situation.waits_for_device)
-        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to)
+        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to,
+                               searches=bool(graph.site.free_zones))
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0
         self._advice: List[Tuple[int, int]] = []
