@@ -9,6 +9,7 @@ what to do.
 
 from typing import Optional, Sequence, Tuple
 
+from robot_swarm_orch.domain.charging import CHARGING
 from robot_swarm_orch.insight.cause import (
     Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
 from robot_swarm_orch.insight.charging_causes import charging_cause
@@ -159,7 +160,8 @@ def _at_work(picture: Picture, report: Report) -> Cause:
     place = place_of(picture, report)
     place = f' at {place}' if place else ''
     charging = charging_cause(picture, report)
-    if charging is not None:
+    # One that is nearly empty and has no charger needs a person: the cause `battery` says so.
+    if charging is not None and (charging.kind == CHARGING or not report.battery < EMPTY):
         return charging
     if picture.waits.get(robot, NO_WAIT).kind == 'load':
         return Cause('stray_load', robot, f'is stopped{place}: it carries a load that belongs '
