@@ -85,6 +85,16 @@ class Energy:
             self.rough += 1
         return tail_s
 
+    def way_s(self, nodes: Sequence[int]) -> float:
+        """Return the same as `tail_s`, not rounded [s]."""
+        if not self._chargers or not nodes:
+            return 0.0
+        return _finite(along_s(self._routes, nodes)[0]) + self._end_s(nodes)
+
+    def reaches(self, battery: float, nodes: Sequence[int]) -> bool:
+        """Return whether a charge lasts along nodes and on to a charger; an unknown one does."""
+        return not battery * self._full_s < self.way_s(nodes)
+
     def charge_for(self, way_s: float) -> float:
         """Return the charge that a robot as configured needs to drive so far, 0 to 1 or more."""
         return self._reserve + way_s / self._full_s
