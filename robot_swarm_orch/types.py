@@ -120,6 +120,12 @@ class Outcome(IntEnum):
     IN_DOUBT = 6
 
 
+UNDOCK = 'undock'
+"""The name of the repeatable custom action by which a robot undocks."""
+
+DOCK_FAILED, UNDOCK_FAILED = 'dock_failed', 'undock_failed'
+"""The errors (RobotState.errors) of a robot that has given up docking or undocking."""
+
 NO_PAYLOAD = 'no_payload'
 """The reason (CommandAck.reason) of a robot whose payload node does not speak."""
 

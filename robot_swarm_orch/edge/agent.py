@@ -10,6 +10,7 @@ comes out, and calls it every `tick_s`. It needs no coordinators to be safe: wit
 stands, and brakes inside what it already holds.
 """
 
+from dataclasses import replace
 from math import hypot, nan
 from random import Random
 from typing import Optional, Tuple
@@ -21,6 +22,7 @@ from robot_swarm_orch.edge.cluster_binding import ClusterBinding
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.journal import Journal
@@ -55,6 +57,8 @@ from robot_swarm_orch.types import (
 
 # Robots that stand for one of these give back what they have not entered.
 _LONG_STANDS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
+# A docking maneuver runs only while nothing else limits the robot.
+_MAY_DOCK = frozenset((Reason.NONE, Reason.PAYLOAD))
 
 
 class RobotAgent:
@@ -82,6 +86,8 @@ class RobotAgent:
         self.book = AuthorityBook(robot_id, site.hash, boot_id)
         self.clock = LeaseClock(robot_id, _journal_term(journal))
         self.runner = TaskRunner(robot_id, config, journal, self.clock, boot_id)
+        self.docking = (DockingSupervisor(robot_id, site, config, journal, self.runner)
+                        if site.docks else None)
         self.allegiance = ClusterBinding(self.runner.group_id)
         self.reckoner = Reckoner(config)
         self.driver = driver if driver is not None else Follower(config, self.reckoner)
@@ -159,6 +165,27 @@ class RobotAgent:
 
     def tick(self, inputs: Inputs) -> Outputs:
         """Take one control step: called every `tick_s` with all that is new."""
+        docking = self.docking
+        if docking is None:
+            return self._drive(inputs)
+        outputs = self._drive(docking.see(inputs, self.book.mode))
+        may_move = (self.safety.reason in _MAY_DOCK and inputs.now_s < self.clock.until_s
+                    and self.where.standing_at not in self.book.vows.bound
+                    and not inputs.is_hushed)
+        docking.step(inputs.now_s, self.site, self.where.standing_at, self._leaves(), may_move)
+        return docking.say(inputs.now_s, outputs)
+
+    def _leaves(self) -> bool:
+        """Return whether the robot's route leads away from where it is."""
+        return self.track is not None and len(self.track.nodes) > 1
+
+    def _is_docking(self) -> bool:
+        """Return whether the robot docks or undocks, or has to undock before it drives."""
+        docking = self.docking
+        return docking is not None and docking.is_engaged and (docking.is_busy or self._leaves())
+
+    def _drive(self, inputs: Inputs) -> Outputs:
+        """Take one control step, with whichever end of the robot leads."""
         if self.gear is None:
             return self._step(inputs)
         return self.gear.say(self._step(self.gear.see(inputs)))
@@ -364,7 +391,8 @@ class RobotAgent:
         where, seen = self.where, inputs.odometry
         if where.track is None or seen is None or self.book.mode != Mode.AUTOMATIC:
             return None
-        stands_long = where.standing_at >= 0 and self.safety.reason in _LONG_STANDS
+        stands_long = where.standing_at >= 0 and (self.safety.reason in _LONG_STANDS
+                                                  or self._is_docking())
         return self._holding.hold(
             inputs.now_s, where.track, seen, body, abs(self._motion.speed_mps),
             () if stands_long else self.way.obstacles.behind or None)
@@ -402,7 +430,10 @@ class RobotAgent:
         s.lease_left_s = self.clock.until_s - inputs.now_s
         s.in_doubt = self.runner.phase == Phase.IN_DOUBT
         s.stays = self._stays and self.runner.goal < 0
-        s.working = self.runner.phase in (Phase.WORKING, Phase.SETTLING)
+        s.working = self.runner.phase in (Phase.DOCKING, Phase.WORKING, Phase.SETTLING)
+        if self.docking is not None:
+            s.working = s.working or self._is_docking()
+            s.inside = s.inside and not self.docking.is_outside
         s.control_s, s.now_s = inputs.control_s, inputs.now_s
         s.body, s.base, s.scan, s.wanted = body, base, inputs.scan, wanted
         s.sight = inputs.sight
@@ -424,9 +455,12 @@ class RobotAgent:
 
     def _tell(self, inputs, body, acks) -> Outputs:
         """Put together what the robot does and says."""
-        safety = self.safety
-        changed = (safety.reason, safety.stopped, self.latch.by) != self._told
-        self._told = (safety.reason, safety.stopped, self.latch.by)
+        safety, docks = self.safety, ''
+        if self.docking is not None and safety.reason == Reason.PAYLOAD:
+            docks = self.docking.detail()
+            safety = replace(safety, detail=docks)
+        changed = (safety.reason, safety.stopped, self.latch.by, docks) != self._told
+        self._told = (safety.reason, safety.stopped, self.latch.by, docks)
         if changed:
             safety = explained(safety, self._situation, self.config, self.clock, self.runner)
         report, state, vows, track = None, None, self.following.take_vows(), self.where.track
@@ -490,8 +524,9 @@ class RobotAgent:
     def _errors(self):
         """Return short words about what is wrong."""
         outside = self._outside or (self.book.mode == Mode.AUTOMATIC and not self.where.is_inside)
-        return errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
-                         self.latch.trouble or self.runner.trouble)
+        errors = errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
+                           self.latch.trouble or self.runner.trouble)
+        return errors if self.docking is None else errors + self.docking.errors()
 
 
 def _journal_term(journal):

@@ -11,10 +11,12 @@ acknowledged after its outcome is, and an emergency stop is released after LATCH
 `FileJournal` keeps one append-only file. Each record is its length, a CRC-32 and its bytes; a torn
 tail, which only a record that nobody relied on can have, is cut off at start, and damage before
 the tail is refused. A file that has grown is rewritten with only the records that still count.
-Format 2 adds record 6, the set of stops, and begins with the same line as format 1.
+Format 2 adds record 6, the set of stops, and begins with the same line as format 1. Format 3
+adds record 7, the docking state, which is written only on sites with docks.
 """
 
 from dataclasses import dataclass, replace
+from enum import IntEnum
 import errno
 import fcntl
 import os
@@ -69,7 +71,26 @@ class Group:
     group_id: int
 
 
-Record = Union[Accepted, Started, Finished, Latch, Group]
+class DockState(IntEnum):
+    """How a robot stands to a dock; the numbers are stored."""
+
+    FREE = 0
+    DOCKING = 1
+    DOCKED = 2
+    UNDOCKING = 3
+    BETWEEN = 4  # a maneuver was broken off, or its outcome is unknown
+
+
+@dataclass(frozen=True)
+class Docking:
+    """The docking state has changed; `action_id` is about to be requested, if there is one."""
+
+    place: str
+    state: DockState
+    action_id: str = ''
+
+
+Record = Union[Accepted, Started, Finished, Latch, Group, Docking]
 
 
 @dataclass(frozen=True)
@@ -85,22 +106,24 @@ class JournalState:
     finished: Optional[Finished] = None
     latch: Optional[Latch] = None
     group_id: int = 0
+    docking: Optional[Docking] = None
 
     def after(self, record: Record) -> 'JournalState':
         """Return the state with one more record."""
         if isinstance(record, Accepted):
-            return JournalState(record, latch=self.latch, group_id=self.group_id)
+            return JournalState(record, latch=self.latch, group_id=self.group_id,
+                                docking=self.docking)
         if isinstance(record, Group):
             if self.group_id in (0, record.group_id):
                 return replace(self, group_id=record.group_id)
-            return JournalState(latch=self.latch, group_id=record.group_id)
+            return JournalState(latch=self.latch, group_id=record.group_id, docking=self.docking)
         return replace(self, **{type(record).__name__.lower(): record})
 
     def records(self) -> Tuple[Record, ...]:
         """Return the fewest records that add up to this state."""
         group = Group(self.group_id) if self.group_id else None
         return tuple(record for record in (group, self.accepted, self.started, self.finished,
-                                           self.latch) if record is not None)
+                                           self.latch, self.docking) if record is not None)
 
 
 class Journal(Protocol):
@@ -217,6 +240,8 @@ def _frame(record):
         body = pack((3, record.seq, int(record.outcome), record.reason))
     elif isinstance(record, Group):
         body = pack((5, record.group_id))
+    elif isinstance(record, Docking):
+        body = pack((7, record.place, int(record.state), record.action_id))
     elif record.record is None:
         body = pack((4, record.by, record.seen))
     else:
@@ -245,6 +270,9 @@ def _record(body):
             return Latch(by, tuple((source, tuple(acts)) for source, acts in seen))
         if kind == 5:
             return Group(*map(int, values))
+        if kind == 7:
+            place, state, action_id = values
+            return Docking(place, DockState(state), action_id)
         if kind == 6:
             by, stops, ended, numbers = values
             return Latch(by, record=StopRecord(tuple(

@@ -20,6 +20,7 @@ Commands and the payload device: what the robot does for the coordinators, each 
     action has failed: to do it twice does no harm.
 -   A device that has not spoken since the boot is never asked: the command must come again for a
     while, then it has failed, and nothing was started.
+-   At a place with a dock, PICK, DROP and CHARGE start once the robot has docked (`docking/`).
 -   A newer command ends the doubt: the coordinators send none before a person has settled it.
 -   CANCEL ends a GO or PARK. For an action at work it asks the device to stop; it must come again.
 """
@@ -28,7 +29,7 @@ from collections import OrderedDict
 from contextlib import suppress
 from enum import Enum
 from math import isnan
-from typing import Optional
+from typing import Callable, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
@@ -44,6 +45,7 @@ class Phase(Enum):
 
     IDLE = 'idle'
     DRIVING = 'driving'    # GO or PARK
+    DOCKING = 'docking'    # an action waits for the robot to dock
     WORKING = 'working'    # the payload device was asked for an action
     SETTLING = 'settling'  # an action was started, and what became of it must be found out
     IN_DOUBT = 'in doubt'  # nobody can tell; a person must
@@ -54,6 +56,7 @@ class Event(Enum):
 
     DRIVE = 'drive'      # a GO or PARK begins
     WORK = 'work'        # a load action begins
+    DOCK = 'dock'        # a load action has to wait for docking
     ARRIVE = 'arrive'    # the robot stands at the goal
     FORGET = 'forget'    # cancelled, superseded, or settled by a person
     END = 'end'          # the device told the outcome
@@ -63,7 +66,9 @@ class Event(Enum):
 
 
 TABLE = {
-    Phase.IDLE: {Event.DRIVE: Phase.DRIVING, Event.WORK: Phase.WORKING},
+    Phase.IDLE: {Event.DRIVE: Phase.DRIVING, Event.WORK: Phase.WORKING,
+                 Event.DOCK: Phase.DOCKING},
+    Phase.DOCKING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
     Phase.DRIVING: {Event.ARRIVE: Phase.IDLE, Event.FORGET: Phase.IDLE},
     Phase.WORKING: {Event.END: Phase.IDLE, Event.LOSE: Phase.SETTLING},
     Phase.SETTLING: {Event.END: Phase.IDLE, Event.RESUME: Phase.WORKING,
@@ -86,6 +91,7 @@ ACTIONS = {CommandKind.PICK: LoadAction.PICK, CommandKind.DROP: LoadAction.DROP,
            CommandKind.REPEATABLE_ACT: LoadAction.REPEATABLE_ACT}
 # Actions that must not be done twice; of the others none is ever in doubt.
 _ONCE = (LoadAction.PICK, LoadAction.DROP, LoadAction.ACT)
+_DOCKED = (CommandKind.PICK, CommandKind.DROP, CommandKind.CHARGE)
 # The device is asked again at this period until it names the action.
 _ASK_AGAIN_S = 0.5
 # A device that says nothing for this long after a reboot leaves its last action in doubt.
@@ -112,6 +118,9 @@ class TaskRunner:
         self._asking = None                      # (whether to cancel, since when)
         self._asked_s = self._settling_s = self._needed_s = None
         self.trouble = ''                        # why the last journal write failed
+        # Set by the docking supervisor, on sites that have docks.
+        self.docks_at: Callable[[str], bool] = frozenset().__contains__
+        self.is_docked, self.dock_failure = False, ''
         self.phase = self._phase_at_boot()
 
     def _phase_at_boot(self):
@@ -197,6 +206,8 @@ class TaskRunner:
         with suppress(StorageError):  # the command stays open, and the next step tries again
             if self.phase == Phase.DRIVING and standing_at == command.node:
                 ended = self._end(Event.ARRIVE, Outcome.DONE)
+            elif self.phase == Phase.DOCKING:
+                ended = self._await_docking(standing_at)
             elif self.phase == Phase.WORKING:
                 ended = self._work(now_s, reading)
             elif self.phase == Phase.SETTLING:
@@ -240,7 +251,7 @@ class TaskRunner:
         life = min(command.ttl_s, self.config.command_ttl_max_s)
         if self._clock.expired(command.heard_seq, life, now_s):
             return Outcome.REJECTED, 'expired'
-        if self.phase in (Phase.WORKING, Phase.SETTLING):
+        if self.phase in (Phase.DOCKING, Phase.WORKING, Phase.SETTLING):
             self._cancelling |= (command.kind == CommandKind.CANCEL
                                  and command.target_seq == self.command_seq)
             return Outcome.RETRY, 'busy'
@@ -281,11 +292,33 @@ class TaskRunner:
             return self._finish(Outcome.DONE)
         if standing_at != command.node:
             return self._finish(Outcome.REJECTED, 'not_there')
+        if command.kind in _DOCKED and self.docks_at(command.place):
+            self.phase = next_phase(self.phase, Event.DOCK)
+            self._cancelling, self.dock_failure = False, ''
+        else:
+            self._start(command)
+        return Outcome.ACCEPTED, ''
+
+    def _start(self, command):
+        """Begin a command's load action."""
         self._write(Started(command.seq, command.command_id, ACTIONS[command.kind]))
         self.phase = next_phase(self.phase, Event.WORK)
         self._named = self._cancelling = False
         self._asked_s = self._asking = None
-        return Outcome.ACCEPTED, ''
+
+    def _await_docking(self, standing_at):
+        """Start the action once the robot has docked; return (outcome, reason) if it cannot."""
+        command = self._command
+        if self._cancelling:
+            return self._end(Event.END, Outcome.FAILED, 'cancelled')
+        if standing_at not in (-1, command.node):  # a person has moved the robot
+            return self._end(Event.END, Outcome.REJECTED, 'not_there')
+        if self.dock_failure:
+            return self._end(Event.END, Outcome.FAILED, f'docking at {command.place} failed '
+                             f'({self.dock_failure[:80]}): check the dock')
+        if self.is_docked and standing_at == command.node:
+            self._start(command)
+        return None
 
     def _work(self, now_s, reading):
         """Follow the device while it works."""

@@ -233,9 +233,13 @@ def _payload(picture: Picture, report: Report) -> Cause:
     """Return what the payload device does, and where."""
     safety = limiter_word(picture, report)
     verb, _, place = (safety.detail if safety is not None else '').partition(' at ')
+    if verb == 'cannot undock':
+        return Cause('payload_silent', report.robot, f'{verb} at {place}', f'{verb} at {place}',
+                     'take it over, drive it off the dock and hand it back',
+                     report.held[0] if report.held else -1)
     guess = f'doing {verb}' if verb else 'dropping' if report.carrying else 'picking'
     doing = {'pick': 'picking', 'drop': 'dropping', 'dock': 'docking', 'charge': 'charging',
-             'inspect': 'inspecting'}.get(verb, guess)
+             'undock': 'undocking', 'inspect': 'inspecting'}.get(verb, guess)
     place = place or place_of(picture, report)
     words = f'is {doing} at {place}' if place else f'is {doing}'
     lack = picture.lack(report.robot, 'load_state')

@@ -168,6 +168,7 @@ class World:
         if self._configs:
             self.bodies.limit_each(self._configs)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
+        self.docking_faults = {}  # place -> one of hardware.docking.FAULTS
         self._unpowered = set()  # nodes of chargers that give no current
         self._chargers = self._chargers_of(site)
         self._at_chargers = self._find_at_chargers()
@@ -271,8 +272,24 @@ class World:
     def _chargers_of(self, site):
         """Return where the powered chargers are, as a tree to look the nearest one up in."""
         nodes = [site.places[name].node for name in site.chargers]
-        return cKDTree(site.xy[[node for node in nodes
-                                if node not in self._unpowered]].reshape(-1, 2))
+        return cKDTree(self._working_points(site, [node for node in nodes
+                                                   if node not in self._unpowered]))
+
+    @staticmethod
+    def _working_points(site, nodes):
+        """Return where robots charge or handle loads at the nodes of places, (n, 2) [m]."""
+        points = site.xy[nodes].reshape(-1, 2)
+        if not site.docks:
+            return points
+        docks = [site.docks.get(site.place_at(node).name) for node in nodes]
+        docked = points + np.reshape([dock.way_m if dock else (0.0, 0.0) for dock in docks],
+                                     (-1, 2))
+        # Where only some robot types dock, the others work at the node.
+        return np.vstack([docked, points[[bool(dock and dock.only) for dock in docks]]])
+
+    def is_commanded(self, robot: int) -> bool:
+        """Return whether a base gets velocity commands, so that its watchdog lets it move."""
+        return bool(self._alive[robot])
 
     def set_charger_power(self, node: int, powered: bool) -> None:
         """Switch the charger at a node off or on; raise SiteError if there is none."""
@@ -360,7 +377,8 @@ class World:
         return bool(self.battery[robot] >= 1.0)
 
     def _is_at_unpowered_charger(self, robot: int) -> bool:
-        gaps = self.site.xy[sorted(self._unpowered)] - (self.x[robot], self.y[robot])
+        gaps = (self._working_points(self.site, sorted(self._unpowered))
+                - (self.x[robot], self.y[robot]))
         return bool((np.hypot(*gaps.T) < 2.0 * self.config.position_error_m).any())
 
     def put(self, robot: int, pose: Pose) -> None:
@@ -382,8 +400,8 @@ class World:
         spot = self.site.places.get(place)
         if spot is None:
             return False
-        gap = self.site.xy[spot.node] - (self.x[robot], self.y[robot])
-        return bool(np.hypot(*gap) < 2.0 * self.config.position_error_m
+        gaps = self._working_points(self.site, [spot.node]) - (self.x[robot], self.y[robot])
+        return bool(np.hypot(*gaps.T).min() < 2.0 * self.config.position_error_m
                     and abs(self.v[robot]) < 0.01)
 
     def odometry(self, robot: int) -> Odometry:

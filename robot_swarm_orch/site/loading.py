@@ -3,7 +3,7 @@
 """A site file, or a mapping of its form, read, checked and made a `Site`."""
 
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import astuple, replace
 import gc
 import hashlib
 import json
@@ -34,13 +34,15 @@ from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
 from robot_swarm_orch.site.streets import (
     against_streets, bridges, junctions_of, neighbours_of, with_doorways)
+from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name, name_before
 from robot_swarm_orch.util.text_files import read_text, TEXT_BYTES_MAX
 from robot_swarm_orch.util.yaml_files import read_yaml, told_yaml
 
-_KEYS = {'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
+_KEYS = {'docking',
+         'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
          'against_cost_s', 'warehouse', 'nodes', 'edges', 'places', 'racks',
          'areas', 'free_zones', 'loads', 'largest_loads', 'robots', 'devices', 'levels',
          'escape'}
@@ -48,7 +50,7 @@ _KEYS = {'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},
-             'robots': {...: {'names': str}},
+             'robots': {...: {'names': str}}, 'docking': {...: {'name': str, 'only': str}},
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
              'escape': {'keep_clear': str, 'refuges': str}}
 
@@ -213,6 +215,10 @@ def _build(drawing, site_id) -> Site:
     if handovers:
         site = replace(site, handovers=handovers, hash=bits_of((site.hash, tuple(
             (one.name, one.place) for one in handovers))))
+    docks = docks_of(part(drawing, 'docking', dict), site)
+    if docks:
+        site = with_docking_space(replace(site, docks=docks, hash=bits_of((site.hash, tuple(
+            astuple(docks[place]) for place in sorted(docks))))))
     escape = part(drawing, 'escape', dict)
     if escape:
         site = with_escape(site, escape)

@@ -13,6 +13,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
+from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.util.spelling import composed
 
 
@@ -216,6 +217,7 @@ class Site:
     named_refuges: FrozenSet[int] = frozenset()  # as the site file names them, if it does
     panels: Mapping[str, bool] = field(default_factory=dict)  # fire panel -> is silence an alarm?
     curves: Tuple[Curve, ...] = field(default=(), repr=False)  # streets that are drawn curved
+    docks: Mapping[str, Dock] = field(default_factory=dict, repr=False)  # by place
 
     @property
     def node_count(self) -> int:

@@ -36,6 +36,7 @@ from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.lock_sets import Clearance, release_distances, Rooms
 from robot_swarm_orch.site.model import Place, RobotKind, Site
 from robot_swarm_orch.site.streets import bridges, junctions_of, neighbours_of, with_doorways
+from robot_swarm_orch.site.vehicles.docks import with_docking_space
 from robot_swarm_orch.util.codec import register
 
 Street = Tuple[int, int]
@@ -111,6 +112,10 @@ def next_drawing(now: Drawing, text: bytes) -> Drawing:
     if _zones_of(before.plain) != _zones_of(plain):
         raise SiteError('free zones cannot be changed in a running fleet: keep them as they are, '
                         'or change them with a new cluster_id and an empty data directory')
+    if before.plain.docks != plain.docks:
+        raise SiteError('docking cannot be changed in a running fleet: keep `docking` and its '
+                        'places as they are, or change them with a new cluster_id and an empty '
+                        'data directory')
     known, count = {point: node for node, point in before.points.items()}, now.count
     was, will_be = _barred(before.plain), _barred(plain)
     if any(was[point] != who for point, who in will_be.items() if point in was):
@@ -138,7 +143,7 @@ def site_of(now: Drawing, before: Optional[Drawing] = None, ways: Ways = Ways.NE
     new = _numbered(now)
     if before is None:
         return new.plain
-    return _Merged(new, _numbered(before), now).site(ways)
+    return with_docking_space(_Merged(new, _numbered(before), now).site(ways))
 
 
 def forget_drawings() -> None:

@@ -26,6 +26,7 @@ _WHAT = {
     'escape': 'nodes of escape routes, and the places where robots wait during an alarm',
     'loads': 'load types by name: which robots carry them and which places accept them',
     'largest_loads': 'the largest load that each place accepts [m]',
+    'docking': 'places at which robots dock, and how far that moves them [m]',
     'racks': 'obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]'}
 _OTHER = 'see docs/reference/site_format.md'
 _BARE = re.compile('[A-Za-z_][A-Za-z0-9_-]*').fullmatch

@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.charging import NO_CURRENT
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Report
+from robot_swarm_orch.types import DOCK_FAILED, Report
 
 _RECORD_EVERY_S = 2.0
 _DIFFERENT = 1.3
@@ -51,6 +51,8 @@ class BatteryMonitor:
             self._meters[name] = ConsumptionMeter(self._recorded(name), self._speed_mps)
         self._meters[name].receive(now_s, report, self._site, bool(charger))
         self.chargers.receive(now_s, name, charger if report.goal < 0 else '', report.battery)
+        if charger and DOCK_FAILED in report.errors:
+            self.chargers.note_docking_failure(now_s, name)
 
     def consumption(self, robot: str) -> Consumption:
         """Return the best estimate of what a robot uses."""

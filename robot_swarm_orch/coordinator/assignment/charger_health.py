@@ -101,6 +101,13 @@ class ChargerHealth:
             stay.is_failing = True
             self._fail(now_s, robot, stay.charger)
 
+    def note_docking_failure(self, now_s: float, robot: str) -> None:
+        """Count the charger on which a robot stands as failed: the robot could not dock."""
+        stay = self._stays.get(robot)
+        if stay is not None and not stay.is_failing:
+            stay.is_failing = True
+            self._fail(now_s, robot, stay.charger)
+
     def _fail(self, now_s: float, robot: str, charger: str) -> None:
         failure = self._failures.setdefault(charger, _Failure(now_s, 0.5 * _RETRY_S))
         failure.delay_s = min(2.0 * failure.delay_s, _RETRY_MAX_S)

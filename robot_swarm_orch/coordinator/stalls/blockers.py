@@ -13,7 +13,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
-from robot_swarm_orch.types import Mode, Reason, Report
+from robot_swarm_orch.types import Mode, Reason, Report, UNDOCK_FAILED
 
 _NO_FAULT = frozenset((Reason.NONE, Reason.AUTHORITY, Reason.PEER))
 _BY_OPERATOR = frozenset((Reason.EMERGENCY, Reason.FIRST_ORDER))
@@ -66,6 +66,8 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
     if handover and any(one.name == handover and one.place in fleet.handovers.out_of_order(now_s)
                         for one in site.handovers):
         return Blocker(('device', handover))
+    if UNDOCK_FAILED in report.errors:
+        return Blocker(('fault', name))
     if handover or report.safety == Reason.PAYLOAD:
         return Blocker(works=True)
     if 'no_way' in report.errors:

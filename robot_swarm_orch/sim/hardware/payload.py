@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A simulated payload device: it does whatever it is asked for, one action at a time."""
 
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus
+from robot_swarm_orch.sim.hardware.docking import DockingDrive
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, UNDOCK
 
 
 class PayloadDevice:
@@ -21,6 +22,7 @@ class PayloadDevice:
         self._carrying = False
         self._mass_kg = 0.0
         self._load_id = ''
+        self._drive = None
 
     def request(self, request: LoadRequest) -> None:
         """Start an action, or cancel the running one; a known `action_id` changes nothing."""
@@ -32,6 +34,13 @@ class PayloadDevice:
             return
         self._seen.add(request.action_id)
         self._request = request
+        dock, docks = self._world.site.docks.get(request.place), request.action == LoadAction.DOCK
+        self._drive = None
+        if dock is not None and (docks or request.action_name == UNDOCK):
+            self._drive = DockingDrive(self._world, self._robot, dock, docks)
+            self._status, self._reason = LoadStatus.RUNNING, ''
+            self._note('dock_started' if docks else 'undock_started')
+            return
         self._reason = self._obstacle(request)
         if self._reason:
             self._status = LoadStatus.FAILED
@@ -70,7 +79,14 @@ class PayloadDevice:
         if self._status != LoadStatus.RUNNING:
             return False
         action = self._request.action
-        if action == LoadAction.CHARGE:
+        if self._drive is not None:
+            failure = self._drive.advance(now_s)
+            if failure:
+                self._status, self._reason = LoadStatus.FAILED, failure
+            elif failure is not None:
+                self._status = LoadStatus.DONE
+                self._note('dock' if self._drive.docks else 'undock')
+        elif action == LoadAction.CHARGE:
             if self._world.charge(self._robot, now_s - self._charged_s):
                 self._status = LoadStatus.DONE
             self._charged_s = now_s

@@ -1,0 +1,177 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Connects docking to a robot's agent: when to dock, when to stop, and what the agent sees of it.
+
+From the start of docking to the end of undocking the agent sees the robot at rest on the place's
+node. So it keeps that node, and with it the docking space (`site/vehicles/docks.py`). The true
+pose is checked here: a maneuver is cancelled before the robot would leave the space.
+"""
+
+from dataclasses import replace
+from math import cos, inf, sin
+from typing import Optional, Tuple
+
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.edge.docking.sequence import DockingSequence
+from robot_swarm_orch.edge.journal import DockState, Journal
+from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
+from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.site.vehicles.dock import Dock
+from robot_swarm_orch.types import DOCK_FAILED, Mode, Odometry, STANDSTILL, UNDOCK_FAILED
+
+_REST_S = 2.0     # a robot docks after it has rested on a charger for this long
+_RETRY_S = 120.0  # and tries again this long after it gave up
+_MOVED_M = 0.5    # a robot that starts this far outside the space was moved while it was off
+_OVERSPEED = 1.25
+
+
+class DockingSupervisor:
+    """Supervises one robot; the agent calls `see`, `step` and `say` in each tick."""
+
+    def __init__(self, robot: str, site: Site, config: RobotConfig, journal: Journal,
+                 runner: TaskRunner):
+        """Continue from the journal."""
+        kind = site.kind_of_robot(robot)
+        docks = {name: dock for name, dock in site.docks.items()
+                 if not dock.only or kind is not None and kind.name in dock.only}
+        self.sequence = DockingSequence(journal, docks, runner.boot_id)
+        self._robot, self._config, self._runner = robot, config, runner
+        # A running fleet cannot change its docks, and their nodes keep their positions.
+        self._at = {dock.start_m: dock for dock in docks.values()}
+        self._chargers = frozenset(site.names_of(PlaceKind.CHARGER)).intersection(docks)
+        self._seen: Optional[Odometry] = None
+        self._paused: Tuple[str, ...] = ()
+        self._rested_s = self._gave_up_s = inf
+        self._here: Optional[Dock] = None
+        self._leaves, self._seq = False, -1
+        runner.docks_at = docks.__contains__
+
+    @property
+    def is_engaged(self) -> bool:
+        """Return whether the robot is docked or may be, so that it must not drive."""
+        return self.sequence.dock is not None
+
+    @property
+    def is_busy(self) -> bool:
+        """Return whether the robot stands because of docking, and does not just rest docked."""
+        return self.is_engaged and (self._leaves or self.sequence.state != DockState.DOCKED)
+
+    @property
+    def is_outside(self) -> bool:
+        """Return whether the robot has left its docking space."""
+        dock, seen = self.sequence.dock, self._seen
+        return dock is not None and seen is not None and not self._fits(dock, seen, 0.0)
+
+    def errors(self) -> Tuple[str, ...]:
+        """Return the words for the robot's report."""
+        if self.sequence.stuck or self.is_outside:
+            return (UNDOCK_FAILED, 'unavailable')
+        return (DOCK_FAILED,) if self.sequence.failure else ()
+
+    def detail(self) -> str:
+        """Return what the robot does, for people; '' if it is nothing to do with docking."""
+        sequence = self.sequence
+        if sequence.dock is None or not self.is_busy:
+            return ''
+        if sequence.stuck:
+            return f'cannot undock at {sequence.dock.place}: {sequence.stuck}'[:200]
+        verb = 'dock' if sequence.state == DockState.DOCKING else 'undock'
+        return f'{verb} at {sequence.dock.place}'
+
+    def see(self, inputs: Inputs, mode: Mode) -> Inputs:
+        """Follow the device and the true pose; return the inputs for the rest of the agent."""
+        if inputs.view is not None:
+            self._paused = inputs.view.paused
+        seen = self._seen = inputs.odometry
+        dock = self.sequence.dock
+        if dock is None or seen is None:
+            return inputs
+        x_m, y_m, tolerance_m = seen.pose.x_m, seen.pose.y_m, self._tolerance_m(seen)
+        at_node = dock.off_node_m(x_m, y_m) <= tolerance_m
+        self.sequence.watch(inputs.now_s, inputs.load, at_node)
+        if tolerance_m >= 0.0:
+            if mode == Mode.MANUAL:
+                self.sequence.take_over(
+                    self.is_outside or at_node and dock.distance_m > 2.0 * tolerance_m)
+            elif mode == Mode.JOINING and dock.off_space_m(x_m, y_m) > _MOVED_M:
+                self.sequence.take_over(True)
+        if not self.is_engaged or mode == Mode.MANUAL and self.is_outside:
+            return inputs
+        return replace(inputs, odometry=replace(seen, motion=STANDSTILL, pose=replace(
+            seen.pose, x_m=dock.start_m[0], y_m=dock.start_m[1])))
+
+    def step(self, now_s: float, site: Site, node: int, leaves: bool, may_move: bool) -> None:
+        """
+        Start or cancel a maneuver, and tell the task runner how docking stands.
+
+        node: where the robot stands, or -1. leaves: its route leads elsewhere. may_move: nothing
+        but docking keeps it from moving.
+        """
+        sequence, runner = self.sequence, self._runner
+        self._leaves = leaves
+        wanted = self._wanted(now_s, site, node)
+        may_move = may_move and node >= 0 and not self._is_paused(site, node)
+        maneuver, dock, seen = sequence.maneuver, sequence.dock, self._seen
+        if maneuver is not None and dock is not None:
+            if seen is not None and not self._is_safe(dock, seen):
+                maneuver.cancel(now_s, 'it was too fast or about to leave its docking space')
+            elif not may_move or maneuver.docks and leaves:
+                maneuver.cancel(now_s)
+        elif may_move and runner.phase in (Phase.IDLE, Phase.DRIVING, Phase.DOCKING):
+            sequence.advance(now_s, wanted, leaves)
+        runner.is_docked = sequence.state == DockState.DOCKED
+        why = sequence.failure or sequence.stuck
+        is_over = sequence.stuck or not self.is_engaged
+        runner.dock_failure = why if runner.phase == Phase.DOCKING and is_over else ''
+
+    def _wanted(self, now_s: float, site: Site, node: int) -> Optional[Dock]:
+        """Return where the robot is to dock now; each command and each visit has its attempts."""
+        runner, seen, sequence = self._runner, self._seen, self.sequence
+        here = sequence.dock or (
+            None if node < 0 else self._at.get((site.xy.item(node, 0), site.xy.item(node, 1))))
+        self._gave_up_s = min(self._gave_up_s, now_s) if sequence.failure else inf
+        commanded = runner.phase == Phase.DOCKING
+        if (here is not self._here or now_s - self._gave_up_s >= _RETRY_S
+                or commanded and runner.command_seq != self._seq):
+            sequence.try_again()
+        self._here, self._seq = here, runner.command_seq if commanded else -1
+        rests = (here is not None and here.place in self._chargers and not self._leaves
+                 and runner.phase == Phase.IDLE and seen is not None
+                 and abs(seen.motion.yaw_rate_radps) < STILL_MPS)
+        self._rested_s = min(self._rested_s, now_s) if rests else inf
+        return here if commanded or now_s - self._rested_s >= _REST_S else None
+
+    def _is_paused(self, site: Site, node: int) -> bool:
+        paused = self._paused
+        return bool(paused) and ('*' in paused or self._robot in paused or any(
+            area.name in paused and node in area.nodes for area in site.areas))
+
+    def _tolerance_m(self, seen: Odometry) -> float:
+        return self._config.position_error_m - seen.pose_error_m
+
+    def _fits(self, dock: Dock, seen: Odometry, ahead_m: float) -> bool:
+        pose = seen.pose
+        return dock.off_space_m(pose.x_m + ahead_m * cos(pose.yaw_rad),
+                                pose.y_m + ahead_m * sin(pose.yaw_rad)) <= self._tolerance_m(seen)
+
+    def _is_safe(self, dock: Dock, seen: Odometry) -> bool:
+        """Return whether the robot is slow enough, and would stop inside the space if told now."""
+        config, speed_mps = self._config, seen.motion.speed_mps
+        stop_m = stop_distance_m(abs(speed_mps), config.tick_s + config.actuation_delay_s,
+                                 config.brake_mps2)
+        return self._tolerance_m(seen) < 0.0 or (  # a lost robot is stopped for that reason
+            abs(speed_mps) <= _OVERSPEED * dock.speed_mps + STILL_MPS
+            and self._fits(dock, seen, stop_m if speed_mps > 0.0 else -stop_m))
+
+    def say(self, now_s: float, outputs: Outputs) -> Outputs:
+        """Return the agent's outputs with the maneuver's request; neighbors get the true pose."""
+        if not self.is_engaged:
+            return outputs
+        maneuver, seen, state = self.sequence.maneuver, self._seen, outputs.state
+        if state is not None and seen is not None:
+            state = replace(state, pose=seen.pose, motion=seen.motion)
+        return replace(outputs, motion=STANDSTILL, state=state, load_request=(
+            outputs.load_request if maneuver is None else maneuver.request(now_s)))

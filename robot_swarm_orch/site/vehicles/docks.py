@@ -1,0 +1,158 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Parses a site file's `docking`, and reserves each docking space together with its place's node.
+
+Every lane that comes too near a docking space locks that node until the robot on it is clear of
+the space. So a robot that holds the node has the space to itself, and the reservation protocol and
+deadlock resolution need to know nothing of docking.
+"""
+
+from dataclasses import replace
+from math import atan2, cos, nan, radians, sin
+from typing import Dict, List, Mapping, Tuple, TYPE_CHECKING
+
+import numpy as np
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M, segment_segment_m
+from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.site.vehicles.dock import Dock
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.text_files import as_number
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.util.documents import Json
+
+# Key: (default, least, most).
+_NUMBERS = {'distance_m': (0.0, -10.0, 10.0), 'direction_deg': (0.0, -360.0, 360.0),
+            'margin_m': (0.0, 0.0, 2.0), 'speed_mps': (0.3, 0.02, 1.0),
+            'attempts': (3.0, 1.0, 20.0), 'timeout_s': (60.0, 1.0, 3600.0)}
+_KEYS = ('name', 'only', *_NUMBERS)
+_SAMPLE_M = 0.05
+
+
+def docks_of(drawn: Mapping['Json', 'Json'], site: Site) -> Dict[str, Dock]:
+    """Return the docks by place; SiteError for one that is malformed or has no room."""
+    docks = [_dock(as_name(place), {} if entry is None else entry, site)
+             for place, entry in drawn.items()]
+    spacious = [dock for dock in docks if dock.distance_m or dock.margin_m]
+    for number, dock in enumerate(spacious):
+        _check_room(dock, spacious[:number], site)
+    return {dock.place: dock for dock in docks}
+
+
+def _dock(place: str, entry: 'Json', site: Site) -> Dock:
+    if place not in site.places:
+        raise SiteError(f'docking names the unknown place {place!r}'
+                        + did_you_mean(place, site.places))
+    if not isinstance(entry, Mapping) or not set(entry) <= set(_KEYS):
+        raise SiteError(f'docking at {place} is {entry!r}: it must be a mapping such as '
+                        f'{{distance_m: 0.5}}; valid keys: {", ".join(_KEYS)}')
+    node = site.places[place].node
+    if site.free_zone_at(node) is not None:
+        raise SiteError(f'docking at {place}: robots cannot dock in a free zone; move the place '
+                        'to a node')
+    told = entry.get('only') or []
+    only = tuple(map(as_name, told if isinstance(told, (list, tuple)) else [told]))
+    unknown = set(only).difference(kind.name for kind in site.robot_kinds)
+    if unknown:
+        raise SiteError(f'docking at {place} is only for {some(sorted(unknown))}: define that '
+                        'type under `robots`')
+    value = {key: _number(place, entry, key) for key in _NUMBERS}
+    distance_m, yaw_rad = value['distance_m'], radians(value['direction_deg'])
+    if distance_m and 'direction_deg' not in entry:
+        yaw_rad = _onward_rad(site, place)
+    return Dock(place, as_name(entry.get('name', place)),
+                (float(site.xy[node][0]), float(site.xy[node][1])),
+                (round(distance_m * cos(yaw_rad), 6), round(distance_m * sin(yaw_rad), 6)),
+                value['margin_m'], value['speed_mps'], round(value['attempts']),
+                value['timeout_s'], only)
+
+
+def _number(place: str, entry: Mapping[str, 'Json'], key: str) -> float:
+    default, least, most = _NUMBERS[key]
+    try:
+        number = float(as_number(entry.get(key, default)))
+    except (TypeError, ValueError):
+        number = nan
+    if not least <= number <= most:
+        raise SiteError(f'docking at {place}: {key} is {entry[key]!r}: it must be a number from '
+                        f'{least:g} to {most:g}, with a decimal point')
+    return number
+
+
+def _onward_rad(site: Site, place: str) -> float:
+    """Return the direction of the only lane that leads to a place."""
+    node = site.places[place].node
+    before = [other for other in site.points if node in site.successors[other]]
+    if len(before) != 1:
+        raise SiteError(f'docking at {place} needs direction_deg, because {len(before)} lanes '
+                        'lead there', {site.node_names[node]})
+    x_m, y_m = site.xy[node] - site.xy[before[0]]
+    return atan2(y_m, x_m)
+
+
+def _space(dock: Dock, site: Site) -> Tuple[np.ndarray, np.ndarray, float]:
+    """Return the ends of the docking path, each (1, 2), and the room needed around it [m]."""
+    start = np.asarray([dock.start_m])
+    # Never a single point: distances to a segment divide by its length.
+    way = dock.way_m if dock.distance_m else (ROUNDING_M, 0.0)
+    return (start, start + way,
+            site.room_m(site.places[dock.place].node) + dock.margin_m - 2.0 * ROUNDING_M)
+
+
+def _check_room(dock: Dock, others: List[Dock], site: Site) -> None:
+    """Raise SiteError if a docking robot could touch one that stands, docks or is in a zone."""
+    start, end, room_m = _space(dock, site)
+    node, points = site.places[dock.place].node, list(site.points)
+    gaps_m = point_segment_m(site.xy[points], start, end).tolist()
+    near = [f'node {site.node_names[point]}' for point, gap_m in zip(points, gaps_m)
+            if point != node and gap_m < room_m + site.room_m(point)]
+    for other in others:
+        one, two, other_m = _space(other, site)
+        if segment_segment_m(start, end, one, two)[0] < room_m + other_m:
+            near.append(f'the docking space of {other.place}')
+    for zone in site.free_zones:
+        corners = np.asarray(zone.polygon, dtype=float)
+        if segment_segment_m(corners, np.roll(corners, -1, axis=0), start,
+                             end).min() < room_m + site.room_m():
+            near.append(f'the free zone {zone.name}')
+    if near:
+        raise SiteError(f'a robot that docks at {dock.place} could touch one at {some(near)}: '
+                        'reduce distance_m or margin_m, correct direction_deg, or move them apart',
+                        {site.node_names[node]})
+
+
+def with_docking_space(site: Site) -> Site:
+    """Return a site on which every lane near a docking space locks the node of its place."""
+    docks = [dock for dock in site.docks.values()
+             if (dock.distance_m or dock.margin_m) and dock.place in site.places]
+    if not docks:
+        return site
+    locks, releases = dict(site._locks), dict(site._releases)
+    lanes = [lane for lane in releases if site.is_street(*lane)]
+    starts, ends = (site.xy[[lane[end] for lane in lanes]] for end in (0, 1))
+    rooms_m = np.asarray([site.room_m(*lane) for lane in lanes])
+    for dock in docks:
+        node, (start, end, room_m) = site.places[dock.place].node, _space(dock, site)
+        for index in np.flatnonzero(
+                segment_segment_m(starts, ends, start, end) < rooms_m + room_m).tolist():
+            lane = lanes[index]
+            if lane[1] != node:
+                clear_m = _clear_from_m(starts[index], ends[index], (start, end),
+                                        float(rooms_m[index]) + room_m)
+                locks[lane] = tuple(sorted({*locks[lane], node}))
+                releases[lane] = {**releases[lane],
+                                  node: max(clear_m, releases[lane].get(node, 0.0))}
+    return replace(site, _locks=locks, _releases=releases)
+
+
+def _clear_from_m(start: np.ndarray, end: np.ndarray, path: Tuple[np.ndarray, np.ndarray],
+                  gap_m: float) -> float:
+    """Return from where on a lane keeps a gap to a docking path, rounded up [m]."""
+    length_m = float(np.hypot(*(end - start)))
+    along_m = np.arange(0.0, length_m + _SAMPLE_M, _SAMPLE_M)
+    points = start + along_m[:, None] * (end - start) / length_m
+    near = point_segment_m(points, *path) < gap_m + _SAMPLE_M
+    return min(length_m, float(along_m[near].max(initial=0.0)) + _SAMPLE_M)
