@@ -69,6 +69,8 @@ SIBLINGS = {
     'evaluation.trials': {'bench', 'demo'},
     'gateway.routes': {'middleware', 'schemas', 'webhooks'},
     'gateway.webhooks': {'schemas'},
+    'maps.open_rmf': {'graph'},
+    'maps.opentcs': {'graph'},
     'nodes.client': {'messages', 'process'},
     'nodes.coordinator': {'messages', 'process'},
     'nodes.process': {'messages'},

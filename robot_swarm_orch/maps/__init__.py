@@ -8,6 +8,8 @@ Map importers: each reader converts one format into a `Drawing`, an unvalidated 
     occupancy.py    streets for the free floor of such a grid; lane_extraction.py lays them
     nav2_route.py   GeoJSON graphs of nav2_route
     lif.py          Layout Interchange Format of VDMA (LIF), as VDA 5050 fleets exchange it
+    open_rmf/       building maps of Open-RMF; opentcs/ has plant models of openTCS
+    graph/          doors, lifts and spacing of imported graphs; robot_types.py sizes their robots
     json_files.py   what the two JSON formats share; dropped_attributes.py counts what a site
     cannot hold curves.py       their NURBS and line strings as curved streets
     graph_repair.py      what graphs of others have and a site cannot have, mended

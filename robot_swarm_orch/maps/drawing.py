@@ -4,14 +4,17 @@
 
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
-from math import cos, radians, sin
+from math import cos, inf, radians, sin
 from typing import Dict, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.graph.rules import (
+    Lane, LaneRules, Line, NO_LANE_RULES, NO_NODE_RULES, NodeRules, Point, RobotType)
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.site.curves import to_line_m
+from robot_swarm_orch.util.documents import Json
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import connected_components
 
@@ -67,6 +70,7 @@ class Drawing:
     name -> (kind, node). racks: (x min, y min, x max, y max) [m]. remarks: what the reader left
     out or decided, for people. walls: of the floor that the streets were laid on, if there is one.
     curves: (from, to) -> the points that a street leads through, where it is not straight [m].
+    levels: the floors, from the lowest. origins: of the floors, once they lie side by side [m].
     """
 
     nodes: Dict[str, Tuple[float, float]] = field(default_factory=dict)
@@ -76,6 +80,25 @@ class Drawing:
     remarks: List[str] = field(default_factory=list)
     walls: Optional[Walls] = None
     curves: Dict[Tuple[str, str], Tuple[Tuple[float, float], ...]] = field(default_factory=dict)
+    lane_rules: Dict[Lane, LaneRules] = field(default_factory=dict)
+    node_rules: Dict[str, NodeRules] = field(default_factory=dict)
+    robot_types: Dict[str, RobotType] = field(default_factory=dict)
+    levels: Tuple[str, ...] = ()
+    origins: Dict[str, Point] = field(default_factory=dict)
+    wall_lines: List[Line] = field(default_factory=list)
+    door_lines: List[Line] = field(default_factory=list)
+
+    def on(self, lane: Lane) -> LaneRules:
+        """Return the rules of one direction of a lane."""
+        return self.lane_rules.get(lane, NO_LANE_RULES)
+
+    def at(self, node: str) -> NodeRules:
+        """Return the rules of a node."""
+        return self.node_rules.get(node, NO_NODE_RULES)
+
+    def set_rules(self, node: str, **changes: Json) -> None:
+        """Change some rules of a node."""
+        self.node_rules[node] = replace(self.at(node), **changes)
 
     def edges(self) -> List[list]:
         """Return the streets as a site file has them: both ways once, or one way."""
@@ -83,10 +106,12 @@ class Drawing:
         for a, b in sorted(self.streets):
             via = [[round(x, 3), round(y, 3)] for x, y in self.curves.get((a, b), ())]
             curve = [{'via': via}] if via else []
-            if not self._leads_back(a, b):
-                result.append([a, b, 'oneway', *curve])
+            speed_mps = self.on((a, b)).speed_mps
+            limit = [speed_mps] if speed_mps < inf else []
+            if not self._leads_back(a, b) or self.on((b, a)).speed_mps != speed_mps:
+                result.append([a, b, 'oneway', *limit, *curve])
             elif a < b:
-                result.append([a, b, *curve])
+                result.append([a, b, *['both'] * len(limit), *limit, *curve])
         return result
 
     def line(self, a: str, b: str) -> np.ndarray:
@@ -137,9 +162,17 @@ class Drawing:
                            'axes of the map frame')
         walls = self.walls and replace(self.walls, corners=tuple(
             transform.apply(*corner) for corner in self.walls.corners))
+
+        def lines(drawn: List[Line]) -> List[Line]:
+            return [line._replace(start=transform.apply(*line.start),
+                                  end=transform.apply(*line.end)) for line in drawn]
         return replace(
             self, nodes={name: transform.apply(*point) for name, point in self.nodes.items()},
             racks=[] if turned else racks, remarks=remarks, walls=walls,
+            wall_lines=lines(self.wall_lines), door_lines=lines(self.door_lines),
+            node_rules={node: replace(rules, headings={
+                name: yaw_rad + transform.yaw_rad for name, yaw_rad in rules.headings.items()})
+                for node, rules in self.node_rules.items()},
             curves={ends: tuple(transform.apply(*point) for point in via)
                     for ends, via in self.curves.items()})
 

@@ -14,6 +14,7 @@ from typing import Dict, List, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.drawing import Drawing, SAME_WAY_M
+from robot_swarm_orch.maps.graph.rules import add_rules, Lane, LaneRules
 from robot_swarm_orch.site.curves import thinned, to_line_m
 from robot_swarm_orch.site.lock_sets import point_segment_m, touched
 from scipy.spatial import cKDTree
@@ -52,8 +53,16 @@ def _joined(drawing: Drawing) -> Drawing:
             remarks.append(f'place {place} is omitted: {at[now[node]]} is at the same point')
             continue
         at[now[node]], places[place] = place, (kind, now[node])
+    lane_rules: Dict[Lane, LaneRules] = {}
+    for a, b in sorted(drawing.streets):
+        add_rules(lane_rules, (now[a], now[b]), drawing.on((a, b)))
+    node_rules = dict(drawing.node_rules)
+    for name in gone:
+        node_rules[now[name]] = node_rules.get(now[name], drawing.at(now[name])).combined(
+            drawing.at(name))
     return replace(
-        drawing, nodes={name: point for name, point in drawing.nodes.items() if now[name] == name},
+        drawing, lane_rules=lane_rules, node_rules=node_rules,
+        nodes={name: point for name, point in drawing.nodes.items() if now[name] == name},
         streets={(now[a], now[b]) for a, b in drawing.streets if now[a] != now[b] or a == b},
         curves={(now[a], now[b]): via for (a, b), via in drawing.curves.items()},
         places=places, remarks=drawing.remarks + remarks)
@@ -73,9 +82,10 @@ def _with_plain_curves(drawing: Drawing) -> Drawing:
     """Return the drawing with curves of few points, cut at the nodes that they lead through."""
     names, xy = list(drawing.nodes), np.asarray(list(drawing.nodes.values()))
     streets, curves, cut = drawing.streets - drawing.curves.keys(), {}, []
-    left = [(a, b, thinned(drawing.line(a, b)), {a, b})
+    rules = {lane: drawing.on(lane) for lane in streets}
+    left = [(a, b, thinned(drawing.line(a, b)), {a, b}, drawing.on((a, b)))
             for a, b in sorted(drawing.streets & drawing.curves.keys())]
-    for a, b, line, passed in left:  # it grows on the way
+    for a, b, line, passed, own in left:  # it grows on the way
         near = np.flatnonzero(((xy > line.min(axis=0) - _THROUGH_M)
                                & (xy < line.max(axis=0) + _THROUGH_M)).all(axis=1))
         on = [node for node in near[to_line_m(xy[near], line) < _THROUGH_M]
@@ -83,15 +93,19 @@ def _with_plain_curves(drawing: Drawing) -> Drawing:
         if on:
             name, point = names[on[0]], xy[on[0]]
             after = 1 + int(point_segment_m(point, line[:-1], line[1:]).argmin())
-            left += [(a, name, thinned(np.vstack([line[:after], point])), {*passed, name}),
-                     (name, b, thinned(np.vstack([point, line[after:]])), {*passed, name})]
+            left += [(a, name, thinned(np.vstack([line[:after], point])), {*passed, name}, own),
+                     (name, b, thinned(np.vstack([point, line[after:]])), {*passed, name}, own)]
             cut.append(f'{a} - {b} at {name}')
-        elif (a, b) not in streets:
+            continue
+        add_rules(rules, (a, b), own)
+        if (a, b) not in streets:
             streets.add((a, b))
             if to_line_m(line, line[[0, -1]]).max() > SAME_WAY_M:
                 curves[a, b] = tuple((x, y) for x, y in line[1:-1].tolist())
-    return replace(drawing, streets=streets, curves=curves, remarks=drawing.remarks + [
-        f'curves pass through other nodes and are split there (such as {one})' for one in cut[:1]])
+    remarks = [f'curves pass through other nodes and are split there (such as {one})'
+               for one in cut[:1]]
+    return replace(drawing, streets=streets, curves=curves, lane_rules=rules,
+                   remarks=drawing.remarks + remarks)
 
 
 def _cut_at_nodes(drawing: Drawing) -> Drawing:
@@ -111,13 +125,16 @@ def _cut_at_nodes(drawing: Drawing) -> Drawing:
     if not on:
         return drawing
     streets: Set[Tuple[str, str]] = set(drawing.curves)
-    for a, b in straight:
+    rules = {lane: drawing.on(lane) for lane in streets}
+    for a, b in sorted(straight):
         one, two = number[a], number[b]
         stops = sorted(on.get((min(one, two), max(one, two)), ()),
                        key=lambda node: np.hypot(*(xy[node] - xy[one])))
         way = [a, *(names[node] for node in stops), b]
-        streets.update(zip(way, way[1:]))
+        for lane in zip(way, way[1:]):
+            streets.add(lane)
+            add_rules(rules, lane, drawing.on((a, b)))
     (one, two), (node, *_) = next(iter(on.items()))
-    return replace(drawing, streets=streets, remarks=[
+    return replace(drawing, streets=streets, lane_rules=rules, remarks=[
         *drawing.remarks, f'{len(on)} lanes pass through other nodes and are split there (such as '
         f'{names[one]} - {names[two]} at {names[node]})'])

@@ -8,27 +8,31 @@ from pathlib import Path
 from typing import List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.maps.curves import allow_tight_curves
 from robot_swarm_orch.maps.drawing import Drawing, Transform, Walls
-from robot_swarm_orch.maps.graph_repair import mended
+from robot_swarm_orch.maps.graph.pipeline import site_mapping
 from robot_swarm_orch.maps.json_files import read_json
 from robot_swarm_orch.maps.lif import read_layout
 from robot_swarm_orch.maps.movingai import draw_grid, read_map, read_scenario
 from robot_swarm_orch.maps.nav2_route import read_graph
 from robot_swarm_orch.maps.occupancy import draw_floor, read_floor
+from robot_swarm_orch.maps.open_rmf.building import read_building
+from robot_swarm_orch.maps.opentcs.plant_model import read_plant_model
+from robot_swarm_orch.maps.robot_types import only_for, with_fleets
 from robot_swarm_orch.maps.unsupported_formats import stranger
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.writing import site_text
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF = 'site', 'movingai', 'nav2_map', 'nav2_route', 'lif'
-FORMATS = (SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF)
+OPEN_RMF, OPENTCS = 'open_rmf', 'opentcs'
+FORMATS = (SITE, MOVINGAI, NAV2_MAP, NAV2_ROUTE, LIF, OPEN_RMF, OPENTCS)
 _ROUNDED_M = 0.05  # spacings are multiples of this
-_GRIDS, _GRAPHS = (MOVINGAI, NAV2_MAP), (NAV2_ROUTE, LIF)
+_GRIDS, _GRAPHS = (MOVINGAI, NAV2_MAP), (NAV2_ROUTE, LIF, OPEN_RMF, OPENTCS)
 # Which formats have a use for an option; it is refused elsewhere, not forgotten.
 _USED_BY = {'name': (*_GRIDS, *_GRAPHS), 'spacing': _GRIDS, 'transform': (*_GRIDS, *_GRAPHS),
             'kind': (*_GRIDS, *_GRAPHS), 'inside': (NAV2_MAP,), 'scenario': (MOVINGAI,),
-            'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': (LIF,), 'straight': _GRAPHS}
+            'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': _GRAPHS, 'straight': _GRAPHS,
+            'fleet': _GRAPHS, 'no_repair': _GRAPHS, 'max_speed': (NAV2_ROUTE,)}
 
 
 @dataclass(frozen=True)
@@ -46,8 +50,11 @@ class ImportOptions:
     scenario: str = ''  # .scen file of a MovingAI map
     robots: int = 0     # how many of its robots; 0: all
     layout: str = ''    # id of a LIF layout, or of a level of them
-    vehicle_type: str = ''  # of a LIF file: whose streets to take; '': what every type may use
+    vehicle_type: str = ''  # whose lanes to take from a graph; '': those of all types
     straight: bool = False  # the curves of a graph are left out
+    fleet: Tuple[Tuple[str, str], ...] = ()  # (robot type, radius [m] or Open-RMF fleet file)
+    no_repair: bool = False  # nodes that are too close stay as they are
+    max_speed: float = 0.0  # [m/s] of which Nav2's speed limits are percentages; 0: the default
 
     @property
     def chosen_spacing_m(self) -> float:
@@ -72,7 +79,11 @@ def format_of(path) -> str:
     if name.endswith(('.yaml', '.yml')):
         told = read_yaml(path, 'map')
         if not stranger(path, told):
+            if _is_building(told):
+                return OPEN_RMF
             return NAV2_MAP if isinstance(told, dict) and 'image' in told else SITE
+    if name.endswith('.xml'):
+        return OPENTCS
     if name.endswith(('.geojson', '.json', '.lif')):
         told = read_json(path)
         if 'layouts' in told or 'origins' in told:
@@ -81,6 +92,12 @@ def format_of(path) -> str:
             return NAV2_ROUTE
     raise SiteError(stranger(path, told) or f'{path}: cannot detect the format from the file '
                     f'name: pass --format with one of {", ".join(FORMATS)}')
+
+
+def _is_building(content: object) -> bool:
+    levels = content.get('levels') if isinstance(content, dict) else None
+    return isinstance(levels, dict) and any(
+        isinstance(level, dict) and 'vertices' in level for level in levels.values())
 
 
 def read_mapping(path, options: ImportOptions) -> Tuple[dict, list]:
@@ -114,11 +131,13 @@ def read_any(path, options: ImportOptions) -> Found:
     if options.transform is not None:
         drawing = drawing.moved(options.transform)
     drawing = drawing.named(options.kind)
-    if kind in _GRAPHS:
-        drawing = mended(drawing)
     name = options.name or _site_name(path)
+    if kind in _GRAPHS:
+        return Found(*site_mapping(with_fleets(drawing, options.fleet), name,
+                                   options.footprint_radius, options.pose_error,
+                                   not options.no_repair))
     mapping = drawing.mapping(name, options.footprint_radius, options.pose_error)
-    return Found(mapping, drawing.remarks + allow_tight_curves(mapping), drawing.walls)
+    return Found(mapping, drawing.remarks, drawing.walls)
 
 
 def _read_drawing(path, kind, options) -> Drawing:
@@ -129,9 +148,15 @@ def _read_drawing(path, kind, options) -> Drawing:
     if kind == NAV2_MAP:
         return draw_floor(read_floor(path), options.chosen_spacing_m,
                           options.footprint_radius + options.pose_error, options.inside)
+    if kind == LIF:
+        return read_layout(path, options.layout, options.vehicle_type)
     if kind == NAV2_ROUTE:
-        return read_graph(path, options.transform is not None)
-    return read_layout(path, options.layout, options.vehicle_type)
+        drawing = read_graph(path, options.transform is not None, options.max_speed)
+    elif kind == OPEN_RMF:
+        drawing = read_building(path, (options.transform or Transform()).scale != 1.0)
+    else:
+        drawing = read_plant_model(path)
+    return only_for(drawing, options.vehicle_type) if options.vehicle_type else drawing
 
 
 def _site_name(path):

@@ -12,7 +12,7 @@ before them (`Drawing.named`). The trajectory of an edge becomes the curve of it
 """
 
 from collections import Counter
-from math import pi
+from math import inf, pi
 from pathlib import Path
 from typing import Dict, List, Tuple
 
@@ -20,12 +20,14 @@ from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
+from robot_swarm_orch.maps.graph.rules import LaneRules
+from robot_swarm_orch.maps.graph.values import finite, speed_limit
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _TYPES_MAX = 200
-_LIMITS = {'maxSpeed': 'speed limits [m/s]', 'maxRotationSpeed': 'rotation speed limits [rad/s]',
+_LIMITS = {'maxRotationSpeed': 'rotation speed limits [rad/s]',
            'maxHeight': 'height limits [m]', 'minHeight': 'minimum load heights [m]'}
 
 
@@ -59,6 +61,7 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
     if len(drawing.nodes) < len(nodes) or len(drawing.streets) < len(edges):
         drawing = _without_closed(path, drawing, nodes, edges)
     _add_curves(drawing, edges, types)
+    _add_speed_limits(drawing, path, edges, types)
     _add_stations(drawing, path, chosen, nodes)
     return drawing
 
@@ -216,6 +219,16 @@ def _add_curves(drawing: Drawing, edges: Dict[Tuple[str, str], List[dict]],
                 except SiteError as error:
                     curves.leave_out(ends, error)
     drawing.remarks += curves.remarks()
+
+
+def _add_speed_limits(drawing: Drawing, path: Path, edges: Dict[Tuple[str, str], List[dict]],
+                      types: List[str]) -> None:
+    """Give each lane the lowest limit of these vehicle types."""
+    for ends in drawing.streets:
+        where = f'{path}: the maxSpeed of {" - ".join(ends)}'
+        drawing.lane_rules[ends] = LaneRules(min(
+            (speed_limit(where, finite(where, one['maxSpeed'])) for one in edges[ends]
+             if _type(one) in types and one.get('maxSpeed') is not None), default=inf))
 
 
 def _add_stations(drawing, path, layouts, nodes):

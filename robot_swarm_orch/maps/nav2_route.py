@@ -14,10 +14,13 @@ from pathlib import Path
 from typing import Tuple
 
 import numpy as np
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
+from robot_swarm_orch.maps.graph.rules import add_rules, LaneRules
+from robot_swarm_orch.maps.graph.values import finite, speed_limit
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.site.format import some
 
@@ -25,7 +28,7 @@ _EARTH_M = 6378137.0  # radius that EPSG:3857 counts with
 _SMALL = 0.1  # no hall is so small in metres, and hardly one so large in degrees
 
 
-def read_graph(path, is_moved: bool = False) -> Drawing:
+def read_graph(path, is_moved: bool = False, max_speed_mps: float = 0.0) -> Drawing:
     """Return the graph of a GeoJSON file; SiteError. is_moved: a transform is given besides."""
     path = Path(path)
     told = read_json(path)
@@ -55,13 +58,22 @@ def read_graph(path, is_moved: bool = False) -> Drawing:
             need(end in drawing.nodes, f'{where}: it joins {ends[0]} and {ends[1]}, but there is '
                  f'no node {end}')
         drawing.streets.add((ends[0], ends[1]))
-        _note(unheld, facts, 'on lanes')
+        add_rules(drawing.lane_rules, (ends[0], ends[1]), LaneRules(
+            _speed_mps(where, facts.get('metadata'), max_speed_mps or RobotConfig.speed_mps)))
+        _note(unheld, facts, 'on lanes', ('speed_limit', 'abs_speed_limit'))
         _add_curve(curves, (ends[0], ends[1]), shape)
     _turn_into_metres(drawing, path, told.get('crs'))
     need(not edges or any(a != b for a, b in drawing.streets),
          f'{path}: the only lane leads from node {ends[0]} to itself' if edges else '')
     drawing.remarks += unheld.remarks() + curves.remarks()
     return drawing
+
+
+def _speed_mps(where: str, metadata: object, max_speed_mps: float) -> float:
+    """Return the limit of a lane: `abs_speed_limit`, or `speed_limit` in percent."""
+    given = metadata if isinstance(metadata, dict) else {}
+    return min(speed_limit(f'{where}: {key}', unit * finite(f'{where}: {key}', given.get(key, 0)))
+               for key, unit in (('abs_speed_limit', 1.0), ('speed_limit', max_speed_mps / 100.0)))
 
 
 def _several_frames(features: list) -> list:
@@ -113,11 +125,7 @@ def _note(unheld, facts, where, held=()):
                    str(one.get('type')) if isinstance(one, dict) else str(one))
     metadata = facts.get('metadata')
     for key, value in metadata.items() if isinstance(metadata, dict) else ():
-        if key == 'speed_limit':
-            unheld.add(f'speed limits {where}', value)
-        elif key == 'abs_speed_limit':
-            unheld.add(f'speed limits {where} [m/s]', value)
-        elif key not in held:
+        if key not in held:
             unheld.add(f'metadata {where}', key)
 
 

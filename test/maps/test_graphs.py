@@ -68,7 +68,7 @@ def test_what_nav2_is_told_beyond_a_site_is_counted(tmp_path):
         operations={'door': {'type': 'open_door', 'trigger': 'ON_ENTER'}}))
     assert any(all(words in text for words in (
         '1 costs on lanes (lowest 10)', '1 operations on lanes (open_door)',
-        '1 speed limits on lanes (lowest 20)', '1 metadata on lanes (aisle)'))
+        '1 metadata on lanes (aisle)'))
         for text in remarks)
 
 

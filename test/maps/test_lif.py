@@ -56,7 +56,7 @@ def test_what_a_site_cannot_hold_is_counted_in_one_remark(tmp_path):
     hall = square(maxSpeed=0.3, maxHeight=1.2, actions=[{'actionType': 'beep'}])
     told_of(hall, 'a', 'b')[0].update(maxSpeed=1.5, vehicleOrientation=3.1415926)
     remark, = read_layout(lif(tmp_path, hall)).remarks
-    for words in ('8 speed limits (lowest 0.3 m/s)', '8 height limits (lowest 1.2 m)',
+    for words in ('8 height limits (lowest 1.2 m)',
                   '8 actions on lanes (beep)', '1 lanes to be driven backward'):
         assert words in remark
 

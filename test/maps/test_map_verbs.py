@@ -90,7 +90,7 @@ def test_a_map_that_does_not_hang_together_is_refused_and_drawn(tmp_path, capsys
 
 def test_nodes_that_lie_too_near_are_named_and_drawn(tmp_path, capsys):
     status, text = said(capsys, 'check', graph(tmp_path, GRAPH), '--footprint-radius', '1.6',
-                        '--picture', 'near.png')
+                        '--picture', 'near.png', '--no-repair')
     assert status == 1 and 'nodes closer than 3.400 m' in text and '1 and 2' in text
     assert Path('near.png').is_file()
 
@@ -179,7 +179,7 @@ STRANGERS = {
     'plant.json': ('{"name": "hall", "points": [], "paths": []}', 'openTCS'),
     'hall.building.yaml': ('name: hall\nlevels:\n  L1:\n    drawing: {filename: hall.png}\n'
                            '    vertices: [[10, 20, 0, ""]]\n    lanes: []\n',
-                           'Open-RMF traffic editor.*building_map_generator nav'),
+                           'it has no lanes'),
     '0.yaml': ('building_name: hall\nlevels:\n  L1:\n    lanes: []\n'
                '    vertices: [[1.0, 2.0, {name: a}]]\n', 'Open-RMF navigation graph'),
     'hall.pgm': ('P2 1 1 255 0\n', 'pass the map.yaml')}

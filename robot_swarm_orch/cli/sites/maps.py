@@ -19,6 +19,7 @@ from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transfor
 from robot_swarm_orch.maps.importer import FORMATS, ImportOptions, read_any, written
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
+from robot_swarm_orch.maps.robot_types import read_fleet
 from robot_swarm_orch.sheets.places import COLUMNS, read_places, rows_of
 from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.editing import edited_text
@@ -27,7 +28,8 @@ from robot_swarm_orch.util.text_files import read_text
 _HELP = """\
 Inspect, validate, import, draw and edit site roadmaps. FILE is a site file or
 an importable map: a MovingAI grid (.map), a Nav2 occupancy grid (map.yaml), a
-nav2_route graph (.geojson) or a LIF layout (.json). See
+nav2_route graph (.geojson), a LIF layout (.json), an Open-RMF building map
+(building.yaml) or an openTCS plant model (.xml). See
 docs/reference/site_format.md for the formats and checks."""
 _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
                'add otherwise; with --scenario, use its first N robots (default: no such check)')
@@ -108,10 +110,18 @@ def _add_reading(act, is_check=False):
     add('--layout', default='', metavar='ID',
         help='for a LIF file with several layouts: the layout ID, a level ID (all its layouts) or '
         'a mapId (the nodes on that map)')
-    add('--vehicle-type', default='', metavar='ID', help='for a LIF file: import what this '
-        'vehicle type may use (default: what all types may use)')
-    add('--straight', action='store_true', help='for a LIF or GeoJSON file: import curved lanes '
-        'as straight ones')
+    add('--vehicle-type', default='', metavar='ID', help='for a graph: import only what this '
+        'robot type may use (default: all types, each with its own lanes)')
+    add('--straight', action='store_true', help='for a graph: import curved lanes as straight '
+        'ones')
+    add('--fleet', type=_reader(read_fleet), action='append', default=[], metavar='TYPE=SIZE',
+        help="footprint radius of a graph's robot type in meters, or the configuration file of "
+        'its Open-RMF fleet adapter, such as graph_0=0.3; may be repeated')
+    add('--no-repair', action='store_true', help='for a graph: reject nodes that are too close '
+        'instead of merging or moving them')
+    add('--max-speed', type=a_positive, default=0.0, metavar='MPS',
+        help='for a GeoJSON file: the speed that its percentage limits refer to, in m/s (default: '
+        'that of a default robot)')
 
 
 def _reader(parse):

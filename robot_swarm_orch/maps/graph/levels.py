@@ -1,0 +1,85 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Puts the floors of a building side by side, and finds lifts in the lanes between floors."""
+
+from dataclasses import replace
+from math import ceil, dist
+from typing import Dict, Iterable, List, Mapping, Set
+
+from robot_swarm_orch.maps.drawing import Drawing, need
+from robot_swarm_orch.maps.graph.rules import Lane, Line, Point
+from robot_swarm_orch.site.format import some
+
+_GAP_M = 10.0  # between floors, and the grid of their origins
+_SHAFT_M = 1.0  # the stops of a lift are above each other within this distance
+
+
+def are_floors(points: Mapping[str, Point], lanes: Iterable[Lane],
+               frames: Mapping[str, str]) -> bool:
+    """Return whether the frames of nodes are floors: lanes join them, and all are vertical."""
+    between = [(a, b) for a, b in lanes if frames[a] != frames[b]]
+    return bool(between) and all(frames.values()) and all(
+        dist(points[a], points[b]) <= _SHAFT_M for a, b in between)
+
+
+def add_lifts(drawing: Drawing, levels: Mapping[str, str]) -> None:
+    """Put each node on its level, and replace the lanes between levels by lifts."""
+    drawing.levels = tuple(dict.fromkeys(levels[node] for node in drawing.nodes))
+    for node in drawing.nodes:
+        drawing.set_rules(node, level=levels[node])
+    rides = {(a, b) for a, b in drawing.streets if levels[a] != levels[b]}
+    drawing.streets -= rides
+    for number, stops in enumerate(_shafts(rides), 1):
+        need(len({levels[node] for node in stops}) == len(stops),
+             f'the lanes between levels join {some(stops)}, but a lift has one node on each '
+             'level: correct the lanes, or import one level')
+        for node in stops:
+            drawing.set_rules(node, lift=f'lift_{number}')
+        drawing.remarks.append(f'the lanes between the levels of {some(stops)} become '
+                               f'lift_{number}, which rides between all of them in both '
+                               'directions: if they are a ramp, join the levels by hand')
+
+
+def _shafts(rides: Set[Lane]) -> List[List[str]]:
+    """Return the groups of nodes that rides connect."""
+    shafts: List[Set[str]] = []
+    for ride in sorted(rides):
+        joined = set(ride).union(*(shaft for shaft in shafts if not shaft.isdisjoint(ride)))
+        shafts = [shaft for shaft in shafts if shaft.isdisjoint(ride)] + [joined]
+    return sorted(map(sorted, shafts))
+
+
+def side_by_side(drawing: Drawing) -> Drawing:
+    """Return the drawing with each further level shifted along x, clear of the one before."""
+    origins = _origins(drawing)
+    if len(origins) < 2:
+        return drawing
+
+    def shifted(point: Point, level: str) -> Point:
+        return point[0] + origins[level][0], point[1]
+
+    def lines(drawn: List[Line]) -> List[Line]:
+        return [line._replace(start=shifted(line.start, line.level),
+                              end=shifted(line.end, line.level))
+                for line in drawn if line.level in origins]
+    level_of = {node: drawing.at(node).level for node in drawing.nodes}
+    return replace(
+        drawing, origins=origins, wall_lines=lines(drawing.wall_lines),
+        door_lines=lines(drawing.door_lines),
+        nodes={node: shifted(point, level_of[node]) for node, point in drawing.nodes.items()},
+        curves={lane: tuple(shifted(point, level_of[lane[0]]) for point in via)
+                for lane, via in drawing.curves.items() if lane in drawing.streets})
+
+
+def _origins(drawing: Drawing) -> Dict[str, Point]:
+    spans: Dict[str, List[float]] = {}
+    for node, (x, _) in drawing.nodes.items():
+        spans.setdefault(drawing.at(node).level, []).append(x)
+    for line in (*drawing.wall_lines, *drawing.door_lines):
+        spans.get(line.level, []).extend((line.start[0], line.end[0]))
+    origins: Dict[str, Point] = {}
+    east_m = 0.0
+    for level in filter(spans.__contains__, drawing.levels):
+        x_m = _GAP_M * (1 + ceil((east_m - min(spans[level])) / _GAP_M)) if origins else 0.0
+        origins[level], east_m = (x_m, 0.0), x_m + max(spans[level])
+    return origins

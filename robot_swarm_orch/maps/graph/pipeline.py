@@ -1,0 +1,123 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The steps from a graph in the map frame to the mapping of a site file."""
+
+from dataclasses import replace
+from typing import List, Set, Tuple
+
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.curves import allow_tight_curves
+from robot_swarm_orch.maps.drawing import Drawing
+from robot_swarm_orch.maps.graph.crossings import join_graphs
+from robot_swarm_orch.maps.graph.doors import (
+    add_drawn_doorways, add_named_doorways, door_remarks)
+from robot_swarm_orch.maps.graph.editor import GraphEditor
+from robot_swarm_orch.maps.graph.levels import side_by_side
+from robot_swarm_orch.maps.graph.reachability import drivable, lift_stops
+from robot_swarm_orch.maps.graph.site_keys import site_keys
+from robot_swarm_orch.maps.graph.spacing import repair_spacing
+from robot_swarm_orch.maps.graph_repair import mended
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.curves import is_curved
+from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.loading import SITE_FORM
+from robot_swarm_orch.site.robot_kinds import robot_kinds_of
+from robot_swarm_orch.util.documents import Document
+
+_NO_TURN_RETRIES = 20
+
+
+def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: float,
+                 repair: bool = True) -> Tuple[Document, List[str]]:
+    """Return the site of a graph and all remarks; radius_m: of robots whose type has no size."""
+    drawing = mended(side_by_side(drawing))
+    if drawing.levels or any(rules.types for rules in drawing.lane_rules.values()):
+        drawing = drivable(drawing)
+    editor = GraphEditor(_without_places_in_devices(drawing), radius_m, pose_error_m)
+    join_graphs(editor)
+    add_named_doorways(editor)
+    add_drawn_doorways(editor)
+    if repair and editor.drawing.streets:
+        repair_spacing(editor)
+    drawing = editor.drawing
+    largest_m = max((one.radius_m or radius_m for one in drawing.robot_types.values()),
+                    default=radius_m)
+    keys, remarks = site_keys(drawing, radius_m)
+    remarks += _drop_unsupported(keys, largest_m)
+    mapping = {**drawing.mapping(name, largest_m, pose_error_m), **keys}
+    remarks = [*drawing.remarks, *door_remarks(editor), *remarks, *allow_tight_curves(mapping)]
+    if repair and drawing.curves:
+        remarks += _straighten_obstructing_curves(mapping)
+    return mapping, remarks + (_allow_needed_turns(mapping) if repair else [])
+
+
+def _straighten_obstructing_curves(mapping: Document) -> List[str]:
+    """Remove the curves whose generated nodes the loader rejects, and name them."""
+    names: List[str] = []
+    while True:
+        try:
+            load_site(mapping)
+            break
+        except SiteError as error:
+            owners = {node.rpartition('.')[0] for node in error.nodes
+                      if node not in mapping['nodes']}
+        edges = [edge for edge in mapping['edges'] if is_curved(edge)
+                 and owners & {f'{edge[0]}_{edge[1]}', f'{edge[1]}_{edge[0]}'}]
+        if not edges:
+            break
+        for edge in edges:
+            edge.pop()
+            names.append(f'{edge[0]} - {edge[1]}')
+        allow_tight_curves(mapping)
+    return [f'{len(names)} curves would obstruct other lanes and are driven straight; check that '
+            f'the floor is free: {", ".join(names)}'] if names else []
+
+
+def _drop_unsupported(keys: Document, radius_m: float) -> List[str]:
+    """Remove what the site format has no key for, and name it."""
+    dropped = [f'{len(keys.pop(key))} entries of {key}'
+               for key in ('headings', 'orientations', 'no_turn', 'docking')
+               if key in keys and key not in SITE_FORM]
+    for name, entry in keys.get('robots', {}).items():
+        for key in sorted(entry.keys() - {'names', 'footprint_radius_m'}):
+            try:
+                robot_kinds_of({name: {'names': '*', key: entry[key]}}, radius_m)
+            except SiteError:
+                del entry[key]
+                dropped.append(f'{key} of {name}')
+    return [f'the site format cannot hold these, so robots will ignore them: {some(dropped)}'
+            ] if dropped else []
+
+
+def _without_places_in_devices(drawing: Drawing) -> Drawing:
+    cabins = {node for stops in lift_stops(drawing).values() for node in stops}
+    inside = [name for name, (_, node) in drawing.places.items()
+              if node in cabins or drawing.at(node).door]
+    if not inside:
+        return drawing
+    return replace(
+        drawing, places={name: one for name, one in drawing.places.items() if name not in inside},
+        remarks=[*drawing.remarks, f'{len(inside)} places are omitted, because robots must not '
+                 f'stop in a lift or doorway: {some(inside)}'])
+
+
+def _allow_needed_turns(mapping: Document) -> List[str]:
+    """Remove the bans on turning that the loader rejects, if that makes the site valid."""
+    entries = mapping.get('no_turn', [])
+    freed: Set[str] = set()
+    for _ in range(_NO_TURN_RETRIES if entries else 0):
+        try:
+            load_site({**mapping, 'no_turn': entries})
+        except SiteError as error:
+            named = set(error.nodes) & {node for entry in entries for node in entry['nodes']}
+            if not named:
+                break
+            freed |= named
+            entries = [{**entry, 'nodes': nodes} for entry in entries
+                       if (nodes := [node for node in entry['nodes'] if node not in named])]
+        else:
+            mapping['no_turn'] = entries
+            return [f'robots may TURN at {len(freed)} nodes where the source forbids it, because '
+                    'their lanes do not agree on one heading; check that there is room: '
+                    + ', '.join(sorted(freed))] if freed else []
+    return []
