@@ -149,7 +149,7 @@ def _read_drawing(path, kind, options) -> Drawing:
         return draw_floor(read_floor(path), options.chosen_spacing_m,
                           options.footprint_radius + options.pose_error, options.inside)
     if kind == LIF:
-        return read_layout(path, options.layout, options.vehicle_type)
+        return read_layout(path, options.layout, options.vehicle_type, whole=True)
     if kind == NAV2_ROUTE:
         drawing = read_graph(path, options.transform is not None, options.max_speed)
     elif kind == OPEN_RMF:

@@ -3,7 +3,7 @@
 """
 Reads the Layout Interchange Format (VDMA, "LIF - Layout Interchange Format", 1.0.0).
 
-Nodes and edges of one layout become nodes and streets, if robots may use them: those of the chosen
+Nodes and edges become nodes and streets, if robots may use them (see `whole`): those of the chosen
 vehicle type or, where none is chosen, of every type in the file; and both with a load and without,
 since a site has one roadmap for both. A station becomes a place at the first of its interaction
 nodes. LIF has no kinds of stations, so the actions that vehicles may carry out there decide
@@ -12,17 +12,17 @@ before them (`Drawing.named`). The trajectory of an edge becomes the curve of it
 """
 
 from collections import Counter
-from math import inf, pi
 from pathlib import Path
 from typing import Dict, List, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves, nurbs_line
-from robot_swarm_orch.maps.drawing import Drawing, need
+from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
-from robot_swarm_orch.maps.graph.rules import LaneRules
-from robot_swarm_orch.maps.graph.values import finite, speed_limit
+from robot_swarm_orch.maps.graph.levels import add_lifts
+from robot_swarm_orch.maps.graph.rules import named_like
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
+from robot_swarm_orch.maps.lif_rules import add_properties
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -31,13 +31,15 @@ _LIMITS = {'maxRotationSpeed': 'rotation speed limits [rad/s]',
            'maxHeight': 'height limits [m]', 'minHeight': 'minimum load heights [m]'}
 
 
-def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
+def read_layout(path, layout_id: str = '', vehicle_type: str = '',
+                whole: bool = False) -> Drawing:
     """
     Return one layout of a LIF file; raises SiteError.
 
     layout_id: of the layout if there are several, or the id of a level, whose layouts are put
     together then, or a mapId, whose nodes are taken. vehicle_type: whose streets to take; '':
-    those that every type may use.
+    those that every type may use. whole: unless one is chosen, keep every vehicle type with its
+    own lanes, and all levels if edges join them.
     """
     path, drawing = Path(path), Drawing()
     told = read_json(path)
@@ -46,24 +48,45 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '') -> Drawing:
          'as LIF 1')
     need(isinstance(layouts, list) and layouts and all(isinstance(one, dict) for one in layouts),
          f'{path}: this is not a LIF file: it has no list `layouts`')
-    layouts, chosen = _chosen_map(path, layouts, layout_id)
+    levels = _joined_levels(path, layouts) if whole and not layout_id else {}
+    layouts, chosen = (layouts, layouts) if levels else _chosen_map(path, layouts, layout_id)
     nodes = _nodes(path, chosen)
     taken = set(map(id, chosen))
     away = _nodes(path, [one for one in layouts if id(one) not in taken])
-    drawing.remarks += _several_maps(path, chosen)
+    drawing.remarks += [] if levels else _several_maps(path, chosen)
     edges = _edges(path, chosen, nodes, away, drawing.remarks)
     types = _types(path, [*(told for _, told in nodes.values()), *edges.values()], vehicle_type,
-                   drawing.remarks)
-    drawing.nodes = {name: point for name, (point, told) in nodes.items() if _is_open(told, types)}
-    drawing.streets = {ends for ends, told in edges.items()
-                       if drawing.nodes.keys() >= set(ends) and _is_open(told, types)}
+                   [] if whole else drawing.remarks)
+    if whole and len(types) > 1:
+        drawing.robot_types = {name: named_like(name) for name in types}
+
+    def users(*every: List[dict]) -> List[str]:
+        able = [name for name in types if all(_is_open(told, [name]) for told in every)]
+        return able if drawing.robot_types or able == types else []
+    drawing.nodes = {name: point for name, (point, told) in nodes.items()
+                     if users(told) or not types}
+    used_by = {ends: users(told, *(nodes[end][1] for end in ends)) for ends, told in edges.items()}
+    drawing.streets = {ends for ends in edges if used_by[ends] or not types}
     drawing.remarks += _not_held(drawing, edges, types)
     if len(drawing.nodes) < len(nodes) or len(drawing.streets) < len(edges):
         drawing = _without_closed(path, drawing, nodes, edges)
     _add_curves(drawing, edges, types)
-    _add_speed_limits(drawing, path, edges, types)
+    add_properties(drawing, path, {name: told for name, (_, told) in nodes.items()}, edges,
+                   used_by)
     _add_stations(drawing, path, chosen, nodes)
+    if levels:
+        add_lifts(drawing, levels)
     return drawing
+
+
+def _joined_levels(path: Path, layouts: List[dict]) -> Dict[str, str]:
+    """Return the level of each node if edges lead between levels, else nothing."""
+    levels = {node: normal(one.get('layoutLevelId') or '')
+              for one in layouts for node in _nodes(path, [one])}
+    is_joined = any(len({levels.get(name_in(where, edge, end))
+                         for end in ('startNodeId', 'endNodeId')}) > 1
+                    for where, edge in _items(path, layouts, 'edges'))
+    return levels if is_joined and all(levels.values()) else {}
 
 
 def _map_id(node: dict) -> str:
@@ -200,9 +223,6 @@ def _not_held(drawing, edges, types):
                 unheld.add(what, told[key])
         for word in _actions(told):
             unheld.add('actions on lanes', word)
-        heading = told.get('vehicleOrientation')
-        if isinstance(heading, (int, float)) and heading % (2.0 * pi) > 1e-3:
-            unheld.add('lanes to be driven backward or sideways')
     return unheld.remarks()
 
 
@@ -219,16 +239,6 @@ def _add_curves(drawing: Drawing, edges: Dict[Tuple[str, str], List[dict]],
                 except SiteError as error:
                     curves.leave_out(ends, error)
     drawing.remarks += curves.remarks()
-
-
-def _add_speed_limits(drawing: Drawing, path: Path, edges: Dict[Tuple[str, str], List[dict]],
-                      types: List[str]) -> None:
-    """Give each lane the lowest limit of these vehicle types."""
-    for ends in drawing.streets:
-        where = f'{path}: the maxSpeed of {" - ".join(ends)}'
-        drawing.lane_rules[ends] = LaneRules(min(
-            (speed_limit(where, finite(where, one['maxSpeed'])) for one in edges[ends]
-             if _type(one) in types and one.get('maxSpeed') is not None), default=inf))
 
 
 def _add_stations(drawing, path, layouts, nodes):
@@ -248,8 +258,9 @@ def _add_stations(drawing, path, layouts, nodes):
         if len(at) > 1:
             drawing.remarks.append(f'station {name} has {len(at)} nodes: the first '
                                    f'{"" if node == at[0] else "usable "}one is used, {node}')
-        drawing.places[name] = _kind({word for one in nodes[node][1] for word in _actions(one)}), \
-            node
+        kind = station.get('stationDescription')
+        drawing.places[name] = kind if kind in KINDS else _kind(
+            {word for one in nodes[node][1] for word in _actions(one)}), node
 
 
 def _kind(actions):

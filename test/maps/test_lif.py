@@ -55,9 +55,11 @@ def test_streets_of_other_vehicle_types_are_left_out(tmp_path):
 def test_what_a_site_cannot_hold_is_counted_in_one_remark(tmp_path):
     hall = square(maxSpeed=0.3, maxHeight=1.2, actions=[{'actionType': 'beep'}])
     told_of(hall, 'a', 'b')[0].update(maxSpeed=1.5, vehicleOrientation=3.1415926)
-    remark, = read_layout(lif(tmp_path, hall)).remarks
+    drawing = read_layout(lif(tmp_path, hall))
+    assert drawing.on(('a', 'b')).drives == {'': 'backwards'}
+    remark, = drawing.remarks
     for words in ('8 height limits (lowest 1.2 m)',
-                  '8 actions on lanes (beep)', '1 lanes to be driven backward'):
+                  '8 actions on lanes (beep)'):
         assert words in remark
 
 

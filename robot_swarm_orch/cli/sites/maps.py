@@ -4,6 +4,8 @@
 
 import argparse
 from dataclasses import fields
+from datetime import datetime, timezone
+import json
 from pathlib import Path
 import re
 import sys
@@ -17,6 +19,7 @@ from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
 from robot_swarm_orch.maps.importer import FORMATS, ImportOptions, read_any, written
+from robot_swarm_orch.maps.lif_export import lif_document, not_exported
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
@@ -69,7 +72,11 @@ def add_map(verbs) -> None:
                         '(default: the minimum distance between two robots)')
     add_reading(places.add_argument)
     places.set_defaults(verb=_places)
-    for act in (check, show, places, take):
+    export = acts.add_parser('export', help='convert a map to a LIF layout')
+    export.add_argument('--out', default='', metavar='JSON',
+                        help='LIF file to write (default: standard output)')
+    export.set_defaults(verb=_export)
+    for act in (check, show, places, take, export):
         _add_reading(act, act is check)
     add_edit(acts)
 
@@ -241,6 +248,21 @@ def _import(options) -> int:
               f'lanes, {len(found.mapping["places"])} places')
     if options.picture or options.out and found.walls is not None:
         _draw(found, options.picture or f'{options.out}.png', _beside(options))
+    return 0
+
+
+def _export(options: argparse.Namespace) -> int:
+    found = _found(options)
+    site = _checked(options, found)
+    now = datetime.now(timezone.utc).strftime('%Y-%m-%dT%H:%M:%S.00Z')
+    text = json.dumps(lif_document(site, now), indent=1) + '\n'
+    if options.out:
+        Path(options.out).write_text(text, encoding='utf-8')
+    else:
+        sys.stdout.write(text)
+    missing = ', '.join(not_exported(site, found.mapping)) or 'nothing'
+    for remark in (*found.remarks, f'not exported: {missing}'):
+        print(f'note: {remark}', file=_beside(options))
     return 0
 
 

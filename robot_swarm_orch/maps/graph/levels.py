@@ -3,23 +3,14 @@
 """Puts the floors of a building side by side, and finds lifts in the lanes between floors."""
 
 from dataclasses import replace
-from math import ceil, dist
-from typing import Dict, Iterable, List, Mapping, Set
+from math import ceil
+from typing import Dict, List, Mapping, Set
 
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.graph.rules import Lane, Line, Point
 from robot_swarm_orch.site.format import some
 
 _GAP_M = 10.0  # between floors, and the grid of their origins
-_SHAFT_M = 1.0  # the stops of a lift are above each other within this distance
-
-
-def are_floors(points: Mapping[str, Point], lanes: Iterable[Lane],
-               frames: Mapping[str, str]) -> bool:
-    """Return whether the frames of nodes are floors: lanes join them, and all are vertical."""
-    between = [(a, b) for a, b in lanes if frames[a] != frames[b]]
-    return bool(between) and all(frames.values()) and all(
-        dist(points[a], points[b]) <= _SHAFT_M for a, b in between)
 
 
 def add_lifts(drawing: Drawing, levels: Mapping[str, str]) -> None:

@@ -1,0 +1,75 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Writes a site in the Layout Interchange Format 1.0.0: one layout for each level.
+
+Curves are written as the straight lanes that robots drive, and lifts as edges between layouts.
+"""
+
+from math import inf
+from typing import Dict, List, Tuple
+
+from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.util.documents import Document
+
+_ANY_TYPE, _ONLY_LEVEL = 'robot', 'map'
+_ACTIONS = {PlaceKind.STORAGE: ('pick', 'drop'), PlaceKind.STATION: ('pick', 'drop'),
+            PlaceKind.CHARGER: ('startCharging',), PlaceKind.PARKING: ()}
+_EXPORTED = {'name', 'nodes', 'edges', 'places', 'levels', 'robots', 'areas', 'devices'}
+
+
+def lif_document(site: Site, timestamp: str) -> Document:
+    """Return the content of a LIF file; timestamp: in ISO 8601."""
+    layouts: Dict[str, Document] = {}
+    nodes = [node for node in site.points if site.free_zone_at(node) is None]
+    for node in nodes:
+        level, name = site.levels.get(node, _ONLY_LEVEL), site.node_names[node]
+        layout = layouts.setdefault(level, {
+            'layoutId': level, 'layoutVersion': '1', 'layoutLevelId': level, 'nodes': [],
+            'edges': [], 'stations': []})
+        layout['nodes'].append(_node(site, node, level))
+        layout['edges'] += [_edge(site, node, end) for end in site.successors[node]
+                            if site.free_zone_at(end) is None and _types(site, node, end)]
+        place = site.place_at(node)
+        if place is not None:
+            layout['stations'].append({'stationId': place.name, 'interactionNodeIds': [name],
+                                       'stationDescription': place.kind.name.lower()})
+    return {'metaInformation': {'projectIdentification': site.name, 'creator': 'robot_swarm_orch',
+                                'exportTimestamp': timestamp, 'lifVersion': '1.0.0'},
+            'layouts': list(layouts.values())}
+
+
+def not_exported(site: Site, mapping: Document) -> List[str]:
+    """Return what a site has and its LIF file lacks; mapping: the content of the site file."""
+    return [*(key for key, value in mapping.items() if value and key not in _EXPORTED),
+            *(f'{device.kind} {device.name}' for device in site.devices if not device.is_lift),
+            *(f'{one.kind} {one.name}' for one in site.handovers),
+            *(f'the limit of area {area.name}' for area in site.areas if area.robots_max),
+            *(f'names and size of type {kind.name}' for kind in site.robot_kinds)]
+
+
+def _types(site: Site, *nodes: int) -> Tuple[str, ...]:
+    admitted = site.kinds_at(*nodes)
+    if admitted is not None:
+        return tuple(sorted(admitted))
+    return tuple(kind.name for kind in site.robot_kinds) or (_ANY_TYPE,)
+
+
+def _node(site: Site, node: int, level: str) -> Document:
+    x_m, y_m = (site.xy[node] - site.origins.get(level, (0.0, 0.0))).round(4).tolist()
+    place = site.place_at(node)
+    actions = [{'actionType': action, 'requirementType': 'CONDITIONAL', 'blockingType': 'HARD'}
+               for action in (_ACTIONS[place.kind] if place else ())]
+    return {'nodeId': site.node_names[node], 'mapId': level, 'nodePosition': {'x': x_m, 'y': y_m},
+            'vehicleTypeNodeProperties': [{'vehicleTypeId': name, 'actions': actions}
+                                          for name in _types(site, node)]}
+
+
+def _edge(site: Site, start: int, end: int) -> Document:
+    speed_mps = site.speed_mps(start, end)
+    limit = {'maxSpeed': speed_mps} if speed_mps < inf else {}
+    return {'edgeId': f'{start}-{end}', 'startNodeId': site.node_names[start],
+            'endNodeId': site.node_names[end],
+            'vehicleTypeEdgeProperties': [
+                {'vehicleTypeId': name, 'rotationAllowed': False, **limit}
+                for name in _types(site, start, end)]}
