@@ -158,6 +158,9 @@ def _of_rest(changes: Changes) -> List[str]:
          if slower.get(way) != faster.get(way)}))
     if old.robot_kinds != new.robot_kinds:
         lines.append('the robot types change')
+    if ({kind: rules.content for kind, rules in old.driving.items()}
+            != {kind: rules.content for kind, rules in new.driving.items()}):
+        lines.append('headings, lane orientations or no-turn nodes change')
     if old.load_kinds != new.load_kinds:
         lines.append('the load types change')
     if (old.racks.shape, old.racks.tolist()) != (new.racks.shape, new.racks.tolist()):

@@ -34,7 +34,9 @@ from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
 from robot_swarm_orch.site.streets import (
     against_streets, bridges, junctions_of, neighbours_of, with_doorways)
+from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
+from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name, name_before
@@ -45,14 +47,14 @@ _KEYS = {'docking',
          'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
          'against_cost_s', 'warehouse', 'nodes', 'edges', 'places', 'racks',
          'areas', 'free_zones', 'loads', 'largest_loads', 'robots', 'devices', 'levels',
-         'escape'}
+         'escape', *DRIVING_FORM}
 # Where names stand in a site file; see util/yaml_files.py.
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},
              'robots': {...: {'names': str}}, 'docking': {...: {'name': str, 'only': str}},
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
-             'escape': {'keep_clear': str, 'refuges': str}}
+             'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
 
 
 def load_site(source, site_id: str = '') -> Site:
@@ -187,6 +189,7 @@ def _build(drawing, site_id) -> Site:
     check_curves(curves)
     check_connected(names, ways)
     check_kinds(names, ways, robots, only)
+    driving = driving_of(drawing, Layout(names, arcs, places, areas, curves), xy, rides, only)
     check_streets(names, xy, segments, clearance, racks)
     locks, conflicts = lock_sets(xy, segments, clearance)
     check_locks(names, segments, arcs, locks, [place.node for place in places.values()], devices)
@@ -198,6 +201,10 @@ def _build(drawing, site_id) -> Site:
     if robots:
         site = replace(site, robot_kinds=robots, only=only,
                        hash=_hash_with(site.hash, robots, only) if only else site.hash)
+    if driving:
+        site = replace(site, driving=driving, hash=bits_of((
+            site.hash, tuple((kind.name, kind.names) for kind in robots),
+            tuple(rules.content for rules in driving.values()))))
     limited = {arc: speed_mps for arc, speed_mps in speeds.items() if speed_mps < inf}
     if limited:
         site = replace(site, speeds=limited)

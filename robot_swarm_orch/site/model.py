@@ -14,6 +14,7 @@ from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.vehicles.dock import Dock
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, rules_for
 from robot_swarm_orch.util.spelling import composed
 
 
@@ -218,6 +219,7 @@ class Site:
     panels: Mapping[str, bool] = field(default_factory=dict)  # fire panel -> is silence an alarm?
     curves: Tuple[Curve, ...] = field(default=(), repr=False)  # streets that are drawn curved
     docks: Mapping[str, Dock] = field(default_factory=dict, repr=False)  # by place
+    driving: Mapping[str, DrivingRules] = field(default_factory=dict, repr=False)  # by kind
 
     @property
     def node_count(self) -> int:
@@ -246,6 +248,15 @@ class Site:
         """Return for how large a robot streets are drawn where only its kind may be [m]."""
         kind = self.kind_of_robot(robot)
         return self.footprint_radius_m if kind is None else kind.footprint_radius_m
+
+    def driving_of_kind(self, kind: str) -> DrivingRules:
+        """Return how a robot type may drive and turn; '' for robots without a type."""
+        return rules_for(self.driving, kind, self.xy)
+
+    def driving_of(self, robot: str) -> DrivingRules:
+        """Return how a robot may drive and turn, by its name."""
+        kind = self.kind_of_robot(robot)
+        return self.driving_of_kind(kind.name if kind else '')
 
     def barred_to(self, robot: str) -> FrozenSet[int]:
         """Return the nodes where a robot may not be."""

@@ -32,7 +32,7 @@ def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[
     result = []
     for name, told in zip(told_names_of('robot type', kinds), kinds.values()):
         if not isinstance(told, dict) or not {'names'} <= set(told) <= {
-                'names', 'footprint_radius_m'}:
+                'names', 'footprint_radius_m', 'backwards_mps', 'sideways_mps'}:
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
         names = told['names'] if isinstance(told['names'], list) else [told['names']]

@@ -37,6 +37,7 @@ from robot_swarm_orch.site.lock_sets import Clearance, release_distances, Rooms
 from robot_swarm_orch.site.model import Place, RobotKind, Site
 from robot_swarm_orch.site.streets import bridges, junctions_of, neighbours_of, with_doorways
 from robot_swarm_orch.site.vehicles.docks import with_docking_space
+from robot_swarm_orch.site.vehicles.driving_rules import angle_between, STEERED_RAD
 from robot_swarm_orch.util.codec import register
 
 Street = Tuple[int, int]
@@ -121,6 +122,7 @@ def next_drawing(now: Drawing, text: bytes) -> Drawing:
     if any(was[point] != who for point, who in will_be.items() if point in was):
         raise SiteError('access by robot type cannot be changed in a running fleet: for all '
                         'remaining nodes, keep `robots` and the areas with `only` as they are')
+    _check_turning(before.plain, plain)
     nodes = []
     for point in _points_of(plain):
         nodes.append(known.get(point, count))
@@ -220,6 +222,27 @@ def _barred(site: Site) -> Dict[tuple, FrozenSet[RobotKind]]:
     kinds = {kind.name: kind for kind in site.robot_kinds}
     return {point: frozenset(kinds[name] for name in site.only.get(node, ()))
             for node, point in enumerate(_points_of(site))}
+
+
+def _check_turning(old: Site, new: Site) -> None:
+    """Raise SiteError if a robot could stand at a no-turn node in a yaw that is now wrong."""
+    if not new.driving:
+        return
+    was = {point: node for node, point in enumerate(_points_of(old))}
+    points = _points_of(new)
+    retyped = ([(kind.name, kind.names) for kind in old.robot_kinds]
+               != [(kind.name, kind.names) for kind in new.robot_kinds])
+    for kind, rules in new.driving.items():
+        yaws = {} if retyped else old.driving_of_kind(kind).fixed_yaws
+        for node, yaw_rad in rules.fixed_yaws.items():
+            before = was.get(points[node])
+            if before is not None and (
+                    before not in yaws or angle_between(yaws[before], yaw_rad) > STEERED_RAD):
+                raise SiteError(
+                    f'{new.node_names[node]} cannot become a no-turn node, or change its body '
+                    'yaw or robot types, in a running fleet: a robot may stand there facing '
+                    'another way. Remove the node in one change and add it in the next',
+                    [new.node_names[node]])
 
 
 def _crossings_of(site: Site, nodes: Tuple[int, ...]) -> Dict[int, Tuple[int, int, int, int]]:
@@ -323,6 +346,7 @@ class _Merged:
             levels=tuple((level, drawn.ids[node]) for level, node in device.levels
                          if drawn.ids[node] in points)) for device in plain.devices)
         sizes = self._new.plain
+        ruling = self._old if ways is Ways.BOTH else self._new
         return replace(
             plain, hash=self._hash(), node_names=tuple(names), xy=self._xy, real_count=real_count,
             successors=successors, places=places, pass_cost_s=passing,
@@ -343,6 +367,8 @@ class _Merged:
                     for (a, b), speed_mps in one.plain.speeds.items()
                     if one is drawn or (one.ids[a], one.ids[b]) not in drawn.arcs},
             only={drawn.ids[node]: kinds for node, kinds in plain.only.items()},
+            driving={kind: rules.renumbered(ruling.ids, self._xy)
+                     for kind, rules in ruling.plain.driving.items()},
             escape=_under(drawn, plain.escape),
             named_refuges=_under(drawn, plain.named_refuges) & points,
             source=self._drawing.text, gaps=frozenset(range(real_count)).difference(points))

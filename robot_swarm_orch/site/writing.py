@@ -27,6 +27,9 @@ _WHAT = {
     'loads': 'load types by name: which robots carry them and which places accept them',
     'largest_loads': 'the largest load that each place accepts [m]',
     'docking': 'places at which robots dock, and how far that moves them [m]',
+    'headings': 'the direction in which robots face at places [degrees from the x axis]',
+    'orientations': 'lanes that are driven forwards, backwards or sideways (left, right)',
+    'no_turn': 'nodes and areas where robots must not turn',
     'racks': 'obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]'}
 _OTHER = 'see docs/reference/site_format.md'
 _BARE = re.compile('[A-Za-z_][A-Za-z0-9_-]*').fullmatch
