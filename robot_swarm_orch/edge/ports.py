@@ -4,13 +4,20 @@
 
 from dataclasses import dataclass
 from math import nan
-from typing import Optional, Tuple
+from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.domain.bids import Bid, CallForBids
 from robot_swarm_orch.types import (
     Ack, Command, EmergencyStop, FleetView, FloorNews, Grant, Lease, LoadReading, LoadRequest,
     Motion, Nodes, Odometry, Peer, Report, Safety, Scan, Sight)
 from robot_swarm_orch.util.fast_dataclass import quick
+
+
+class DockingServerState(NamedTuple):
+    """What a docking server says of its newest action, and the velocity that it asks for."""
+
+    reading: LoadReading
+    motion: Motion
 
 
 @quick
@@ -44,6 +51,7 @@ class Inputs:
     rival: str = ''
     is_hushed: bool = False
     tools: Tuple[str, ...] = ()
+    docking: Optional[DockingServerState] = None  # None: the payload device docks
 
 
 @quick

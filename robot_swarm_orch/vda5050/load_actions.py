@@ -12,7 +12,7 @@ from math import nan
 from typing import Mapping, Optional
 
 from robot_swarm_orch.domain.action_parameters import TEXT_MAX
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, UNDOCK
 from robot_swarm_orch.vda5050.factsheet import Factsheet
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.released_base import Action
@@ -51,6 +51,13 @@ class LoadActions:
                 and self._request.action == LoadAction.CHARGE)
 
     @property
+    def has_left_dock(self) -> bool:
+        """Return whether the newest action is undocking, or docking that did not succeed."""
+        request = self._request
+        return request is not None and (request.action_name == UNDOCK or (
+            request.action == LoadAction.DOCK and self._status != LoadStatus.DONE))
+
+    @property
     def action_id(self) -> str:
         """Return the id by which the vehicle knows the newest action, '' if there is none."""
         return '' if self._action is None else self._action.action_id
@@ -78,10 +85,12 @@ class LoadActions:
         self._action = Action(kind, _told_id(request.action_id, sheet), self._parameters(request))
         self._has_charged = self._is_charge_begun = self.is_cancelled = False
         self._carried = self._state.carrying if self._state is not None else None
-        if sheet.actions is not None and kind not in sheet.actions:
-            self._status, self._reason = LoadStatus.FAILED, f'has no action {kind}'
-        else:
+        if sheet.actions is None or kind in sheet.actions:
             self._status, self.waits = LoadStatus.RUNNING, True
+        elif kind == UNDOCK:  # not in the standard: enough for a vehicle that docks on its node
+            self._status = LoadStatus.DONE
+        else:
+            self._status, self._reason = LoadStatus.FAILED, f'has no action {kind}'
 
     def _is_known(self, action_id: str) -> bool:
         return (self._request is not None and self._request.action_id == action_id
@@ -89,6 +98,8 @@ class LoadActions:
 
     def _parameters(self, request: LoadRequest) -> tuple:
         """Return what the vehicle needs to know of an action."""
+        if request.action == LoadAction.DOCK:
+            return (('stationName', dict(request.parameters).get('dock_id', request.place)),)
         if request.action not in (LoadAction.PICK, LoadAction.DROP):
             return request.parameters
         told = {**dict(pair.split('=', 1) for pair in self._options.parameters),

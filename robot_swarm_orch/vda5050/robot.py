@@ -135,6 +135,8 @@ class VdaRobot:
             self._is_asked_for_sheet = True
         elif kind == 'stopCharging':
             self.stop_charging()
+        elif kind == 'startCharging':
+            status = 'FINISHED' if self.start_charging() else 'FAILED'
         elif kind == 'clearInstantActions':
             self._drop_ended(len(self.instant))
         elif kind == 'cancelOrder':
@@ -156,6 +158,10 @@ class VdaRobot:
 
     def put(self, where: Document) -> bool:
         """Take a master's word for where the robot is; return whether that can be done."""
+        return False
+
+    def start_charging(self) -> bool:
+        """Begin to charge by an instant action; return whether this robot can."""
         return False
 
     def stop_charging(self) -> None:

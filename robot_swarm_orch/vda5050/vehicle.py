@@ -31,7 +31,8 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Nodes, Odometry
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry
+from robot_swarm_orch.vda5050.auto_charging import AutoCharging
 from robot_swarm_orch.vda5050.conditions import blockers_of, Condition, warnings_of
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
@@ -82,6 +83,7 @@ class Vehicle:
         self.released = Released()
         self.handling = LoadActions(options)
         self.pause = Pause()
+        self._charging = AutoCharging()
         self.is_stopped = False   # set by the host: an emergency stop latches the agent
         self.broker_trouble = ''  # set by the host: what is wrong with its own connection
         self._acts = InstantActions(self._act_id, options.repeat_s)
@@ -231,6 +233,7 @@ class Vehicle:
         # Where the base was cut back, as before a door that shut, it does not stop by itself.
         is_cut = known is not None and known > len(base.edges)
         self._halts = is_cut or self._has_strange_order or not goes and left > 0
+        self._charging.observe(self.ears.now_s, self._site, base, self._may_charge(base.node))
         if base.node >= 0:
             self._node = base.node
         self._is_astray = self._is_astray or goes and known is None
@@ -239,6 +242,13 @@ class Vehicle:
                 and not any(self._obstacles())):
             self._release(body, base, known)
         return self.ears.motion
+
+    def _may_charge(self, node: int) -> bool:
+        """Return whether the vehicle has nothing to do, and has not failed to dock at a node."""
+        if not self.released.is_over or self.handling.is_running or self._must_stop:
+            return False
+        place = self._site.place_at(node)
+        return not (place and place.name in self._site.docks and self.handling.has_left_dock)
 
     def _release(self, body: Odometry, base: Base, known: int) -> None:
         """Release more of the base, by a new order or by an update of the one under way."""
@@ -393,7 +403,9 @@ class Vehicle:
         kinds = {'factsheetRequest': not self.ears.has_sheet}
         if state is not None:
             command = self.pause.command(self._must_stop, now_s)
+            charge, known = self.options.action(LoadAction.CHARGE), self.ears.sheet.actions
             kinds.update({
+                charge: self._charging.is_due(now_s, state) and (known is None or charge in known),
                 'startPause': command == 'startPause',
                 'stopPause': command == 'stopPause',
                 'cancelOrder': self._must_cancel and not state.is_idle,
@@ -406,6 +418,7 @@ class Vehicle:
                 # Each attempt stays in the vehicle's state, so these become rarer.
                 waited_s = 0.5 * self._acts.unheeded_s(kind, now_s)
                 self._acts.want(kind, now_s, anew_s={
+                    self.options.action(LoadAction.CHARGE): max(_PAUSE_MAX_S, waited_s),
                     'factsheetRequest': max(_FACTSHEET_S, waited_s),
                     'stopCharging': max(ANEW_S, min(_PAUSE_MAX_S, waited_s))}.get(kind, ANEW_S))
             else:

@@ -131,6 +131,11 @@ class VirtualVehicle(VdaRobot):
         """Return whether it has nothing left to drive or to do, as it tells."""
         return self.errand.is_idle and not self._unsaid
 
+    def start_charging(self) -> bool:
+        """Charge, unless an order is under way."""
+        self.charging = self.charging or self.errand.is_idle
+        return self.charging
+
     def drive(self, body: Odometry, now_s: float) -> Motion:
         """Return how the body is to move in this tick; `body` is where it is."""
         self.look(body, now_s)

@@ -119,3 +119,35 @@ def test_a_lost_lease_cancels_the_maneuver():
     fleet.cluster.start_replica('c1')
     assert fleet.finish().state == OrderState.DONE
     assert fleet.completed() == ['undock', *ONCE]
+
+
+def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
+    site = load_site({
+        **DRAWING, 'places': {**DRAWING['places'], 'shelf': ['charger', 's'],
+                              'desk': ['charger', 'v'], 'out': ['station', 'd']},
+        'docking': {'shelf': {'distance_m': 0.5, 'attempts': 1}, 'desk': {'distance_m': 0.5}}})
+    cluster = Cluster(site, 1, 1, ClusterOptions(
+        robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
+        coordinator=CoordinatorConfig(voters=('c1',))))
+    world = cluster.world
+    world.docking_faults['shelf'], world.battery[0] = 'dock', 0.2
+    cluster.run(40.0, until=lambda: world.y[0] > 3.2 and world.x[0] > 2.9)
+    assert world.x[0] == pytest.approx(3.0, abs=0.1)
+    cluster.run(120.0, until=lambda: world.battery[0] > 0.201)
+    assert world.battery[0] > 0.201 and world.x[0] == pytest.approx(6.5, abs=0.01)
+
+
+def test_two_robots_share_the_same_docks():
+    site = load_site({**DRAWING, 'places': {**DRAWING['places'], 'spare': ['parking', 'v']}})
+    cluster = Cluster(site, 2, 1, ClusterOptions(
+        robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
+        coordinator=CoordinatorConfig(voters=('c1',))))
+    cluster.run(3.0)
+    replica, orders = cluster.replicas['c1'], ('a', 'b', 'c')
+    for name in orders:
+        replica.submit(cluster.hosts['c1'].clock.at(cluster.now_s),
+                       Order(name, 't', OrderKind.MOVE, 'shelf', 'desk'))
+    state = replica.state
+    cluster.run(400.0, until=lambda: all(name in state.ended for name in orders))
+    assert {state.status_of(state.order(name), 1).state for name in orders} == {OrderState.DONE}
+    assert cluster.world.truth.picks == dict.fromkeys(orders, 1)

@@ -20,6 +20,12 @@ from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.types import LoadReading, LoadStatus
 
+ACTION_PREFIX = 'docking:'
+"""Begins the ID of each docking and undocking action."""
+
+CLEAR_M = 0.3
+"""If a dock is farther than this from its node, a robot at the node is surely undocked [m]."""
+
 _PAUSE_S = 1.0  # between two actions, so that the base comes to rest [s]
 
 
@@ -78,7 +84,7 @@ class DockingSequence:
         if maneuver.docks and status == LoadStatus.DONE:
             state = DockState.DOCKED
         elif at_node and status != LoadStatus.IDLE and (
-                maneuver.docks or status == LoadStatus.DONE):
+                maneuver.docks or status == LoadStatus.DONE or dock.distance_m > CLEAR_M):
             state = DockState.FREE
         else:
             state = DockState.BETWEEN
@@ -109,7 +115,7 @@ class DockingSequence:
 
     def _start(self, now_s: float, dock: Dock, state: DockState) -> None:
         self._count += 1
-        action_id = f'dock-{self._boot_id:x}-{self._count}'
+        action_id = f'{ACTION_PREFIX}{self._boot_id:x}-{self._count}'
         with suppress(StorageError):  # nothing is requested that is not on disk
             self._enter(dock, state, action_id)
             self.maneuver = Maneuver(dock, action_id, state == DockState.DOCKING, now_s)

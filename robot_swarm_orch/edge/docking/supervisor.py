@@ -14,13 +14,15 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
-from robot_swarm_orch.edge.docking.sequence import DockingSequence
+from robot_swarm_orch.edge.docking.sequence import CLEAR_M, DockingSequence
 from robot_swarm_orch.edge.journal import DockState, Journal
-from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.edge.ports import DockingServerState, Inputs, Outputs
+from robot_swarm_orch.edge.safety import clamp, limit_yaw
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.vehicles.dock import Dock
-from robot_swarm_orch.types import DOCK_FAILED, Mode, Odometry, STANDSTILL, UNDOCK_FAILED
+from robot_swarm_orch.types import (
+    DOCK_FAILED, Mode, Motion, Odometry, Reason, Safety, STANDSTILL, UNDOCK_FAILED)
 
 _REST_S = 2.0     # a robot docks after it has rested on a charger for this long
 _RETRY_S = 120.0  # and tries again this long after it gave up
@@ -43,6 +45,7 @@ class DockingSupervisor:
         self._at = {dock.start_m: dock for dock in docks.values()}
         self._chargers = frozenset(site.names_of(PlaceKind.CHARGER)).intersection(docks)
         self._seen: Optional[Odometry] = None
+        self._server: Optional[DockingServerState] = None
         self._paused: Tuple[str, ...] = ()
         self._rested_s = self._gave_up_s = inf
         self._here: Optional[Dock] = None
@@ -86,12 +89,14 @@ class DockingSupervisor:
         if inputs.view is not None:
             self._paused = inputs.view.paused
         seen = self._seen = inputs.odometry
+        self._server = inputs.docking
         dock = self.sequence.dock
         if dock is None or seen is None:
             return inputs
         x_m, y_m, tolerance_m = seen.pose.x_m, seen.pose.y_m, self._tolerance_m(seen)
         at_node = dock.off_node_m(x_m, y_m) <= tolerance_m
-        self.sequence.watch(inputs.now_s, inputs.load, at_node)
+        reading = inputs.load if inputs.docking is None else inputs.docking.reading
+        self.sequence.watch(inputs.now_s, reading, at_node)
         if tolerance_m >= 0.0:
             if mode == Mode.MANUAL:
                 self.sequence.take_over(
@@ -118,7 +123,7 @@ class DockingSupervisor:
         if maneuver is not None and dock is not None:
             if seen is not None and not self._is_safe(dock, seen):
                 maneuver.cancel(now_s, 'it was too fast or about to leave its docking space')
-            elif not may_move or maneuver.docks and leaves:
+            elif not may_move or (leaves if maneuver.docks else self._is_back(dock)):
                 maneuver.cancel(now_s)
         elif may_move and runner.phase in (Phase.IDLE, Phase.DRIVING, Phase.DOCKING):
             sequence.advance(now_s, wanted, leaves)
@@ -143,6 +148,20 @@ class DockingSupervisor:
                  and abs(seen.motion.yaw_rate_radps) < STILL_MPS)
         self._rested_s = min(self._rested_s, now_s) if rests else inf
         return here if commanded or now_s - self._rested_s >= _REST_S else None
+
+    def _is_back(self, dock: Dock) -> bool:
+        """Return whether to end a server's undocking, which from half way would pass the node."""
+        seen = self._seen
+        return (self._server is not None and seen is not None and dock.distance_m > CLEAR_M
+                and dock.off_node_m(seen.pose.x_m, seen.pose.y_m) <= 0.5 * self._tolerance_m(seen))
+
+    def _motion(self) -> Motion:
+        """Return the server's velocity within the limits, while its maneuver may go on."""
+        maneuver, dock = self.sequence.maneuver, self.sequence.dock
+        if self._server is None or dock is None or maneuver is None or maneuver.is_cancelled:
+            return STANDSTILL
+        return clamp(limit_yaw(self._server.motion, self._config.yaw_rate_radps),
+                     Safety(min(dock.speed_mps, self._config.speed_mps), Reason.PAYLOAD, False))
 
     def _is_paused(self, site: Site, node: int) -> bool:
         paused = self._paused
@@ -173,5 +192,5 @@ class DockingSupervisor:
         maneuver, seen, state = self.sequence.maneuver, self._seen, outputs.state
         if state is not None and seen is not None:
             state = replace(state, pose=seen.pose, motion=seen.motion)
-        return replace(outputs, motion=STANDSTILL, state=state, load_request=(
+        return replace(outputs, motion=self._motion(), state=state, load_request=(
             outputs.load_request if maneuver is None else maneuver.request(now_s)))

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 from geometry_msgs.msg import PoseWithCovarianceStamped, Twist
 from nav_msgs.msg import Odometry
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
 from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
@@ -19,6 +20,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.localiser import Localiser
+from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking
 from robot_swarm_orch.nodes.robot.pose_sources import (
     OdometryIsMapPose, PoseMessages, TransformTree)
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
@@ -53,6 +55,8 @@ class HostedRobot(FleetRobot):
         self._map_frame = ExpectedFrame(PoseWithCovarianceStamped(), options.map_frame,
                                         'map_frame')
         self._odom_frame = None
+        self._docking = None if options.docking != 'nav2' else Nav2Docking(
+            agent.robot, node, options.cmd_vel_stamped, agent.config.watchdog_s)
         self._open_inputs()
         self._open_outputs(options)
         self._source = self._pose_source(options, prefix, host)
@@ -132,6 +136,7 @@ class HostedRobot(FleetRobot):
                                      now_s) or self._scan
         return {'scan': self._scan, 'load': self._load, 'battery': self._battery,
                 'manual': self._manual,
+                'docking': None if self._docking is None else self._docking.state(),
                 'sight': (None if self.camera is None
                           else self.camera.look(body, self.program.control_s)),
                 'rival': '' if self.rivals is None else self.rivals.look(now_s)}
@@ -193,4 +198,7 @@ class HostedRobot(FleetRobot):
 
     def _handle(self, request):
         """Ask the payload device for something."""
-        self._load_out.send(write_load_request(request, self.robot, self._header))
+        if self._docking is not None and request.action_id.startswith(ACTION_PREFIX):
+            self._docking.request(request)
+        else:
+            self._load_out.send(write_load_request(request, self.robot, self._header))

@@ -85,6 +85,9 @@ class EdgeParams:
     laser_upside_down: bool = param(False, 'the lidar is mounted upside down')
     camera_model: str = param(
         '', 'ONNX model that checks the lane ahead for obstacles; empty: the bundled model')
+    docking: str = param(
+        'payload', "what docks the robot: payload (its payload device) or nav2 (Nav2's docking "
+        'server, with its cmd_vel remapped to cmd_vel_dock)')
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""
@@ -94,6 +97,8 @@ class EdgeParams:
         check(not wrong, f'robots {wrong} are not valid robot ids: use a letter, then letters, '
               'digits and single underscores')
         check(len(set(self.robots)) == len(self.robots), 'robots names a robot twice')
+        check(self.docking in ('payload', 'nav2'),
+              f'docking {self.docking!r} is not payload or nav2')
         check(self.pose_source in ('tf', 'pose', 'odom'),
               f'pose_source {self.pose_source!r} is not tf, pose or odom')
         for name in ('map_frame', 'odom_frame') if self.pose_source == 'tf' else ():

@@ -3,22 +3,36 @@
 """A simulated robot's own docking: it moves the body along the docking path, and can fail."""
 
 from math import hypot
-from typing import Optional, TYPE_CHECKING
+from typing import Dict, Optional, Protocol
 
+import numpy as np
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.types import Pose
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.sim.world import World
 
 FAULTS = ('dock', 'undock', 'hang', 'overshoot')
 """Docking fails half way; undocking fails; docking never ends; it drives past the dock."""
 
 
+class Bodies(Protocol):
+    """The part of `World` that docking uses; importing it would be circular."""
+
+    time_s: float
+    docking_faults: Dict[str, str]
+    x: np.ndarray
+    y: np.ndarray
+    yaw: np.ndarray
+
+    def is_commanded(self, robot: int) -> bool:
+        """Return whether a base gets velocity commands."""
+
+    def put(self, robot: int, pose: Pose) -> None:
+        """Move a body."""
+
+
 class DockingDrive:
     """One maneuver. The body slides without turning, and only while its base gets commands."""
 
-    def __init__(self, world: 'World', robot: int, dock: Dock, docks: bool):
+    def __init__(self, world: Bodies, robot: int, dock: Dock, docks: bool):
         """Start from where the robot is."""
         self._world, self._robot, self._dock, self.docks = world, robot, dock, docks
         self._fault = world.docking_faults.get(dock.place, '')

@@ -109,7 +109,9 @@ class Director:
     def _set_working(self, name: str, works: bool) -> None:
         fleet = self._fleet
         device = fleet.doors.doors.get(name) or fleet.doors.lifts.get(name)
-        if device is None:
+        if name in fleet.site.docks and device is None:
+            fleet.world.docking_faults[name] = '' if works else 'dock'
+        elif device is None:
             fleet.world.set_charger_power(fleet.site.places[name].node, works)
         else:
             device.faults.sticks_until_s = -inf if works else inf

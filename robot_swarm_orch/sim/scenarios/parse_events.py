@@ -74,7 +74,8 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
         return name, Cancellation(name)
     if action in ('fail', 'repair'):
         devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
-        return section.name(action, [*devices, *site.chargers], 'device or charger'), None
+        return section.name(action, [*devices, *site.chargers, *site.docks],
+                            'device or charger'), None
     if action == 'message_loss':
         return repr(section.number(action, 0.0, 0.0, 1.0)), None
     return section.name(action, [LEADER, *names.coordinators, *names.robots],
