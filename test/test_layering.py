@@ -49,7 +49,7 @@ ALLOWED = {
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
     'cli': {'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight', 'maps',
-            'nodes', 'perception', 'raft', 'security', 'sheets', 'sim', 'telemetry'},
+            'nodes', 'perception', 'raft', 'security', 'sheets', 'sim', 'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {

@@ -56,7 +56,8 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
     physical = _object(told, 'physicalParameters')
     return Factsheet(
         message_bytes=_most(lengths, words['message_length']),
-        nodes=min(_most(arrays, 'order.nodes'), _most(arrays, 'state.nodeStates')),
+        nodes=min(_most(arrays, 'order.nodes'), _most(arrays, 'state.nodeStates'),
+                  _most(arrays, 'order.edges') + 1, _most(arrays, 'state.edgeStates') + 1),
         order_interval_s=_number(_object(limits, 'timing'), words['order_interval']),
         id_length=_most(lengths, words['id_length']),
         has_numerical_ids=lengths.get('idNumericalOnly') is True,

@@ -5,13 +5,15 @@
 from datetime import datetime, timezone
 import json
 from math import isfinite
-from typing import Dict, Iterable, Sequence
+from typing import Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.dialects import Address, Dialect
 from robot_swarm_orch.vda5050.factsheet import Factsheet
+from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.released_base import Action, Stop
 
 _HEADER_BYTES = 250  # more than a header takes
@@ -45,8 +47,9 @@ class MessageWriter:
     """Writes to one vehicle; each topic counts its own messages."""
 
     def __init__(self, address: Address, names: Names, map_id: str,
-                 always_sends_speed: bool = False):
-        """Begin with message 0 of each topic."""
+                 always_sends_speed: bool = False, maps: Optional[VehicleMaps] = None):
+        """Begin with message 0 of each topic; without `maps`, `map_id` has the site's frame."""
+        self._maps = maps
         self._always_sends_speed = always_sends_speed
         self._address, self._names, self._map_id = address, names, map_id
         self._written: Dict[str, int] = {}
@@ -55,6 +58,13 @@ class MessageWriter:
               sheet: Factsheet, utc: datetime) -> MqttMessage:
         """Write an order or update whose first stop is the order's stop number `first`."""
         return self._letter('order', self._order(order_id, update_id, first, stops, sheet), utc)
+
+    def on_map(self, node: int, pose: Pose) -> Tuple[str, Pose]:
+        """Return the id of the vehicle's map at a node, and a pose of the site on that map."""
+        if self._maps is None:
+            return self._map_id, pose
+        found = self._maps.at(self._names.site, node)
+        return found.map_id, found.transform.to_vehicle(pose)
 
     def sends_speed(self, sheet: Factsheet) -> bool:
         """Return whether edges carry their speed limit for a vehicle with this factsheet."""
@@ -86,7 +96,8 @@ class MessageWriter:
 
     def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Document:
         x_m, y_m = stop.at or map(float, self._names.site.xy[stop.node])
-        where: Document = {'x': round(x_m, 4), 'y': round(y_m, 4), 'mapId': self._map_id}
+        map_id, pose = self.on_map(stop.node, Pose(x_m, y_m, 0.0))
+        where: Document = {'x': round(pose.x_m, 4), 'y': round(pose.y_m, 4), 'mapId': map_id}
         if sheet.takes('order.nodes.nodePosition.allowedDeviationXY'):
             radius = round(stop.deviation_m, 4)
             where['allowedDeviationXY'] = ({'a': radius, 'b': radius, 'theta': 0.0}

@@ -3,10 +3,11 @@
 """Per-vehicle options: manufacturer-specific behavior, timeouts, and the length of the base."""
 
 from dataclasses import dataclass, replace
-from typing import Mapping
+from typing import Mapping, Tuple
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
 from robot_swarm_orch.types import LoadAction
+from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 
 ACTIONS: Mapping[LoadAction, str] = {
     LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.DOCK: 'finePositioning',
@@ -45,6 +46,8 @@ class VehicleOptions:
         (), 'vehicle-specific names of load actions, such as pick=liftLoad')
     parameters: tuple = param(
         (), 'additional parameters of pick and drop actions, such as lhd=LHD1')
+    maps: Tuple[MapSettings, ...] = param(
+        (), "the vehicle's maps, with their transforms to the site; empty: the site's own frame")
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

@@ -21,12 +21,13 @@ from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name
 from robot_swarm_orch.util.yaml_files import read_yaml
 from robot_swarm_orch.vda5050.dialects import Address
+from robot_swarm_orch.vda5050.navigation.map_settings import MAPS_FORM, read_maps
 from robot_swarm_orch.vda5050.options import VehicleOptions
 
 _WHO = tuple(item.name for item in fields(Address))
 _OPTIONS = {item.name: type(item.default) for item in fields(VehicleOptions)}
 _TEXTS = ('robot', *_WHO, 'map_id')
-_VEHICLE: Dict[object, object] = {**dict.fromkeys(_TEXTS, str), ...: None}
+_VEHICLE: Dict[object, object] = {**dict.fromkeys(_TEXTS, str), 'maps': [MAPS_FORM], ...: None}
 _FORM: Dict[object, object] = {'all': _VEHICLE, 'vehicles': [_VEHICLE], ...: None}
 
 
@@ -79,6 +80,8 @@ def _entry(told: Document) -> Entry:
 
 def _value(name: str, value: Json) -> Json:
     """Return the value of an option in the type that it has."""
+    if name == 'maps':
+        return read_maps(value)
     kind = _OPTIONS[name]
     if kind is float and type(value) is int:
         return float(value)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
 
+from dataclasses import replace
 from math import inf, nan
 from typing import Dict, Iterator, Mapping, Optional, Tuple
 
@@ -11,6 +12,7 @@ from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.factsheet import Factsheet, factsheet_of
 from robot_swarm_orch.vda5050.json_fields import member, opened, short
+from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMap
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.state import (
     CONTROLLED, motion_of, Place, place_of, stamp_of, State, state_of)
@@ -25,8 +27,9 @@ _NAMED_S = 30.0
 class StateTracker:
     """Listens to one vehicle."""
 
-    def __init__(self, address: Address, options: VehicleOptions, map_id: str):
-        """Have heard nothing yet; map_id: what the vehicle calls the site's map."""
+    def __init__(self, address: Address, options: VehicleOptions, map_id: str,
+                 maps: Optional[Mapping[str, VehicleMap]] = None):
+        """Have heard nothing yet; maps: the vehicle's own by id, else only `map_id`."""
         self.topics = {address.topic(kind): kind for kind in HEARD}
         self.now_s = 0.0
         self.connection = ''
@@ -38,7 +41,8 @@ class StateTracker:
         self.place_s = -inf
         self.motion = STANDSTILL
         self.refused: Dict[str, int] = {}
-        self._address, self._options, self._map_id = address, options, map_id
+        self._address, self._options = address, options
+        self._maps = maps or {map_id: VehicleMap(map_id)}
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
         self._connected: Tuple[object, ...] = ()  # the last connection message
         self._last_refused, self._last_refused_s = '', -inf
@@ -94,6 +98,10 @@ class StateTracker:
 
     def _move(self, place: Optional[Place], motion: Optional[Motion]) -> None:
         if place is not None:
+            known = self._maps.get(place.map_id)
+            if known is not None:
+                place = replace(place, pose=known.transform.to_site(place.pose),
+                                error_m=place.error_m + known.error_m)
             self.place, self.place_s = place, self.now_s
         if motion is not None:
             self.motion = motion
@@ -102,7 +110,7 @@ class StateTracker:
     def is_here(self) -> bool:
         """Return whether the vehicle knows where it is on the site's map."""
         return (self.place is not None and self.place.localized
-                and self.place.map_id == self._map_id)
+                and self.place.map_id in self._maps)
 
     @property
     def is_online(self) -> bool:
@@ -157,8 +165,9 @@ class StateTracker:
                       'in its state')
         elif not place.localized:
             yield 2, 'is not localized: localize it, or put it on a node'
-        elif place.map_id != self._map_id:
-            yield 2, (f'is on map {short(place.map_id)} instead of {self._map_id!r}: change its '
+        elif place.map_id not in self._maps:
+            known = ' or '.join(map(repr, self._maps))
+            yield 2, (f'is on map {short(place.map_id)} instead of {known}: change its '
                       'map, or the parameter map_id')
 
     def remarks(self) -> Iterator[Tuple[int, str]]:

@@ -30,14 +30,17 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry
+from robot_swarm_orch.types import (
+    LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry, Pose)
 from robot_swarm_orch.vda5050.auto_charging import AutoCharging
 from robot_swarm_orch.vda5050.conditions import blockers_of, Condition, warnings_of
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
 from robot_swarm_orch.vda5050.load_actions import LoadActions
 from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
+from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.pause import Pause, PAUSE_PREFIX
 from robot_swarm_orch.vda5050.released_base import Action, QUIET_S, Released, Stop, SURE_S
@@ -78,7 +81,11 @@ class Vehicle:
         """Know nothing of the vehicle yet; `config` is that of its mind (`options.config_of`)."""
         self.robot, self.address, self.options = robot, address, options
         map_id = options.map_id or site.name
-        self.ears = StateTracker(address, options, map_id)
+        try:
+            maps = VehicleMaps(site, options, config.position_error_m)
+        except ConfigError as error:
+            raise ConfigError(f'vehicle {robot}, {error}') from error
+        self.ears = StateTracker(address, options, map_id, maps.by_id)
         self.topics: Tuple[str, ...] = tuple(self.ears.topics)
         self.released = Released()
         self.handling = LoadActions(options)
@@ -87,9 +94,9 @@ class Vehicle:
         self.is_stopped = False   # set by the host: an emergency stop latches the agent
         self.broker_trouble = ''  # set by the host: what is wrong with its own connection
         self._acts = InstantActions(self._act_id, options.repeat_s)
-        self._site, self._config, self._map_id = site, config, map_id
+        self._site, self._config = site, config
         self._names = Names(site)
-        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed)
+        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed, maps)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
         self._is_astray = False  # it is off the way that it was given
@@ -351,9 +358,10 @@ class Vehicle:
     def put(self, node: int, yaw_rad: float) -> None:
         """Tell the vehicle that it stands at a node, for a person who sees it there."""
         x_m, y_m = map(float, self._site.xy[node])
+        map_id, pose = self._scribe.on_map(node, Pose(x_m, y_m, yaw_rad))
         kind = self.address.dialect['init_position']
         self._acts.send_once(kind, self.ears.now_s, (
-            ('x', x_m), ('y', y_m), ('theta', yaw_rad), ('mapId', self._map_id),
+            ('x', pose.x_m), ('y', pose.y_m), ('theta', pose.yaw_rad), ('mapId', map_id),
             ('lastNodeId', self._names.node(node))))
 
     def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:

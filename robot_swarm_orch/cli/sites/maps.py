@@ -13,6 +13,7 @@ import sys
 from robot_swarm_orch.cli.arguments import a_count, a_positive
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.sites.map_editor import add_edit
+from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.cli.tables import add_reading, lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps import report
@@ -79,6 +80,7 @@ def add_map(verbs) -> None:
     for act in (check, show, places, take, export):
         _add_reading(act, act is check)
     add_edit(acts)
+    add_transform(acts)
 
 
 def _add_reading(act, is_check=False):

@@ -19,6 +19,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import config_of
 from robot_swarm_orch.vda5050.roster import Entry, read_roster
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
@@ -52,12 +53,14 @@ class VirtualFleet:
         self.pairs = []
         for entry, (_, node) in zip(entries, site.place_robots(after + len(entries))[after:]):
             mind = config_of(self._config, entry.options)
-            vehicle = VirtualVehicle(entry.address, mind, entry.options.map_id or site.name,
+            own = VehicleMaps(site, entry.options, mind.position_error_m).at(site, node)
+            vehicle = VirtualVehicle(entry.address, mind, own.map_id,
                                      visualization_s=_VISUALIZATION_S, options=entry.options)
             switches: Dict[str, Any] = dict.fromkeys(quirks, True)
             vehicle.faults = Faults(**switches)
             x_m, y_m = map(float, site.xy[node])
-            self.pairs.append((vehicle, VirtualBody(mind, Pose(x_m, y_m, 0.0))))
+            pose = own.transform.to_vehicle(Pose(x_m, y_m, 0.0))
+            self.pairs.append((vehicle, VirtualBody(mind, pose)))
             self._by_topic.update({topic: vehicle for topic in _heard(entry)})
         self._broker = MqttClient(config, map(_heard, entries))
 

@@ -1,0 +1,88 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The maps of one vehicle on one site: a `mapId` and a transform for each level."""
+
+from dataclasses import dataclass
+from typing import Dict, Optional, Tuple
+
+from robot_swarm_orch.config import check
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.spelling import did_you_mean
+from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings, Measured
+from robot_swarm_orch.vda5050.navigation.map_transform import (
+    Fit, fit_transform, MapTransform, PointPair)
+from robot_swarm_orch.vda5050.options import VehicleOptions
+
+
+@dataclass(frozen=True)
+class VehicleMap:
+    """One map; level: '' for the whole site. error_m: added to the vehicle's pose error."""
+
+    map_id: str
+    level: str = ''
+    transform: MapTransform = MapTransform()
+    error_m: float = 0.0
+    fit: Optional[Fit] = None
+
+
+class VehicleMaps:
+    """Finds a vehicle's map by its `mapId`, or by a node of the site."""
+
+    def __init__(self, site: Site, options: VehicleOptions, position_error_m: float):
+        """Fit and check the transforms; ConfigError. position_error_m: of the vehicle's agent."""
+        self.allowed_m = max(0.0, min(position_error_m, site.pose_error_m) - options.deviation_m)
+        self.by_id: Dict[str, VehicleMap] = {}
+        self._by_level: Dict[str, VehicleMap] = {}
+        for settings in options.maps or (MapSettings(),):
+            map_id = settings.map_id or settings.level or options.map_id or site.name
+            try:
+                self._add(_resolved(site, settings, map_id, self.allowed_m + 1e-9))
+            except ConfigError as error:
+                raise ConfigError(f'map {map_id}: {error}') from error
+
+    def _add(self, new: VehicleMap) -> None:
+        check(not self._by_level or '' not in (new.level, *self._by_level),
+              'with several maps, each needs a level')
+        check(new.level not in self._by_level, f'the level {new.level} already has a map')
+        check(new.map_id not in self.by_id, 'each level needs a map_id of its own')
+        self.by_id[new.map_id] = self._by_level[new.level] = new
+
+    def at(self, site: Site, node: int) -> VehicleMap:
+        """Return the map that a node is on; ConfigError if there is none of its level."""
+        level = '' if '' in self._by_level else site.levels.get(node, '')
+        check(level in self._by_level, f'{site.node_names[node]} is on the level {level}, of '
+              'which the vehicle has no map: add one to `maps` in the vehicles file')
+        return self._by_level[level]
+
+
+def _resolved(site: Site, settings: MapSettings, map_id: str, allowed_m: float) -> VehicleMap:
+    """Return a map with its transform."""
+    level, levels = settings.level, sorted(set(site.levels.values()))
+    check(not level or level in levels, f'the site has no level {level!r}' + (
+        did_you_mean(level, levels) or (f': it has {", ".join(levels)}' if levels
+                                        else ': remove the key, since it has no lifts')))
+    check(settings.error_m <= allowed_m,
+          f'error_m is {settings.error_m:g}, but only {allowed_m:.3f} m fit the pose error: '
+          "lower deviation_m, or raise position_error_m and the site's pose_error_m")
+    if settings.points is None:
+        transform = settings.transform or MapTransform(*site.origins.get(level, (0.0, 0.0)))
+        return VehicleMap(map_id, level, transform, settings.error_m)
+    fit = fit_transform([_pair(site, level, number, one)
+                         for number, one in enumerate(settings.points, 1)], allowed_m)
+    return VehicleMap(map_id, level, fit.transform, max(settings.error_m, *fit.residuals_m), fit)
+
+
+def _pair(site: Site, level: str, number: int, measured: Measured) -> PointPair:
+    """Return a pair of points, with the coordinates of a named one."""
+    name = measured.site
+    if not isinstance(name, str):
+        return PointPair(f'{number} ({name.real:g}, {name.imag:g})', name, measured.vehicle)
+    node = site.node_named(name)
+    if node is None:
+        known: Tuple[str, ...] = (*site.places, *site.node_names[:site.real_count])
+        raise ConfigError(f'point {number}: the site has no place or node {name!r}'
+                          + did_you_mean(name, known))
+    check(not level or site.levels.get(node) == level,
+          f'point {number}: {name} is on the level {site.levels.get(node)}, not on {level}')
+    return PointPair(f'{number} ({name})', complex(*site.xy[node].tolist()), measured.vehicle)
