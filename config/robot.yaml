@@ -58,6 +58,7 @@
     laser_yaw_rad: 0.0  # lidar mounting yaw, counterclockwise from forward [rad]; -3.15 to 3.15
     laser_upside_down: false  # the lidar is mounted upside down
     camera_model: ''  # ONNX model that checks the lane ahead for obstacles; empty: the bundled model
+    docking: 'payload'  # what docks the robot: payload (its payload device) or nav2 (Nav2's docking server, with its cmd_vel remapped to cmd_vel_dock)
     # Camera mounting and third-party detector models.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane

@@ -615,6 +615,7 @@ parameters:
     crash_dsn: string, default '', read-only
     data_dir: string, (given by the test), read-only
     diagnostics: bool, default True, may change
+    docking: string, default 'payload', read-only
     driver: string, default 'cmd_vel', read-only
     executor: string, default 'single', read-only
     finish_base: bool, default False, read-only
@@ -857,6 +858,7 @@ parameters:
     crash_dsn: string, default '', read-only
     data_dir: string, (given by the test), read-only
     diagnostics: bool, default True, may change
+    docking: string, default 'payload', read-only
     driver: string, default 'cmd_vel', read-only
     executor: string, default 'single', read-only
     finish_base: bool, default False, read-only

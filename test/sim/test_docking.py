@@ -11,7 +11,7 @@ from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.verification.trial import ROBOT
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, Order, OrderKind, OrderState
+from robot_swarm_orch.types import CommandKind, Order, OrderKind, OrderState, Pause
 
 DRAWING = {
     'nodes': {'p': [0, 0], 'm': [3, 0], 's': [3, 3], 'd': [6, 0], 'u': [0, 5], 'v': [6, 5]},
@@ -48,6 +48,7 @@ class Fleet:
     def finish(self):
         state = self.cluster.replicas['c1'].state
         self.cluster.run(400.0, until=lambda: 'o' in state.ended)
+        assert not self.cluster.judges.violations()
         return state.status_of(state.order('o'), 1)
 
     def completed(self):
@@ -72,7 +73,7 @@ def test_the_journal_keeps_the_docking_state_across_commands(tmp_path):
     journal.close()
 
 
-@pytest.mark.parametrize('after_s', [0.0, 1.5])
+@pytest.mark.parametrize('after_s', [0.0, pytest.param(1.5, marks=pytest.mark.slow)])
 @pytest.mark.parametrize('event', ['dock_started', 'dock', 'pick', 'undock_started', 'undock'])
 def test_each_step_completes_once_across_a_crash_of_the_robot(event, after_s):
     fleet = Fleet()
@@ -151,3 +152,14 @@ def test_two_robots_share_the_same_docks():
     cluster.run(400.0, until=lambda: all(name in state.ended for name in orders))
     assert {state.status_of(state.order(name), 1).state for name in orders} == {OrderState.DONE}
     assert cluster.world.truth.picks == dict.fromkeys(orders, 1)
+    assert not cluster.judges.violations()
+
+
+def test_a_pause_cancels_the_maneuver():
+    fleet = Fleet()
+    fleet.until('dock_started')
+    fleet.cluster.act(1, Pause('r001', '', True))
+    fleet.cluster.run(8.0)
+    assert not fleet.completed() and fleet.cluster.world.y[0] < 3.45
+    fleet.cluster.act(2, Pause('r001', '', False))
+    assert fleet.finish().state == OrderState.DONE
