@@ -29,7 +29,7 @@ def _join_one(editor: GraphEditor) -> bool:
             x, y = along[point_segment_m(along, *ends[index]).argmin()].tolist()
             node = editor.add_node('crossing', (x, y), NodeRules(editor.drawing.at(a).level))
             editor.split(a, b, node)
-            editor.split(*inside[index], node)
+            editor.split(inside[index][0], inside[index][1], node)
             editor.drawing.remarks.append(f'the node {node} joins two graphs where {a} - {b} '
                                           f'crosses {" - ".join(inside[index])}')
             return True
