@@ -199,6 +199,8 @@ class RobotAgent:
         acks += self._work(inputs)
         self._find_way(inputs, body)
         base = self._hold(inputs, body)
+        if self.guide is not None:
+            self.guide.preview(() if base is None else self.track.nodes)
         if self.where.zone() is not None and base is not None:
             self._motion = self._cross(inputs, body, base)
             self.stand()

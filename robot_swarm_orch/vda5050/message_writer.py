@@ -55,9 +55,12 @@ class MessageWriter:
         self._written: Dict[str, int] = {}
 
     def order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
-              sheet: Factsheet, utc: datetime) -> MqttMessage:
+              sheet: Factsheet, utc: datetime, horizon: Sequence[Stop] = ()) -> MqttMessage:
         """Write an order or update whose first stop is the order's stop number `first`."""
-        return self._letter('order', self._order(order_id, update_id, first, stops, sheet), utc)
+        told = self._order(order_id, update_id, first, (*stops, *horizon), sheet)
+        for part in (*told['nodes'][len(stops):], *told['edges'][len(stops) - 1:]):
+            part['released'] = False
+        return self._letter('order', told, utc)
 
     def on_map(self, node: int, pose: Pose) -> Tuple[str, Pose]:
         """Return the id of the vehicle's map at a node, and a pose of the site on that map."""
@@ -75,8 +78,8 @@ class MessageWriter:
         """Return whether an order with these stops is short enough for the vehicle."""
         if len(stops) > sheet.nodes:
             return False
-        told = self._order('0' * 20, 999, 999, stops, sheet)
-        return _HEADER_BYTES + len(_packed(told)) <= sheet.message_bytes
+        told = self._order('0' * 20, 999, 999, stops, sheet)  # `false` takes one more byte
+        return _HEADER_BYTES + len(_packed(told)) + 2 * len(stops) <= sheet.message_bytes
 
     def _order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
                sheet: Factsheet) -> Document:

@@ -48,6 +48,8 @@ class VehicleOptions:
         (), 'additional parameters of pick and drop actions, such as lhd=LHD1')
     maps: Tuple[MapSettings, ...] = param(
         (), "the vehicle's maps, with their transforms to the site; empty: the site's own frame")
+    horizon_edges: int = param(
+        8, 'maximum number of unreleased edges that an order shows ahead; 0: no horizon', 0, 64)
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

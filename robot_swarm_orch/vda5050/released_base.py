@@ -9,7 +9,8 @@ the message and nothing of it can be under way. Messages may be lost, doubled or
 taken from what a state says about this very order and update, and stays true once it was.
 
 An order is a list of stops. An update begins with the last stop of the one before, unchanged, and
-is made only when the state has shown that one.
+is made only when the state has shown that one. Each message also replaces the horizon, the planned
+stops behind the base. A vehicle that has one waits for an update and takes no new order.
 """
 
 from dataclasses import dataclass
@@ -70,6 +71,8 @@ class Released:
         self.order_id = ''
         self.update_id = 0
         self.stops: Tuple[Stop, ...] = ()
+        self.horizon: Tuple[Stop, ...] = ()  # of the newest update
+        self.is_waiting = False  # the vehicle stands at the last stop, with a horizon
         self.first = 0          # index of the stop with which the newest update begins
         self.passed = 0         # index of the last stop that the vehicle says it passed
         self.is_shown = True    # the state has shown the newest update
@@ -84,18 +87,20 @@ class Released:
         """Return the nodes of the way that the vehicle may drive whatever comes."""
         return () if self.is_over else tuple(stop.node for stop in self.stops[self.passed:])
 
-    def begin(self, order_id: str, stops: Tuple[Stop, ...]) -> None:
+    def begin(self, order_id: str, stops: Tuple[Stop, ...], horizon: Tuple[Stop, ...] = ()) -> None:
         """Make a new order; the vehicle stands at the first stop."""
         assert self.is_over and stops, 'an order is under way'
         self.order_id, self.update_id, self.stops = order_id, 0, stops
         self.first = self.passed = 0
+        self.horizon, self.is_waiting = horizon, False
         self._say()
 
-    def extend(self, stops: Tuple[Stop, ...]) -> None:
-        """Release more, as an update that begins with the last stop."""
+    def extend(self, stops: Tuple[Stop, ...], horizon: Tuple[Stop, ...] = ()) -> None:
+        """Release more, or only replace the horizon, by an update from the last stop."""
         assert self.may_grow, 'the state has not shown the last update'
         self.first = len(self.stops) - 1
         self.stops += stops
+        self.horizon, self.is_waiting = horizon, self.is_waiting and not stops
         self.update_id += 1
         self._say()
 
@@ -122,13 +127,20 @@ class Released:
         if not self.is_shown and not self.refusal:
             self.refusal = next((f'{fault.kind} {fault.text}'.strip()[:200]
                                  for fault in state.errors if self._is_refused(fault, now_s)), '')
-        if not (state.is_idle and self._is_all_known(state, now_s)):
+        if not (state.has_finished_base and self._is_all_known(state, now_s)):
             self._left_s = None
         elif self.passed == len(self.stops) - 1:
-            self.is_over = True
+            self._end_base(state)
         else:
             self._left_s = now_s if self._left_s is None else self._left_s
-            self.is_over = now_s - self._left_s >= SURE_S
+            if now_s - self._left_s >= SURE_S:
+                self._end_base(state)
+
+    def _end_base(self, state: State) -> None:
+        """Note that nothing released is left; with a horizon the order goes on."""
+        self.is_waiting, self.is_over = state.has_horizon, not state.has_horizon
+        if self.is_waiting and self.is_shown:
+            self.passed = len(self.stops) - 1
 
     def is_forgotten(self, state: State) -> bool:
         """Return whether a state lacks what the vehicle had accepted, as after its restart."""

@@ -88,10 +88,16 @@ class State:
     field_violation: bool
     wants_base: bool
     errors: Tuple[Fault, ...]
+    has_horizon: bool = False
 
     @property
     def is_idle(self) -> bool:
-        """Return whether the vehicle has nothing left to do."""
+        """Return whether the vehicle has no order left, and so takes a new one."""
+        return self.has_finished_base and not self.has_horizon
+
+    @property
+    def has_finished_base(self) -> bool:
+        """Return whether the vehicle has driven and done all that was released."""
         return not self.ahead and not self.driving and all(
             one.status in ENDED or one.kind in ASIDE for one in self.actions.values())
 
@@ -104,7 +110,7 @@ class State:
     @property
     def is_at_rest(self) -> bool:
         """Return whether nothing changes until the vehicle reports an event."""
-        return self.is_idle or not self.driving and (self.paused or self.is_self_stopped)
+        return self.has_finished_base or not self.driving and (self.paused or self.is_self_stopped)
 
 
 def stamp_of(told: Mapping[str, Json]) -> Tuple[str, int]:
@@ -138,7 +144,8 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
         emergency_stop=member(safety, words['emergency_stop'], str, 'NONE'),
         field_violation=member(safety, 'fieldViolation', bool, False),
         wants_base=member(told, 'newBaseRequest', bool, False),
-        errors=tuple(map(_fault, objects(told, 'errors', ()))))
+        errors=tuple(map(_fault, objects(told, 'errors', ()))),
+        has_horizon=any(not node['released'] for node in objects(told, 'nodeStates')))
 
 
 def place_of(told: Mapping[str, Json], address: Address) -> Optional[Place]:

@@ -104,6 +104,7 @@ class Vehicle:
         self._sets_out = False   # the agent would let it begin an order
         self._slow_lane = ''     # the next lane, if its speed limit cannot be sent
         self._node = -1          # where the mind has it
+        self._route: Nodes = ()  # as the agent plans it, from the node passed last
         self._refusals, self._again_s = 0, -inf
         self._missing_s: Optional[float] = None  # since when states lack its order or action
         self._lost_s = -inf                      # when that was given up
@@ -160,7 +161,7 @@ class Vehicle:
     def _has_strange_order(self) -> bool:
         """Return whether the vehicle drives an order that it does not have from here."""
         state = self.ears.state
-        return (state is not None and bool(state.ahead)
+        return (state is not None and bool(state.ahead or state.has_horizon)
                 and (self.released.is_over or state.order_id != self.released.order_id))
 
     def odometry(self) -> Optional[Odometry]:
@@ -183,8 +184,8 @@ class Vehicle:
         state = self.ears.state
         if state is None or not state.is_at_rest:
             return False
-        if state.is_idle:
-            return self.released.is_over
+        if state.has_finished_base:
+            return self.released.is_over or self.released.is_waiting
         return self.pause.is_settled and self.ears.motion.speed_mps < STILL_MPS and (
             self._must_stop or self.pause.is_foreign or not state.paused)
 
@@ -229,6 +230,10 @@ class Vehicle:
         """Return the way that it may drive whatever it is told from now on, from where it is."""
         return self.released.way
 
+    def preview(self, route: Nodes) -> None:
+        """Take in the planned route, of which the part behind the base is the horizon."""
+        self._route = route
+
     def progress(self, body: Odometry, base: Base) -> Progress:
         """Return how far the robot is along the base, and whether it stands at a node."""
         return base.progress(body, self._config.arrive_m)
@@ -248,7 +253,39 @@ class Vehicle:
         if (goes and base.edges and known is not None and not self._is_astray
                 and not any(self._obstacles())):
             self._release(body, base, known)
+        if known is not None:
+            self._revise_horizon(known)
         return self.ears.motion
+
+    def _planned(self, end: int, index: int) -> Nodes:
+        """Return the route behind the last released node, which is its node number `index`."""
+        if self._route[index:index + 1] != (end,):
+            return ()
+        return self._route[index + 1:index + 1 + self.options.horizon_edges]
+
+    def _horizon(self, message: Tuple[Stop, ...], index: int) -> Tuple[Stop, ...]:
+        """Return as much horizon as the vehicle takes behind the released stops of a message."""
+        site, sheet, end = self._site, self.ears.sheet, message[-1].node
+        nodes = self._planned(end, index)
+        stops = tuple(Stop(b, self.options.deviation_m,
+                           min(site.speed_mps(a, b), self._config.speed_mps))
+                      for a, b in zip((end, *nodes), nodes))
+        # The vehicle's state also lists the `index` released nodes that it has not passed.
+        while stops and (index + len(stops) >= sheet.nodes
+                         or not self._scribe.fits((*message, *stops), sheet)):
+            stops = stops[:-1]
+        return stops
+
+    def _revise_horizon(self, known: int) -> None:
+        """Replace a horizon that the route no longer follows; without a route, end the order."""
+        released, ears = self.released, self.ears
+        if not (released.horizon and released.may_grow) or self._must_stop or self._is_astray:
+            return
+        sent = tuple(stop.node for stop in released.horizon)
+        if (sent != self._planned(released.stops[-1].node, known)[:len(sent)]
+                and ears.now_s - released.sent_s >= ears.sheet.order_interval_s
+                and not self._has_lost_order and not any(self._obstacles())):
+            released.extend((), self._horizon(released.stops[-1:], known))
 
     def _may_charge(self, node: int) -> bool:
         """Return whether the vehicle has nothing to do, and has not failed to dock at a node."""
@@ -271,10 +308,13 @@ class Vehicle:
         stops = self._wanted(body, base)[known:]
         while stops and not self._scribe.fits((start, *stops), ears.sheet):
             stops = stops[:-1]
-        if stops and released.is_over:
-            released.begin(self._new_id(), (start, *stops))
-        elif stops:
-            released.extend(stops)
+        if not stops:
+            return
+        horizon = self._horizon((start, *stops), known + len(stops))
+        if released.is_over:
+            released.begin(self._new_id(), (start, *stops), horizon)
+        else:
+            released.extend(stops, horizon)
 
     @property
     def _takes_new_order(self) -> bool:
@@ -377,7 +417,7 @@ class Vehicle:
                 and not (ears.state and any(blockers_of(ears.state, self.pause.owner)))):
             letters.append(self._scribe.order(
                 released.order_id, released.update_id, released.first, released.say(now_s),
-                ears.sheet, utc))
+                ears.sheet, utc, released.horizon))
         self._want_acts(now_s)
         acts = self._acts.due(now_s)
         if self._must_ask(now_s):
@@ -450,6 +490,7 @@ class Vehicle:
         options, silent_s = self.options, now_s - self.ears.state_s
         period_s = wait_s = options.state_period_s
         expects_news = (not self.pause.is_settled or self.handling.is_missing
+                        or self.released.is_waiting and not self.released.is_shown
                         or 0.0 < self._acts.unheeded_s('stopCharging', now_s) < _OBEYS_S)
         if self._rests and not expects_news:
             wait_s = options.silent_s - _LAST_CALL_S

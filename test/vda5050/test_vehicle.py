@@ -62,9 +62,27 @@ def test_an_update_begins_with_the_last_released_node_as_it_was():
     assert len({order['orderId'] for order in orders}) == 1
     assert [order['orderUpdateId'] for order in orders] == list(range(len(orders))) != [0]
     for before, after in zip(orders, orders[1:]):
-        assert after['nodes'][0] == before['nodes'][-1]
+        assert after['nodes'][0] == [node for node in before['nodes'] if node['released']][-1]
         numbers = [part['sequenceId'] for part in after['nodes'] + after['edges']]
         assert sorted(numbers) == list(range(min(numbers), max(numbers) + 1))
+
+
+@pytest.mark.parametrize('version, goal, horizon', [
+    ('2.0', 2, []), ('2.1', 0, ['n1', 'n0']), ('3.0', 3, ['n3'])])
+def test_a_vehicle_waits_with_a_horizon_that_follows_the_route(version, goal, horizon):
+    rig = joined(version=version)
+    rig.keeper.enrol('other', (3,))
+    rig.send(CommandKind.GO, 5)
+    rig.run(10.0)
+    assert [stop.node_id for stop in rig.robot_side.errand.horizon] == ['n3', 'n4', 'n5']
+    assert rig.agent.book.held == (2,) and not words(rig)
+    rig.keeper.enrol('other', (1,))
+    rig.send(CommandKind.GO, goal)
+    rig.run(2.0)
+    assert [stop.node_id for stop in rig.robot_side.errand.horizon] == horizon
+    del rig.keeper.owner[1], rig.keeper.owner[3]
+    assert rig.run(20.0, lambda: rig.has(Outcome.DONE) and rig.vehicle.released.is_over) < 20.0
+    assert len({order['orderId'] for order in rig.told('order')}) == 1
 
 
 def test_no_more_is_released_than_two_streets_or_what_it_needs_to_brake():

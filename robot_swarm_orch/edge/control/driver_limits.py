@@ -37,6 +37,12 @@ class DriverLimits:
         """Return the way that the robot drives whatever it is told from now on."""
         return getattr(self._driver, 'committed', ())
 
+    def preview(self, route: Nodes) -> None:
+        """Show the planned route, reserved or not, to a driver that has a method `preview`."""
+        preview = getattr(self._driver, 'preview', None)
+        if preview is not None:
+            preview(route)
+
     def wish(self, body: Optional[Odometry], base: Optional[Base]) -> Motion:
         """Return the fastest that a driver could want now, for the limiter to judge."""
         if base is not None and base.edges:
