@@ -11,7 +11,7 @@ stands, and brakes inside what it already holds.
 """
 
 from dataclasses import replace
-from math import hypot, nan
+from math import hypot, nan, pi
 from random import Random
 from typing import Optional, Tuple
 
@@ -22,6 +22,8 @@ from robot_swarm_orch.edge.cluster_binding import ClusterBinding
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.control.orientation import (
+    apply_rules, PlaceHeading, PrescribedDirection, why_unable)
 from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -29,6 +31,7 @@ from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.people_slowdown import PeopleSlowdown
 from robot_swarm_orch.edge.plugins import MotionDriver
+from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.reporting import ReportClock
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
@@ -77,6 +80,9 @@ class RobotAgent:
         `company` is what the process knows of robots in free zones, `board` of what lies on the
         floor; None: it hosts this one only.
         """
+        if site.polygon_of(robot_id) is not None:
+            config = replace(config, footprint_radius_m=site.footprint_of(robot_id),
+                             follow_closely=False)
         self.robot, self.site, self.config = robot_id, site, config
         self.peers = peers
         self.rng = rng if rng is not None else Random(boot_id)
@@ -92,12 +98,15 @@ class RobotAgent:
         self.reckoner = Reckoner(config)
         self.driver = driver if driver is not None else Follower(config, self.reckoner)
         self.guide = DriverLimits(driver, config) if driver is not None else None
-        self.limiter = Limiter(config)
+        self._polygons = PolygonLimiter(config, site, robot_id) if site.has_polygons else None
+        self._true_yaw_rad = 0.0  # of the front, whichever end leads
+        self.limiter = self._polygons or Limiter(config)
         self.gear = (DrivingDirection(config, self.reckoner, self.limiter)
                      if config.backwards_mps > 0.0
                      and driver is None and not site.free_zones else None)
         self.following = MovingBlock(config, self.book, peers, config.follow_closely
-                                     and driver is None and self.gear is None)
+                                     and driver is None and self.gear is None
+                                     and not site.driving_of(robot_id).restricts_motion)
         self.charts: Optional[VersionCache] = None  # given by the host, where the site may change
         self._avoidance = avoidance
         self.where = RoadmapPosition(site, floor_of(robot_id, site, config, company, avoidance),
@@ -112,6 +121,11 @@ class RobotAgent:
             raise ConfigError(
                 f'{robot_id} cannot use lifts, like all VDA 5050 vehicles and drivers that do not '
                 'use cmd_vel: keep it on its level, with areas that are `only` for other robots')
+        if self._why_unable(site):
+            raise ConfigError(f'{robot_id} cannot use this site: {self._why_unable(site)}')
+        self._follower = self.driver if driver is None else Follower(config, self.reckoner)
+        self._heading = PlaceHeading(self.uses_cmd_vel)
+        self._adopt_rules(site)
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)
         self.latch = StopLatch(journal.load().latch)
@@ -143,6 +157,29 @@ class RobotAgent:
         """Return whether the velocities in the outputs are for the base, or tell of it only."""
         return self.guide is None or self.guide.uses_cmd_vel
 
+    def _why_unable(self, site: Site) -> str:
+        """Return why the robot cannot keep to a site's lane orientations; '' if it can."""
+        return why_unable(site.driving_of(self.robot), self.config) if self.uses_cmd_vel else ''
+
+    def _adopt_rules(self, site: Site) -> None:
+        """Drive by a site's headings, lane orientations and no-turn nodes."""
+        rules = site.driving_of(self.robot)
+        self._rules = rules if rules.restricts_motion or rules.headings else None
+        if self.uses_cmd_vel and (rules.restricts_motion
+                                  or isinstance(self.gear, PrescribedDirection)):
+            self.gear = PrescribedDirection(self.config, self.reckoner, self.limiter, rules,
+                                            self._is_back)
+            self.where.stop_at_corners()
+
+    @property
+    def _is_back(self) -> bool:
+        return self.gear is not None and self.gear.is_back
+
+    @property
+    def _ready_at(self) -> int:
+        """Return the node at which the robot stands, in the heading of its place; else -1."""
+        return self.where.standing_at if self._rules is None else self._heading.aligned_at
+
     def _may_meet_lifts(self, site: Site) -> bool:
         """Return whether the robot can ride in lifts, or is not to get into any."""
         return self.uses_cmd_vel or all(
@@ -172,7 +209,9 @@ class RobotAgent:
         may_move = (self.safety.reason in _MAY_DOCK and inputs.now_s < self.clock.until_s
                     and self.where.standing_at not in self.book.vows.bound
                     and not inputs.is_hushed)
-        docking.step(inputs.now_s, self.site, self.where.standing_at, self._leaves(), may_move)
+        docking.step(inputs.now_s, self.site,
+                     self.where.standing_at if docking.is_engaged else self._ready_at,
+                     self._leaves(), may_move)
         return docking.say(inputs.now_s, outputs)
 
     def _leaves(self) -> bool:
@@ -186,6 +225,8 @@ class RobotAgent:
 
     def _drive(self, inputs: Inputs) -> Outputs:
         """Take one control step, with whichever end of the robot leads."""
+        if self._polygons is not None and inputs.odometry is not None:
+            self._true_yaw_rad = inputs.odometry.pose.yaw_rad
         if self.gear is None:
             return self._step(inputs)
         return self.gear.say(self._step(self.gear.see(inputs)))
@@ -195,25 +236,57 @@ class RobotAgent:
         body = self._sense(inputs)
         if self.charts is not None:
             self._follow_site(inputs.odometry)
+        if self._rules is not None:
+            self._check_heading(body)
         acks = self._hear(inputs)
         acks += self._work(inputs)
         self._find_way(inputs, body)
         base = self._hold(inputs, body)
         if self.guide is not None:
             self.guide.preview(() if base is None else self.track.nodes)
-        if self.where.zone() is not None and base is not None:
+        if self._rules is not None and base is not None and self.where.zone() is None:
+            apply_rules(self._rules, base, self.track)
+        if self.where.zone() is not None and base is not None and self._is_back:
+            self.gear.lead_with_front()
+            self._motion = STANDSTILL
+        elif self.where.zone() is not None and base is not None:
             self._motion = self._cross(inputs, body, base)
             self.stand()
-        elif self.guide is not None:
+        elif self.guide is not None and not self._takes_over(inputs, body, base):
             safety = self._judge(inputs, body, base, self.guide.wish(body, base))
             self._motion = (STANDSTILL if inputs.is_hushed or self.is_by_hand
                             else self.guide.drive(body, base, safety))
         else:
+            self.stand()
             wanted = self._follow(inputs, body, base)
             safety = self._judge(inputs, body, base, wanted)
             self._motion = clamp(wanted, safety)
+        if self._polygons is not None:
+            self._motion = self._polygons.limit_turn(self._motion)
         self.reckoner.sent(inputs.control_s, self._motion)
         return self._tell(inputs, body, acks)
+
+    def _check_heading(self, body):
+        """Note whether the robot stands in the heading of its place."""
+        if body is None:
+            self._heading.aligned_at = -1
+        else:
+            self._heading.update(self._rules, self.where.standing_at,
+                                 body.pose.yaw_rad + pi * self._is_back,
+                                 body.motion.yaw_rate_radps, self._situation.working
+                                 or self.docking is not None and self.docking.is_engaged)
+
+    def _takes_over(self, inputs, body, base) -> bool:
+        """Return whether our follower replaces a driver: to reverse, or to turn at a place."""
+        if base is None or not self.uses_cmd_vel or inputs.is_hushed or self.is_by_hand:
+            return False
+        return self._turns_to_heading(base) or self.gear is not None and (
+            self.gear.must_change(body, base, self.track, inputs.scan) or self.gear.is_back)
+
+    def _turns_to_heading(self, base) -> bool:
+        """Return whether the robot stands at the end of its route, and not yet in its heading."""
+        return (base.final_yaw_rad is not None and base.ahead is None
+                and self._ready_at != self.where.standing_at)
 
     def _sense(self, inputs) -> Optional[Odometry]:
         """Return the pose and speed now, and note where on the track the robot is."""
@@ -241,11 +314,13 @@ class RobotAgent:
         if floor is not None:
             floor.company.know(chart.site)
             floor = floor_of(self.robot, chart.site, self.config, floor.company, self._avoidance)
+        self._adopt_rules(chart.site)
         self.where.go_over(chart.site, floor)
 
     def _may_go_over(self, site, seen):
         """Return whether the robot fits another version of the site, and is on what that has."""
         return (seen is not None and not why_too_large(self.config, site, self.robot)
+                and not self._why_unable(site)
                 and self._may_meet_lifts(site) and self.where.is_also_on(site, seen))
 
     def _choose_mode(self, inputs, seen):
@@ -292,7 +367,7 @@ class RobotAgent:
         for command in inputs.commands:
             if self._obeys(command, inputs):
                 acks += (self.runner.hear(
-                    command, inputs.now_s, self.where.standing_at, inputs.load is not None),)
+                    command, inputs.now_s, self._ready_at, inputs.load is not None),)
                 self._stays = self._stays and self.runner.goal < 0  # the leader's word comes later
         # Who takes over lets the robot brake first.
         self._by_hand = (inputs.manual or self._taken) and (
@@ -365,7 +440,7 @@ class RobotAgent:
 
     def _work(self, inputs) -> Tuple[Ack, ...]:
         """Carry the open command on; return its acknowledgement if it ended."""
-        ack = self.runner.step(inputs.now_s, self.where.standing_at, inputs.load)
+        ack = self.runner.step(inputs.now_s, self._ready_at, inputs.load)
         return (ack,) if ack is not None else ()
 
     def _find_way(self, inputs, body):
@@ -377,9 +452,18 @@ class RobotAgent:
                 self.way.advice.forget()  # it has arrived for work, and must stay for that
             self.way.lead(inputs.now_s, body, where.track, where.committed, where.standing_at,
                           book.held, self.runner.goal, self.safety, book.heir_of)
+            if self._rules is not None and self._rules.closed:
+                self._avoid_closed_lanes(where.track, where.committed)
             if self.way.no_way and self.where.standing_at >= 0 and not (
                     inputs.scan is None or self.safety.stopped):  # as by a laser that is silent
                 self._look_round(inputs, body)
+
+    def _avoid_closed_lanes(self, track, committed):
+        """End the track before a lane that the robot cannot drive, whoever advised it."""
+        for index in range(committed, len(track.nodes) - 1):
+            if not self._rules.is_open(*track.nodes[index:index + 2]):
+                track.nodes = track.nodes[:index + 1]
+                return
 
     def _look_round(self, inputs, body):
         """Look whether the way is clear again that something barred."""
@@ -411,7 +495,10 @@ class RobotAgent:
         if self.site.speeds:
             limit_mps = min(limit_mps, base.speed_mps(body.pose.x_m, body.pose.y_m,
                                                       self.config.brake_mps2))
-        return self.driver.drive(body, base, limit_mps)
+        if base.final_yaw_rad is not None:  # the follower knows only the end that leads
+            base.final_yaw_rad = (base.final_yaw_rad + pi * self._is_back
+                                  if self._turns_to_heading(base) else None)
+        return (self.driver if self.guide is None else self._follower).drive(body, base, limit_mps)
 
     def _cross(self, inputs, body, base) -> Motion:
         """Return the motion in a free zone; the limiter's word comes first, avoidance last."""
@@ -438,13 +525,17 @@ class RobotAgent:
             s.inside = s.inside and not self.docking.is_outside
         s.control_s, s.now_s = inputs.control_s, inputs.now_s
         s.body, s.base, s.scan, s.wanted = body, base, inputs.scan, wanted
-        s.sight = inputs.sight
+        reverses = self._is_back and isinstance(self.gear, PrescribedDirection)
+        s.sight = None if reverses and not self.config.camera_required else inputs.sight
         self.people.look(inputs.now_s, inputs.sight, self.site)
         s.people = self.people.places(inputs.now_s, self.site)
         if body is not None:
             s.odometry_age_s = inputs.control_s - inputs.odometry.taken_s
             s.peers = (self._near(inputs, body)
                        if wanted.speed_mps > 0.0 and self.where.zone() is None else ())
+        if self._polygons is not None:
+            self._polygons.locate(self.where, self.book.held, inputs.odometry, self._true_yaw_rad,
+                                  inputs.load is not None and not inputs.load.carrying)
         self.safety = self.limiter.limit(s)
         return self.safety
 
@@ -452,7 +543,8 @@ class RobotAgent:
         """Return the neighbours that could be met before standstill."""
         config = self.config
         reach = stop_distance_m(config.speed_mps, config.react_s, config.brake_mps2)
-        radius = min(config.peer_radius_m, 2.0 * reach + 2.0 * config.footprint_radius_m)
+        radius = min(config.peer_radius_m, 2.0 * reach + 2.0 * (
+            config if self._polygons is None else self.site).footprint_radius_m)
         return self.peers.near(body.pose.x_m, body.pose.y_m, radius, inputs.now_s, self.robot)
 
     def _tell(self, inputs, body, acks) -> Outputs:
@@ -528,6 +620,8 @@ class RobotAgent:
         outside = self._outside or (self.book.mode == Mode.AUTOMATIC and not self.where.is_inside)
         errors = errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
                            self.latch.trouble or self.runner.trouble)
+        if isinstance(self.gear, PrescribedDirection) and self.gear.is_misaligned:
+            errors += ('misaligned',)
         return errors if self.docking is None else errors + self.docking.errors()
 
 

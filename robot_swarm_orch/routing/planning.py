@@ -25,6 +25,7 @@ from robot_swarm_orch.routing.corner_curves import corner_time_s, obtuse_time_s,
 from robot_swarm_orch.routing.look_ahead import LookAhead, Table
 from robot_swarm_orch.routing.route_search import ArcGraph
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 
 # Smaller changes of heading are steered while driving (as by `motion.Follower`) [rad].
 STRAIGHT_RAD = 0.087
@@ -246,14 +247,29 @@ class Planner:
     def for_robot(self, robot: str) -> 'Planner':
         """Return the planner for a robot: some may not be everywhere (`Site.barred_to`)."""
         barred = self.site.barred_to(robot)
-        if not barred:
+        rules = self.site.driving_of(robot) if self.site.driving else None
+        if rules is not None and not rules.restricts_motion:
+            rules = None
+        if not barred and rules is None:
             return self
-        if barred not in self._others:
-            other = self._others[barred] = copy(self)
+        if (barred, rules) not in self._others:
+            other = self._others[barred, rules] = copy(self)
             nodes = sorted(barred)
             other._tables = OrderedDict()
             other._barred = np.isin(self.graph.start, nodes) | np.isin(self.graph.end, nodes)
-        return self._others[barred]
+            if rules is not None:
+                other._follow(rules)
+        return self._others[barred, rules]
+
+    def _follow(self, rules: DrivingRules) -> None:
+        """Plan with the speeds, turns and closed lanes of one robot type."""
+        robot = self.robot
+        self.graph = self.graph.with_rules(self.site, rules, robot.speed_mps, stop_cost_s(robot),
+                                           lambda angles: turn_times_s(angles, robot))
+        self.look_ahead = LookAhead(self.graph, robot, self.site.clearance_m,
+                                    turn_time_s(0.5 * pi, robot) + stop_cost_s(robot))
+        self._barred[[self.graph.arc(*lane) for lane in rules.closed
+                      if self.site.is_edge(*lane)]] = True
 
     def table(self, goal: int, penalties: Optional[Mapping[int, float]] = None,
               blocked_edges: Collection[Tuple[int, int]] = (),

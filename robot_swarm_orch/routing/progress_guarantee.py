@@ -55,6 +55,12 @@ def check_progress(site: Site, robots: int) -> Verdict:
             f'replace the free zones with lanes: {some(zone.name for zone in site.free_zones)}',))
     if robots <= 1:
         return Verdict(True, 'a single robot meets no other')
+    closed = sorted({lane for rules in site.driving.values() for lane in rules.closed})
+    if closed:  # orientations and no-turn nodes alone leave every move possible
+        lanes_named = some(f'{site.node_names[a]} -> {site.node_names[b]}' for a, b in closed)
+        return Verdict(False, 'deadlock resolution does not know that some robot types cannot '
+                       'drive some lanes', ('allow turning at these lanes, change their '
+                                            f'orientation, or remove them: {lanes_named}',))
     graph = MoveGraph(site)
     nodes = [node for node in site.points if node not in site.guards]
     moves = [move for node in nodes for move in graph.moves_from(node)]

@@ -23,6 +23,7 @@ Routes are read off the costs alone (`descend`), the first successor winning amo
 are the same whichever search it was and however far it went.
 """
 
+from copy import copy
 from math import hypot, inf
 
 import numpy as np
@@ -89,6 +90,31 @@ class ArcGraph:
         self.arcs_from_each = self._padded(count)
         # Costs, costs to go, and the queue of a search under way.
         self.table_bytes = 24 * self.count + 4 * _BUCKETS
+
+    def with_rules(self, site, rules, speed_mps, stop_s, turn_times_s):
+        """
+        Return the graph of a robot type that has rules for lanes and turning (`DrivingRules`).
+
+        It stops (stop_s) wherever its body yaw or its orientation changes, and turns on the spot.
+        """
+        other = copy(self)
+        lanes = list(zip(self.start.tolist(), self.end.tolist()))
+        offsets = np.asarray([rules.offset_rad(*lane) for lane in lanes])
+        slower_s = np.zeros(self.count)
+        for arc in np.flatnonzero(offsets).tolist():
+            lane = lanes[arc]
+            slower_s[arc] = max(0.0, site.edge_length_m(*lane) / min(
+                speed_mps, rules.speed_mps(*lane) or speed_mps) - self.plain_s[arc])
+        other.drive_s, other.plain_s, other.cost_s = (
+            costs + slower_s for costs in (self.drive_s, self.plain_s, self.cost_s))
+        arcs = np.repeat(np.arange(self.count), np.diff(self.row))
+        yaws = self.heading + offsets
+        turns = turn_times_s(yaws[arcs] - yaws[self.before])
+        turns += stop_s * ((turns > 0.0) | (offsets[arcs] != offsets[self.before]))
+        turns[np.isin(arcs, self._rides) | np.isin(self.before, self._rides)] = 0.0
+        other.turn_s = np.where(np.isinf(self.turn_s), inf, turns)
+        other._ways = (*self._ways[:-1], other.turn_s)
+        return other
 
     def _slow_down(self, site, zone, speed_mps):
         """Take a free zone's speed for the ways in it."""

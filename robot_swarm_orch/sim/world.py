@@ -115,7 +115,7 @@ class Truth:
 def sized(robot: RobotConfig, site, name: str) -> RobotConfig:
     """Return the settings of a simulated robot: no larger than its kind on a site."""
     radius_m = site.footprint_of(name)
-    if robot.footprint_radius_m <= radius_m:
+    if robot.footprint_radius_m <= radius_m and site.polygon_of(name) is None:
         return robot
     return replace(robot, footprint_radius_m=radius_m)
 
@@ -148,6 +148,10 @@ class World:
         if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
             raise SiteError(f'physics {options.physics} cannot simulate robots of different '
                             'sizes: omit --physics')
+        self._footprints = [site.polygon_of(robot) for robot in self.robots]
+        if options.physics != 'kinematic' and any(self._footprints):
+            raise SiteError(f'physics {options.physics} cannot simulate polygon footprints: omit '
+                            '--physics')
         self._initial = site, tuple(placement), seed, tuple(obstacles)
         self._start(PHYSICS[options.physics])
 
@@ -164,6 +168,8 @@ class World:
         count = len(nodes)
         out = np.asarray([site.xy[site.successors[node][0]] - site.xy[node] for node in nodes])
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
+        for index, (robot, node) in enumerate(placement if site.driving else ()):
+            poses[index, 2] = site.driving_of(robot).fixed_yaws.get(node, poses[index, 2])
         self.bodies = make_bodies(site, config, options, poses, seed)
         if self._configs:
             self.bodies.limit_each(self._configs)
@@ -426,7 +432,14 @@ class World:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
         high = [(thing.x_m, thing.y_m, thing.radius_m) for thing in self.obstacles
                 if not thing.is_low and thing.is_there(self.time_s)]
-        return self._scanner.ranges(self.x, self.y, self.yaw, robots, high)
+        return self._scanner.ranges(self.x, self.y, self.yaw, robots, high, [
+            self.polygon(robot) for robot in range(len(self.robots))]
+            if self.site.has_polygons else ())
+
+    def polygon(self, robot: int) -> Tuple[Tuple[float, float], ...]:
+        """Return a robot's true polygon, with its load if it has one; () if it is round."""
+        footprint = self._footprints[robot]
+        return footprint.polygon(self.load(robot).carrying) if footprint else ()
 
     def scan_value(self, ranges) -> Scan:
         """Return one row of `scans` as a value."""

@@ -74,7 +74,8 @@ def straight_of(base: Base) -> Tuple[Edge, ...]:
     """Return the edges of a base up to the first bend."""
     edges = base.edges
     for index, edge in enumerate(edges):
-        if abs(wrap_rad(edge.yaw_rad - edges[0].yaw_rad)) > BEND_RAD:
+        if abs(wrap_rad(edge.yaw_rad - edges[0].yaw_rad)) > BEND_RAD or (
+                index and edge is base.turn_edge):
             return edges[:index]
     return edges
 
@@ -90,6 +91,7 @@ def path_of(pose: Pose, base: Base, edges: Tuple[Edge, ...]) -> Path:
                                edge.yaw_rad))
         start_m = 0.0
     last, after = edges[-1], base.turn_edge
-    yaw_rad = last.yaw_rad if after is None else after.yaw_rad
+    prescribed = base.final_yaw_rad if after is None else base.turn_yaw_rad
+    yaw_rad = (after or last).yaw_rad if prescribed is None else prescribed
     return (*result, Pose(last.x_m + last.length_m * last.ux, last.y_m + last.length_m * last.uy,
                           yaw_rad))

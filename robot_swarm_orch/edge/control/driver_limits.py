@@ -21,6 +21,7 @@ from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
 from robot_swarm_orch.types import Motion, Nodes, Odometry, Pose, Safety, STANDSTILL
 
 _NO_WAY = Base(-1, (), None, 0.0)
+_ALIGNED_RAD = 0.015  # below the smallest tolerance of a heading
 
 
 class DriverLimits:
@@ -73,6 +74,9 @@ class DriverLimits:
         self._driver.drive(self._body, _NO_WAY, 0.0)
 
     def _turns(self, body: Optional[Odometry], base: Optional[Base]) -> bool:
-        """Return whether the robot faces elsewhere than its way leads."""
+        """Return whether the robot faces elsewhere than its way leads, or its place asks."""
+        if body is not None and base is not None and base.ahead is None:
+            return (base.final_yaw_rad is not None
+                    and abs(wrap_rad(base.final_yaw_rad - body.pose.yaw_rad)) > _ALIGNED_RAD)
         return (body is not None and base is not None and base.ahead is not None
                 and abs(wrap_rad(base.ahead.yaw_rad - body.pose.yaw_rad)) > BEND_RAD)

@@ -228,6 +228,8 @@ class Follower:
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """Return the velocity to command now, for the state in which it will act."""
         if base.ahead is None:
+            if base.final_yaw_rad is not None:
+                return self._turn_to(body, base.final_yaw_rad)
             if self.reckoner.commanded == STANDSTILL:
                 return STANDSTILL
             return self._command(self._speed_to(0.0), 0.0)
@@ -255,6 +257,12 @@ class Follower:
             spot = spot._replace(bend_radpm=base.corner.bend_radpm(
                 spot.way_m + 0.5 * motion.speed_mps * self.config.tick_s))
         return self._along(spot, state, room, base.slack_m, limit, rate)
+
+    def _turn_to(self, body: Odometry, yaw_rad: float) -> Motion:
+        """Return the velocity that turns a standing robot on the spot to a yaw."""
+        state = self.reckoner.after_delay(body)
+        return self._command(0.0, self._turn(wrap_rad(yaw_rad - state.pose.yaw_rad),
+                                             state.motion.yaw_rate_radps))
 
     def _command(self, speed, rate):
         """Return a velocity whose yaw rate the base can reach within the period."""

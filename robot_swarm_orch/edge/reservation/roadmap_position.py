@@ -45,7 +45,11 @@ class RoadmapPosition:
         self.committed, self.standing_at, self.is_inside = 0, -1, False
         self.was_brought = False  # by a person, and is not on a node that it holds
         self._config, self._book, self._following, self._guide = config, book, following, guide
-        self._drives_round = guide is None and drives_round(config)
+        self._drives_round = guide is None and not site.has_polygons and drives_round(config)
+
+    def stop_at_corners(self) -> None:
+        """Turn only on the spot on all tracks that are laid from now on."""
+        self._drives_round = False
 
     def zone(self) -> Optional[FreeZone]:
         """Return the free zone that the robot is in, None on the roadmap."""

@@ -100,6 +100,8 @@ class Obstacles:
             way == self._before and now_s - self._before_s >= self._config.replan_after_s)
         if not gives_up or committed != 1 or way not in self.edges:
             return False
+        if not track.roadmap.site.driving_of(self._robot).speed_mps(way[1], way[0]):
+            return False  # it may not turn here, and cannot reverse
         self._left = way
         back = track.roadmap.edge(way[1], way[0])
         self.behind = tuple(node for node in back.touched(

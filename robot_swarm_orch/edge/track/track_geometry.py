@@ -55,7 +55,8 @@ class Base:
     straight section. `slack_m` is how far beyond the last node of that section the robot may stop.
     """
 
-    __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m')
+    __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m',
+                 'turn_yaw_rad', 'final_yaw_rad')
 
     corner: Any = None  # the first turn, if the robot drives it as a curve (`rounded_track.py`)
 
@@ -63,6 +64,9 @@ class Base:
                  slack_m: float):
         """Measure the straight section at the start of the base."""
         self.node, self.edges, self.next_edge, self.slack_m = node, edges, next_edge, slack_m
+        # Set on sites with rules: the body yaw on `turn_edge`, and at the end of the route.
+        self.turn_yaw_rad: Optional[float] = None
+        self.final_yaw_rad: Optional[float] = None
         self.turn_edge = next_edge
         total, before = 0.0, None
         for edge in edges:
@@ -257,8 +261,10 @@ class Track:
             speed_mps < STRAY_MPS and edge is not None and edge.b in held
             and abs(edge.left_m(x_m, y_m)) <= STRAY_M
             and 0.0 <= edge.along_m(x_m, y_m) <= edge.length_m)
-        return strays and roadmap.clear(held, x_m, y_m, roadmap.site.clearance_m - tolerance_m,
-                                        self.empty_lane(held))
+        site = roadmap.site
+        return strays and roadmap.clear(
+            held, x_m, y_m, site.room_m(node) + 0.5 * site.clearance_m - tolerance_m,
+            self.empty_lane(held))
 
     def empty_lane(self, held: FrozenSet[int]) -> Optional[Tuple[int, int]]:
         """Return a directed lane beside the robot on which nobody can be, None if unknown."""

@@ -5,6 +5,8 @@
 from robot_swarm_orch.sim.checkers.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
+from robot_swarm_orch.sim.checkers.heading_checks import HeadingChecker
+from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.site.node_names import with_node_names
 from robot_swarm_orch.types import incarnation_of, STANDSTILL
@@ -24,6 +26,7 @@ class Judges:
         """Judge a cluster, whose world must exist."""
         self.cluster = cluster
         self.overlap = OverlapJudge(cluster.world.robots, cluster.world.radii_m)
+        self.polygons = PolygonContactChecker() if cluster.site.has_polygons else None
         self.inside = InsideJudge(cluster.site)
         self.hold = HoldJudge()
         self.order = OrderJudge()
@@ -33,6 +36,7 @@ class Judges:
         self.door = DoorChecker(cluster.world.radii_m)
         self.lift = LiftChecker(cluster.world.radii_m)
         self.stop = StopChecker()
+        self.heading = HeadingChecker()
         self.failures = []
 
     def violations(self) -> list:
@@ -58,13 +62,18 @@ class Judges:
     def moved(self, happenings) -> None:
         """Look at the world, which has just moved."""
         world = self.cluster.world
-        self.overlap.feed(self.cluster.now_s, world.x, world.y)
+        if self.polygons is None:
+            self.overlap.feed(self.cluster.now_s, world.x, world.y)
+        else:
+            self.polygons.feed(self.cluster.now_s, world)
         self.door.feed(self.cluster.now_s, [
             (door.name, door.where, door.opened) for door in self.cluster.doors.doors.values()],
             world.robots, world.x, world.y)
         self.lift.feed(self.cluster.now_s, [
             (lift.name, lift.stops, lift.at, lift.opened)
             for lift in self.cluster.doors.lifts.values()], world.robots, world.x, world.y)
+        if world.site.driving:
+            self.heading.feed(self.cluster.now_s, world.site, world, happenings)
         for happening in happenings:
             self.order.feed(happening)
             self.load.feed(happening)
@@ -80,7 +89,7 @@ class Judges:
             return
         report, cluster = outputs.report, self.cluster
         self.hold.feed(robot.name, report.boot_id, report.seq, cluster.now_s, report.held)
-        if robot.reports % _INSIDE_EVERY == 0 and not outputs.by_hand:
+        if robot.reports % _INSIDE_EVERY == 0 and not outputs.by_hand and self.polygons is None:
             self.inside.on(robot.agent.site).feed(
                 cluster.now_s, robot.name, cluster.world.x[robot.index],
                 cluster.world.y[robot.index], report.held + report.heir_of)

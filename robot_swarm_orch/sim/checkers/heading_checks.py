@@ -1,0 +1,70 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Checks true body yaws: at picks and drops, at no-turn nodes, and on lanes with a rule."""
+
+from math import cos, degrees, hypot, pi, sin
+from typing import Dict, Iterable, List, Set, Tuple
+
+from robot_swarm_orch.sim.world import Happening, World
+from robot_swarm_orch.site import Site
+
+_AT_NODE_M = 0.3
+_STEERING_RAD = 0.35  # what steering and wheel slip may add to a prescribed yaw
+_DRIVING_MPS = 0.15
+
+
+def _off_rad(one: float, other: float) -> float:
+    return abs((one - other + pi) % (2.0 * pi) - pi)
+
+
+class HeadingChecker:
+    """Compares the simulated world with the site's rules; it knows no planner or controller."""
+
+    def __init__(self) -> None:
+        """Have seen nothing."""
+        self.violations: List[str] = []
+        self._entered: Dict[str, Tuple[int, float]] = {}  # robot -> no-turn node, yaw on arrival
+        self._reported: Set[Tuple[str, str]] = set()
+
+    def feed(self, now_s: float, site: Site, world: World,
+             happenings: Iterable[Happening]) -> None:
+        """Look at the world after a step."""
+        for one in happenings:
+            if one.kind in ('pick_started', 'drop_started') and one.place in site.places:
+                heading = site.driving_of(one.robot).heading_at(site.places[one.place].node)
+                yaw = float(world.yaw[world.robots.index(one.robot)])
+                if heading and _off_rad(yaw, heading.yaw_rad) > heading.tolerance_rad:
+                    self._report(now_s, one.robot, f'works at {one.place} outside its heading',
+                                 yaw)
+        for index, robot in enumerate(world.robots):
+            if site.driving_of(robot).restricts_motion:
+                self._check_motion(now_s, site, world, index)
+
+    def _check_motion(self, now_s: float, site: Site, world: World, index: int) -> None:
+        robot, x, y = world.robots[index], float(world.x[index]), float(world.y[index])
+        rules, node, yaw = site.driving_of(robot), site.node_near(x, y), float(world.yaw[index])
+        dx, dy = x - site.xy[node][0], y - site.xy[node][1]
+        if hypot(dx, dy) <= _AT_NODE_M and not rules.may_turn(node):
+            if self._entered.get(robot, (-1, 0.0))[0] != node:
+                self._entered[robot] = node, yaw
+            if _off_rad(yaw, self._entered[robot][1]) > _STEERING_RAD:
+                self._report(now_s, robot, f'turns at {site.node_names[node]}', yaw)
+            return
+        self._entered.pop(robot, None)
+        speed = float(world.bodies.v[index])
+        if hypot(dx, dy) <= _AT_NODE_M or abs(speed) < _DRIVING_MPS:
+            return
+        for other in site.successors[node]:
+            ex, ey = site.xy[other] - site.xy[node]
+            if dx * ex + dy * ey > 0.0 and abs(dx * ey - dy * ex) < _AT_NODE_M * hypot(ex, ey):
+                leaves = speed * (cos(yaw) * ex + sin(yaw) * ey) > 0.0
+                lane = (node, other) if leaves else (other, node)
+                if lane in rules.offsets and _off_rad(yaw, rules.yaw_rad(*lane)) > _STEERING_RAD:
+                    names = ' -> '.join(site.node_names[end] for end in lane)
+                    self._report(now_s, robot, f'drives {names} in the wrong orientation', yaw)
+
+    def _report(self, now_s: float, robot: str, what: str, yaw: float) -> None:
+        if (robot, what) not in self._reported:
+            self._reported.add((robot, what))
+            self.violations.append(
+                f'{now_s:.2f} s: {robot} {what}, facing {degrees(yaw):.0f} degrees')
