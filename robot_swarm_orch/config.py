@@ -320,6 +320,10 @@ def why_too_large(robot: RobotConfig, site, name: str = '') -> str:
     Streets, lock sets and free zones are drawn for a circle of the site's footprint and pose error
     together: a robot that is larger would touch others though each keeps to its own nodes.
     """
+    if site.polygon_of(name) and robot.position_error_m > site.pose_error_m + 1e-6:
+        return (f'larger than the site {site.name} allows: position_error_m is '
+                f'{robot.position_error_m:g}, but its polygon has a margin of '
+                f'{site.pose_error_m:g} m (pose_error_m)')
     needs_m = robot.footprint_radius_m + robot.position_error_m
     radius_m = site.footprint_of(name)
     room_m = radius_m + site.pose_error_m

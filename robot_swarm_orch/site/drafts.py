@@ -75,6 +75,8 @@ def _others(drawing: Mapping[str, Json]) -> List[Flaw]:
         only = only_of(areas_of(part(drawing, 'areas', dict), names, xy, curves), kinds)
     except ConfigError:
         return []
+    if any(kind.footprint for kind in kinds):
+        return []  # the checks below take robots for circles
     segments = sorted({(min(arc), max(arc)) for arc in arcs})
     clearance = clearance_of(kinds, only, len(xy), segments, sizes)
 

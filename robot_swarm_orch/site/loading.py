@@ -28,7 +28,7 @@ from robot_swarm_orch.site.free_zones import (
     check_zones, split_places, zone_arcs, zone_content, zones_of)
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
-from robot_swarm_orch.site.lock_sets import lock_sets, release_distances
+from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
 from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
 from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
@@ -37,6 +37,7 @@ from robot_swarm_orch.site.streets import (
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
+from robot_swarm_orch.site.vehicles.swept_bodies import swept_bodies_of
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name, name_before
@@ -184,13 +185,25 @@ def _build(drawing, site_id) -> Site:
     segments = sorted({(min(arc), max(arc)) for arc in arcs})
     robots = robot_kinds_of(part(drawing, 'robots', dict), radius)
     only = only_of(areas, robots)
+    untyped_m, radius = radius, max([radius, *(kind.footprint_radius_m for kind in robots)])
     clearance = clearance_of(robots, only, len(xy), segments, (radius, error))
-    check_apart(names, xy, clearance)
+    if not any(kind.footprint for kind in robots):
+        check_apart(names, xy, clearance)
     check_curves(curves)
     check_connected(names, ways)
     check_kinds(names, ways, robots, only)
     driving = driving_of(drawing, Layout(names, arcs, places, areas, curves), xy, rides, only)
-    check_streets(names, xy, segments, clearance, racks)
+    bodies = swept_bodies_of(xy, arcs, robots, only, driving, (untyped_m, error))
+    if bodies is None:
+        check_streets(names, xy, segments, clearance, racks)
+    else:
+        if drawn_zones:
+            raise SiteError('a site with free zones cannot have polygon footprints: give the '
+                            'robot types a footprint_radius_m instead')
+        clearance = rooms_of(clearance, len(xy), len(segments))._replace(bodies=bodies)
+        check_apart(names, xy, clearance)
+        check_streets(names, xy, segments, 2.0 * error, racks[:0])
+        bodies.check_racks(names, racks)
     locks, conflicts = lock_sets(xy, segments, clearance)
     check_locks(names, segments, arcs, locks, [place.node for place in places.values()], devices)
     locks = with_cabins(locks, devices)
@@ -205,6 +218,9 @@ def _build(drawing, site_id) -> Site:
         site = replace(site, driving=driving, hash=bits_of((
             site.hash, tuple((kind.name, kind.names) for kind in robots),
             tuple(rules.content for rules in driving.values()))))
+    if bodies is not None:
+        site = replace(site, body_yaws=bodies.yaws, untyped_radius_m=untyped_m, hash=bits_of((
+            site.hash, untyped_m, tuple(map(astuple, robots)))))
     limited = {arc: speed_mps for arc, speed_mps in speeds.items() if speed_mps < inf}
     if limited:
         site = replace(site, speeds=limited)

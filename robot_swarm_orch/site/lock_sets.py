@@ -20,11 +20,14 @@ keeps them apart. A robot at rest is the case of a segment that is one point.
 
 Where only small robots may be, R is theirs: `Rooms` has R + e of the largest robot for each node
 and segment, and the clearance between two of them is the sum of both.
+
+With polygon footprints these circles only find candidates, and `Bodies` decides which of them can
+touch. The argument is the same with "swept bodies overlap" for "closer than the clearance".
 """
 
-from itertools import chain, combinations_with_replacement
+from itertools import chain, combinations_with_replacement, compress
 from math import inf
-from typing import NamedTuple, Union
+from typing import NamedTuple, Optional, Protocol, Union
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -43,11 +46,22 @@ PAIRS_MAX = 20_000_000
 _CLOSE_NODES_MAX = 1_000_000  # beyond 20 for each node
 
 
+class Bodies(Protocol):
+    """The swept bodies within the rooms; places are the nodes, then the segments."""
+
+    def meet(self, places: np.ndarray, others: np.ndarray) -> np.ndarray:
+        """Return for each pair of places whether robots there could touch."""
+
+    def clear_from_m(self, rays: np.ndarray, places: np.ndarray, others: np.ndarray) -> np.ndarray:
+        """Return from where on rays along segments a body stays clear of other places."""
+
+
 class Rooms(NamedTuple):
     """How much room the largest robot needs round its centre, at each node and segment [m]."""
 
     nodes: np.ndarray
     segments: np.ndarray
+    bodies: Optional[Bodies] = None
 
 
 Clearance = Union[float, Rooms]
@@ -100,10 +114,12 @@ def close_nodes(xy, clearance_m):
     """Return the pairs (a, b) of nodes closer than the clearance, sorted."""
     if len(xy) < 2:
         return []
-    room_m = rooms_of(clearance_m, len(xy), 0).nodes
+    room_m, _, bodies = rooms_of(clearance_m, len(xy), 0)
     tree, near_m = cKDTree(xy), 2.0 * room_m.max() - ROUNDING_M
     _check_pairs(tree.count_neighbors(tree, near_m) // 2, _CLOSE_NODES_MAX + 20 * len(xy))
     pairs = sorted(tree.query_pairs(near_m))
+    if bodies is not None and pairs:
+        pairs = list(compress(pairs, bodies.meet(*np.asarray(pairs).T)))
     return [(a, b) for a, b in pairs
             if np.hypot(*(xy[b] - xy[a])) <= room_m[a] + room_m[b] - ROUNDING_M]
 
@@ -122,10 +138,16 @@ def lock_sets(xy, segments, clearance_m):
     starts, ends = xy[pairs[:, 0]], xy[pairs[:, 1]]
     rooms = rooms_of(clearance_m, len(xy), len(segments))
     index, node = touched(xy, starts, ends, rooms.segments, rooms.nodes).T
+    meeting = _meeting(pairs, starts, ends, rooms.segments)
+    if rooms.bodies is not None:
+        meet = rooms.bodies.meet(len(xy) + index, node)
+        index, node = index[meet], node[meet]
+        meeting = compress(meeting, rooms.bodies.meet(
+            *(len(xy) + np.asarray(meeting, dtype=int).reshape(-1, 2)).T))
     nodes, first = node.tolist(), np.searchsorted(index, np.arange(len(pairs) + 1)).tolist()
     locks = [tuple(nodes[one:two]) for one, two in zip(first, first[1:])]
     conflicts = []
-    for one, two in _meeting(pairs, starts, ends, rooms.segments):
+    for one, two in meeting:
         if not set(locks[one]).intersection(locks[two]):
             number = len(xy) + len(conflicts)
             locks[one] += (number,)
@@ -265,14 +287,20 @@ def _release_m(xy, ends, users, segment, node, direction, rooms):
     rays = np.hstack([xy[a], along / length[:, None]])
     last = np.zeros(len(node))
     real = np.flatnonzero(node < len(xy))
-    np.maximum.at(last, real, _leaves_disc(
-        rays[real], xy[node[real]], rooms.segments[segment[real]] + rooms.nodes[node[real]]))
+
+    def refined(circles_m, rows, others):
+        """Return the distances of circles, or those of the swept bodies where they are less."""
+        return circles_m if rooms.bodies is None else np.minimum(
+            circles_m, rooms.bodies.clear_from_m(rays[rows], len(xy) + segment[rows], others))
+    np.maximum.at(last, real, refined(_leaves_disc(
+        rays[real], xy[node[real]], rooms.segments[segment[real]] + rooms.nodes[node[real]]),
+        real, node[real]))
     index, user = users.of(node)
     avoid = ~sure.lock(user, b[index])
     index, user = index[avoid], user[avoid]
-    np.maximum.at(last, index, _leaves_capsule(
+    np.maximum.at(last, index, refined(_leaves_capsule(
         rays[index], xy[ends[user, 0]], xy[ends[user, 1]],
-        rooms.segments[segment[index]] + rooms.segments[user]))
+        rooms.segments[segment[index]] + rooms.segments[user]), index, len(xy) + user))
     return np.minimum(length, last)
 
 

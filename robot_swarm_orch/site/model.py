@@ -15,6 +15,7 @@ from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, p
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, rules_for
+from robot_swarm_orch.site.vehicles.footprints import Footprint
 from robot_swarm_orch.util.spelling import composed
 
 
@@ -95,12 +96,14 @@ class RobotKind:
     """
     Robots whose names fit one of `names`, with `*` for anything and `?` for a character.
 
-    footprint_radius_m: circle around the largest of them, loaded.
+    footprint_radius_m: circle around the largest of them, loaded. footprint: their polygon, None
+    for round robots.
     """
 
     name: str
     names: Tuple[str, ...]
     footprint_radius_m: float
+    footprint: Optional[Footprint] = None
 
     def fits(self, robot: str) -> bool:
         """Return whether a robot is of this kind."""
@@ -220,6 +223,20 @@ class Site:
     curves: Tuple[Curve, ...] = field(default=(), repr=False)  # streets that are drawn curved
     docks: Mapping[str, Dock] = field(default_factory=dict, repr=False)  # by place
     driving: Mapping[str, DrivingRules] = field(default_factory=dict, repr=False)  # by kind
+    # With polygons: each polygon type's yaws (`SweptBodies.yaws`), and untyped robots' radius [m].
+    body_yaws: Mapping[str, Mapping[Tuple[int, ...], Tuple[float, ...]]] = field(
+        default_factory=dict, repr=False)
+    untyped_radius_m: float = 0.0
+
+    @property
+    def has_polygons(self) -> bool:
+        """Return whether a robot type has a polygon; radii and rooms are upper bounds then."""
+        return bool(self.body_yaws)
+
+    def polygon_of(self, robot: str) -> Optional[Footprint]:
+        """Return the polygon footprint of a robot, None if it is round."""
+        kind = self.kind_of_robot(robot)
+        return None if kind is None else kind.footprint
 
     @property
     def node_count(self) -> int:
@@ -247,7 +264,9 @@ class Site:
     def footprint_of(self, robot: str) -> float:
         """Return for how large a robot streets are drawn where only its kind may be [m]."""
         kind = self.kind_of_robot(robot)
-        return self.footprint_radius_m if kind is None else kind.footprint_radius_m
+        if kind is None:
+            return self.untyped_radius_m or self.footprint_radius_m
+        return kind.footprint_radius_m
 
     def driving_of_kind(self, kind: str) -> DrivingRules:
         """Return how a robot type may drive and turn; '' for robots without a type."""

@@ -16,6 +16,7 @@ from robot_swarm_orch.site.checks import check_connected
 from robot_swarm_orch.site.format import number_of, some, told_names_of
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
+from robot_swarm_orch.site.vehicles.footprint_format import footprint_in, KEYS
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 if TYPE_CHECKING:
@@ -32,10 +33,15 @@ def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[
     result = []
     for name, told in zip(told_names_of('robot type', kinds), kinds.values()):
         if not isinstance(told, dict) or not {'names'} <= set(told) <= {
-                'names', 'footprint_radius_m', 'backwards_mps', 'sideways_mps'}:
+                'names', 'footprint_radius_m', 'backwards_mps', 'sideways_mps', *KEYS}:
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
         names = told['names'] if isinstance(told['names'], list) else [told['names']]
+        footprint = footprint_in(name, told)
+        if footprint is not None:
+            result.append(RobotKind(name, tuple(map(as_name, names)), footprint.radius_m,
+                                    footprint))
+            continue
         radius_m = number_of(told, 'footprint_radius_m', footprint_m)
         if not 0.0 < radius_m <= footprint_m:
             raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '

@@ -110,6 +110,9 @@ def next_drawing(now: Drawing, text: bytes) -> Drawing:
     Raises SiteError where the file is wrong, or changes what can't be while robots drive.
     """
     before, plain = _numbered(now), _loaded(text)
+    if before.plain.has_polygons or plain.has_polygons:
+        raise SiteError('a site with polygon footprints cannot be changed in a running fleet: '
+                        'change it with a new cluster_id and an empty data directory')
     if _zones_of(before.plain) != _zones_of(plain):
         raise SiteError('free zones cannot be changed in a running fleet: keep them as they are, '
                         'or change them with a new cluster_id and an empty data directory')

@@ -23,18 +23,25 @@ class Scanner:
         self.angle_step_rad = 2.0 * pi / beams
         self._angles = self.angle_min_rad + self.angle_step_rad * np.arange(beams)
 
-    def ranges(self, x, y, yaw, robots=None, others=()) -> np.ndarray:
+    def ranges(self, x, y, yaw, robots=None, others=(), polygons=()) -> np.ndarray:
         """
         Return an array (n, beams) [m] for the robots of the given indices; inf: nothing.
 
-        `others`: (k, 3), circles on the floor, x, y, radius [m].
+        `others`: (k, 3), circles on the floor, x, y, radius [m]. `polygons`: the corners of each
+        robot, () for a round one.
         """
         chosen = np.arange(len(x)) if robots is None else np.asarray(robots, dtype=int)
         angle = yaw[chosen, None] + self._angles
         beam = np.stack([np.cos(angle), np.sin(angle)]).astype(np.float32)
         result = np.full(angle.shape, np.inf, dtype=np.float32)
         self._see_boxes(result, x[chosen], y[chosen], beam)
-        self._see_robots(result, x, y, chosen, beam)
+        self._see_robots(result, x, y, chosen, beam, polygons)
+        for other, corners in enumerate(polygons):
+            if corners:
+                at = x + 1j * y
+                seen = _polygon(np.asarray(corners) @ (1.0, 1j) * np.exp(1j * yaw[other])
+                                + (at[other] - at[chosen])[:, None], beam[0] + 1j * beam[1])
+                np.minimum(result, seen, out=result, where=(chosen != other)[:, None])
         for other_x, other_y, radius in others:
             gap_x, gap_y = other_x - x[chosen], other_y - y[chosen]
             near = np.flatnonzero(np.hypot(gap_x, gap_y) < self._range + radius)
@@ -66,12 +73,14 @@ class Scanner:
         hit = np.where((near <= far) & (far > 0.0), np.maximum(near, 0.0), np.float32(np.inf))
         _lower(result, robot, hit)
 
-    def _see_robots(self, result, x, y, chosen, beam):
+    def _see_robots(self, result, x, y, chosen, beam, polygons=()):
         """Lower ranges to the other robots in reach (ray and circle)."""
         dx, dy = x - x[chosen, None], y - y[chosen, None]
         radius = np.broadcast_to(self._radius, len(x))
         close = dx * dx + dy * dy < (self._range + radius) ** 2
         close[np.arange(len(chosen)), chosen] = False
+        if polygons:
+            close &= [not corners for corners in polygons]
         robot, other = np.nonzero(close)
         if not len(robot):
             return
@@ -87,6 +96,15 @@ def _circle(dx, dy, radius, bx, by):
     depth = np.float32(np.square(radius)).reshape(-1, 1) - across * across
     return np.where((depth > 0.0) & (along > 0.0),
                     np.maximum(along - np.sqrt(np.maximum(depth, 0.0)), 0.0), np.float32(np.inf))
+
+
+def _polygon(corners, beams):
+    """Return how far along beams (n, beams) a polygon (n, corners) is met [m]; all as x + iy."""
+    one = corners[:, None, :] * beams.conj()[:, :, None]
+    two = np.roll(one, 1, axis=2)
+    crosses = (one.imag > 0.0) != (two.imag > 0.0)
+    along = one.real + (two.real - one.real) * one.imag / np.where(crosses, (one - two).imag, 1.0)
+    return np.where(crosses & (along > 0.0), along, np.inf).min(axis=2).astype(np.float32)
 
 
 def _lower(result, rows, ranges):

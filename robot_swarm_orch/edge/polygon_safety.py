@@ -1,0 +1,248 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The safety limiter on a site with polygon footprints: three rules of `safety.py` in another form.
+
+-   *Yaw envelope*: lock sets assume that a polygon robot has the yaw of its lane, except at a node
+    where it may turn. Outside that envelope it stops. It drives only onto lanes whose envelope it
+    is in, and turns no faster than it could stop inside the envelope if this process died.
+-   *Scan*: the corridor is the polygon, as it is oriented now, moved along the lane; turning stops
+    before the polygon would meet a point.
+-   *Neighbors*: the same corridor, against the outline of each neighbor.
+"""
+
+from functools import lru_cache
+from math import ceil, copysign, cos, inf, isfinite, pi, sin, sqrt
+from typing import Optional, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m
+from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
+from robot_swarm_orch.edge.safety import BLIND, Limiter, Situation
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.footprints import Polygon
+from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, Scan
+from scipy.spatial import ConvexHull
+
+# Of yaw_error_rad, the measured yaw may use the first share and is steered within the second.
+_MEASURED_SHARE, _STEERED_SHARE = 0.75, 0.65
+_BREADTH_M = 0.05
+_FAR_M = 1000.0
+_STEP_M = 0.05  # between the points of an outline, and between the poses of a turn
+
+Verdict = Tuple[float, Reason, str, bool]
+
+
+class PolygonLimiter(Limiter):
+    """Limits a robot that has a polygon, or a round one among such robots."""
+
+    def __init__(self, config: RobotConfig, site: Site, robot: str):
+        """Work by the footprints of a site, which cannot change while the fleet runs."""
+        super().__init__(config)
+        self._site, self._footprint = site, site.polygon_of(robot)
+        kind = site.kind_of_robot(robot)
+        self._yaws = site.body_yaws.get(kind.name, {}) if kind else {}
+        self._error_rad = self._footprint.yaw_error_rad if self._footprint else inf
+        self._polygon: Polygon = ()
+        self._lead_rad, self._tolerance_m, self._node_m = 0.0, 0.0, inf
+        self._envelope: Sequence[float] = ()
+        self._rates = [0.0, 0.0]  # highest yaw rate to the left and to the right
+
+    def locate(self, where: RoadmapPosition, held: Sequence[int], seen: Optional[Odometry],
+               true_yaw_rad: float, is_empty: bool) -> None:
+        """
+        Note the envelope and the body for this tick.
+
+        seen: odometry, whose yaw is that of the leading end. true_yaw_rad: that of the front.
+        """
+        self._envelope, self._node_m = (), inf
+        if self._footprint is None or seen is None or where.track is None:
+            return
+        self._polygon = self._footprint.polygon(not is_empty)
+        self._lead_rad = true_yaw_rad - seen.pose.yaw_rad
+        self._tolerance_m = self.config.position_error_m - seen.pose_error_m
+        nodes = where.track.nodes[:2]
+        self._envelope = self._yaws.get(tuple(sorted(nodes)), ())
+        for node in nodes:
+            off_m = where.roadmap.off_node_m(node, seen.pose.x_m, seen.pose.y_m)
+            if node in held and off_m <= self._tolerance_m:
+                if (node,) in self._yaws:
+                    self._envelope = self._yaws[node,]
+                else:
+                    self._node_m = off_m
+
+    def limit(self, situation: Situation) -> Safety:
+        """Return the allowed speed, and note the allowed yaw rates for `limit_turn`."""
+        self._rates = [inf, inf]
+        safety, body = super().limit(situation), situation.body
+        if self._footprint is None or safety.stopped or body is None:
+            return safety
+        config, yaw = self.config, body.pose.yaw_rad + self._lead_rad
+        if self._node_m == inf and not self._fits(self._envelope, yaw, _MEASURED_SHARE):
+            return Safety(0.0, Reason.POSE, True, 'the heading is outside the yaw envelope here')
+        speed = min(safety.speed_limit_mps, self._aligned_mps(situation, body, yaw))
+        fastest = max(abs(body.motion.speed_mps), min(speed, abs(situation.wanted.speed_mps)))
+        if not self._node_m + stop_distance_m(
+                fastest, config.react_s, config.brake_mps2) <= self._tolerance_m:
+            for side, sign in enumerate((1.0, -1.0)):
+                self._rates[side] = min(self._rates[side], stoppable_speed_mps(
+                    self._room_rad(yaw, sign), config.react_s, config.yaw_acceleration_radps2))
+        return Safety(speed, safety.reason, False, safety.detail)
+
+    def limit_turn(self, motion: Motion) -> Motion:
+        """Return a motion with no more yaw rate than the last call of `limit` allows."""
+        return Motion(motion.speed_mps,
+                      max(-self._rates[1], min(self._rates[0], motion.yaw_rate_radps)))
+
+    def _fits(self, yaws: Sequence[float], yaw: float, share: float) -> bool:
+        return any(abs(wrap_rad(yaw - one)) <= share * self._error_rad for one in yaws)
+
+    def _room_rad(self, yaw: float, sign: float) -> float:
+        """Return how far the body may turn to one side within the envelope."""
+        offs = (sign * wrap_rad(one - yaw) for one in self._envelope)
+        return max((off + _STEERED_SHARE * self._error_rad for off in offs
+                    if abs(off) <= _MEASURED_SHARE * self._error_rad), default=0.0)
+
+    def _aligned_mps(self, s: Situation, body: Odometry, yaw: float) -> float:
+        """Return the speed that stops the robot before any lane that its yaw does not fit."""
+        config, rate = self.config, body.motion.yaw_rate_radps
+        rests = yaw + copysign(stop_distance_m(
+            abs(rate), config.actuation_delay_s, config.yaw_acceleration_radps2), rate)
+        room_m = 0.0
+        for number, edge in enumerate(s.base.edges if s.base else ()):
+            yaws = self._yaws.get((min(edge.a, edge.b), max(edge.a, edge.b)), ())
+            if not all(self._fits(yaws, one, _MEASURED_SHARE) for one in (yaw, rests)):
+                return stoppable_speed_mps(room_m, config.react_s, config.brake_mps2)
+            room_m += edge.length_m
+            if number == 0 and s.base:
+                room_m += s.base.slack_m - edge.along_m(body.pose.x_m, body.pose.y_m)
+        return inf
+
+    def free_m(self, scan: Scan, way_rad: float) -> float:
+        """Return how far the body, facing that way, may go by the laser alone [m]."""
+        if not self._polygon:
+            return super().free_m(scan, way_rad)
+        ranges = np.asarray(scan.ranges_m)
+        x, y = self._points(scan, ranges)
+        return min(_travel_m(self._polygon, (x + 1j * y) * _turn(-way_rad), 0.0),
+                   self._unseen_m(scan, ranges, way_rad, 0.0))
+
+    def _scan(self, s: Situation) -> Verdict:
+        scan, config, body = s.scan, self.config, s.body
+        if not self._polygon or scan is None or body is None:
+            return super()._scan(s)
+        ranges, age = np.asarray(scan.ranges_m), max(0.0, s.control_s - scan.taken_s)
+        x, y = self._points(scan, ranges)
+        turned = body.motion.yaw_rate_radps * age
+        points = (x + 1j * y) * _turn(-self._lead_rad - turned)
+        near = points[np.abs(points) < config.footprint_radius_m + 2.0 * _BREADTH_M]
+        if len(near):
+            if _touches(self._polygon, near).any():
+                return 0.0, Reason.SCAN, f'{np.abs(near).min():.2f} m', True
+            self._rates = [self._turn_radps(near, sign) for sign in (1.0, -1.0)]
+        if s.wanted.speed_mps <= 0.0:
+            return config.speed_mps, Reason.SCAN, '', False
+        way = self._way(s) - body.pose.yaw_rad
+        ahead = _travel_m(self._polygon, points, way - self._lead_rad)
+        hidden = self._unseen_m(scan, ranges, way + turned, way - self._lead_rad)
+        room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
+        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
+                f'{BLIND if hidden < ahead else ""}{min(ahead, hidden):.2f} m', False)
+
+    def _turn_radps(self, points: np.ndarray, sign: float) -> float:
+        """Return the yaw rate at which a turn to one side stops before any of some points."""
+        config = self.config
+        step = _STEP_M / config.footprint_radius_m
+        angles = np.arange(step, step + stop_distance_m(
+            config.yaw_rate_radps, self.react_s, config.yaw_acceleration_radps2), step)
+        hit = _touches(self._polygon, np.exp(-1j * sign * angles)[:, None] * points).any(axis=1)
+        if not hit.any():
+            return inf
+        return stoppable_speed_mps(float(angles[hit][0]) - step, self.react_s,
+                                   config.yaw_acceleration_radps2)
+
+    def _unseen_m(self, scan: Scan, ranges: np.ndarray, way: float, body_way: float) -> float:
+        """Return the way to what the laser cannot see; ways from the scan's and body's x axis."""
+        if self._hidden_m(scan, (), way) == 0.0:
+            return 0.0
+        sectors = self._blind(scan, ranges)
+        if not sectors:
+            return _FAR_M
+        corners = _outline(self._polygon) * _turn(-body_way)
+        front = max(0.0, float(corners.real.max()))
+        half = float(np.abs(corners.imag).max()) + _BREADTH_M
+        return (hidden_ahead_m(sectors, way, front, half)
+                - front + sqrt(max(front * front - half * half, 0.0)))
+
+    def _peers(self, s: Situation) -> Verdict:
+        config, best, who = self.config, _FAR_M, ''
+        if s.wanted.speed_mps <= 0.0 or s.body is None:
+            return config.speed_mps, Reason.PEER, '', False
+        pose, way = s.body.pose, self._way(s)
+        yaw = pose.yaw_rad + self._lead_rad
+        for peer in s.peers:
+            at = complex(peer.pose.x_m - pose.x_m, peer.pose.y_m - pose.y_m)
+            age_s = s.now_s - peer.heard_s
+            drift = peer.motion.speed_mps * max(0.0, age_s)
+            if not isfinite(abs(at) + age_s + drift + peer.pose.yaw_rad + peer.footprint_radius_m):
+                return 0.0, Reason.PEER, peer.robot, False
+            seen = at * _turn(-way)
+            reach = config.footprint_radius_m + peer.footprint_radius_m + abs(drift) + _BREADTH_M
+            if abs(seen.imag) > reach or seen.real < -reach:
+                continue
+            footprint = self._site.polygon_of(peer.robot)
+            outline = _outline(footprint.polygon(peer.carrying) if footprint
+                               else _circle(peer.footprint_radius_m))
+            points = at + np.concatenate([outline, outline + drift]) * _turn(peer.pose.yaw_rad)
+            room_m = _travel_m(self._polygon or _circle(config.footprint_radius_m),
+                               points * _turn(-yaw), way - yaw)
+            if room_m < best:
+                best, who = room_m, peer.robot
+        return (stoppable_speed_mps(best - config.peer_margin_m, self.react_s, config.brake_mps2),
+                Reason.PEER, who, False)
+
+
+def _turn(angle_rad: float) -> complex:
+    return complex(cos(angle_rad), sin(angle_rad))
+
+
+@lru_cache(maxsize=64)
+def _circle(radius_m: float) -> Polygon:
+    """Return a polygon around a circle."""
+    reach_m = max(radius_m, _STEP_M) / cos(pi / 24)
+    return tuple((reach_m * cos(k * pi / 12), reach_m * sin(k * pi / 12)) for k in range(24))
+
+
+@lru_cache(maxsize=64)
+def _outline(polygon: Polygon) -> np.ndarray:
+    """Return points along the sides of a polygon, as x + iy."""
+    corners = [complex(*corner) for corner in polygon]
+    return np.concatenate([np.linspace(a, b, ceil(abs(b - a) / _STEP_M), endpoint=False)
+                           for a, b in zip(corners, corners[1:] + corners[:1])])
+
+
+@lru_cache(maxsize=64)
+def _sides(polygon: Polygon) -> Tuple[np.ndarray, np.ndarray]:
+    """Return conjugate normals and offsets of half-planes around a polygon and its margin."""
+    hull = ConvexHull(polygon).equations
+    normals = np.concatenate([hull[:, 0] - 1j * hull[:, 1], np.exp(0.25j * pi * np.arange(8))])
+    return normals, (_outline(polygon)[:, None] * normals).real.max(axis=0) + _BREADTH_M
+
+
+def _touches(polygon: Polygon, points: np.ndarray) -> np.ndarray:
+    """Return for each point whether it is within the margin around a polygon."""
+    normals, offsets = _sides(polygon)
+    return np.asarray(((points[..., None] * normals).real < offsets).all(axis=-1))
+
+
+def _travel_m(polygon: Polygon, points: np.ndarray, way_rad: float) -> float:
+    """Return how far a polygon may move in a direction of its own frame until it meets a point."""
+    normals, offsets = _sides(polygon)
+    rate = (_turn(way_rad) * normals).real
+    rate[np.abs(rate) < 1e-9] = 1e-9
+    way = ((points[:, None] * normals).real - offsets) / rate
+    enters, leaves = way[:, rate > 0.0].max(axis=1), way[:, rate < 0.0].min(axis=1)
+    met = (enters < leaves) & (enters + leaves > 0.0)
+    return float(enters[met].min(initial=_FAR_M)) + _BREADTH_M

@@ -1,0 +1,123 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Polygon footprints: site checks, lock sets against true bodies, and the robot's own limits."""
+
+from cmath import phase, rect
+from itertools import combinations
+from math import inf, pi
+from pathlib import Path
+from random import Random
+from types import SimpleNamespace
+
+import numpy as np
+import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
+from robot_swarm_orch.edge.safety import Situation
+from robot_swarm_orch.edge.track.roadmap import Roadmap
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.sim.checkers.polygon_checks import gap_m
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.vehicles.footprints import rectangle
+from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, Reason, Scan
+import yaml
+
+_EXAMPLE = Path(__file__).parents[2] / 'examples' / 'scenarios' / 'narrow_aisles.yaml'
+
+
+def _example(**changes):
+    return load_site({**yaml.safe_load(_EXAMPLE.read_text())['site'], **changes})
+
+
+def _two_lanes(apart_m, footprint=None):
+    """Return a loop whose lanes 1 -> 2 and 5 -> 6 run side by side."""
+    points = [[-42, -0.4], [-2, 0], [2, 0], [42, -0.4],
+              [42, apart_m + 0.4], [2, apart_m], [-2, apart_m], [-42, apart_m + 0.4]]
+    return load_site({
+        'footprint_radius_m': 0.3,
+        'robots': {'forklift': {'names': 'FL*', 'footprint': footprint or rectangle(1.6, 0.8)}},
+        'nodes': {f'n{k}': point for k, point in enumerate(points)},
+        'edges': [[f'n{k}', f'n{(k + 1) % 8}', 'oneway'] for k in range(8)],
+        'no_turn': [{'nodes': ['n1', 'n2', 'n5', 'n6']}],
+        'places': {'P': ['parking', 'n0']}})
+
+
+def test_forklifts_fit_narrow_aisles_only_where_they_may_not_turn():
+    assert _example().polygon_of('FL_1').radius_m == 0.9
+    with pytest.raises(SiteError, match=r'touches a rack at: a1 \(forklift\)'):
+        _example(no_turn=[])
+    with pytest.raises(SiteError, match='touches a rack'):
+        _example(racks=[[0.6, 1.5, 2, 6.5]])
+
+
+def test_forklifts_pass_on_lanes_where_their_circles_could_not():
+    assert _two_lanes(1.3, str(rectangle(1.6, 0.8))).lock_set(1, 2) == (1, 2)
+    with pytest.raises(SiteError, match='would overlap.*n1 and n6'):
+        _two_lanes(1.22)
+
+
+@pytest.mark.parametrize('footprint', ('[[1, 2', [[0, 0], [1, 1], [2, 2]], [1, 2, 3], {'x': 1},
+                                       rectangle(1600, 800), [[0, 0], [1, 0], [0, None]]))
+def test_a_footprint_that_is_no_polygon_is_rejected(footprint):
+    with pytest.raises(SiteError, match='robot type forklift: its footprint is'):
+        _two_lanes(1.3, footprint)
+
+
+def test_true_bodies_with_disjoint_reservations_never_touch():
+    site, rng, bodies = _two_lanes(1.3), Random(1), []
+    roadmap = Roadmap(site)
+    for _ in range(400):
+        a = rng.randrange(8)
+        edge = roadmap.edge(a, (a + 1) % 8)
+        along = rng.choice([0.0, rng.uniform(0.0, edge.length_m), *dict(edge.release_m).values()])
+        yaw, held = edge.yaw_rad + rng.choice((-0.15, 0.15)), edge.touched(along)
+        if along == 0.0:
+            yaw, held = rng.uniform(-pi, pi) if a in (0, 3, 4, 7) else yaw, (a,)
+        at = (complex(edge.x_m, edge.y_m) + rect(along, edge.yaw_rad)
+              + rect(0.0999, rng.uniform(-pi, pi)))
+        bodies.append((at, set(held), [at + complex(*corner) * rect(1.0, yaw)
+                                       for corner in rectangle(1.6, 0.8)]))
+    gaps = [gap_m(one[2], two[2]) for one, two in combinations(bodies, 2)
+            if abs(one[0] - two[0]) < 1.9 and one[1].isdisjoint(two[1])]
+    assert 0.0 < min(gaps) < 0.15
+
+
+def _limit(x_m, yaw_rad, nodes=(1, 2), wanted=Motion(1.0, 1.5), point=None, peers=(), y_m=0.0):
+    """Return the verdict on a stopped forklift, and the yaw rate that it may have."""
+    site, config = _two_lanes(1.3), RobotConfig(footprint_radius_m=0.9, scan_required=False)
+    limiter, s, roadmap = PolygonLimiter(config, site, 'FL'), Situation(), Roadmap(site)
+    track, held = Track(roadmap, config, nodes), frozenset(range(site.node_count))
+    s.active, s.inside, s.mode, s.lease_left_s = True, True, Mode.AUTOMATIC, 1.0
+    s.body, s.odometry_age_s = Odometry(Pose(x_m, y_m, yaw_rad), Motion(0.0, 0.0), 0.0, 0.01), 0.0
+    s.base, s.wanted, s.peers = track.base(held, x_m, y_m), wanted, peers
+    if point is not None:
+        s.scan = Scan(np.array([abs(point), inf]), phase(point), pi, 8.0, 0.0)
+    limiter.locate(SimpleNamespace(track=track, roadmap=roadmap), held, s.body, yaw_rad, False)
+    return limiter.limit(s), limiter.limit_turn(wanted).yaw_rate_radps
+
+
+@pytest.mark.parametrize('x_m', (-2.0, 0.0))
+def test_a_forklift_keeps_to_its_yaw_envelope_and_stops_outside(x_m):
+    safety, rate = _limit(x_m, 0.0)
+    assert safety.speed_limit_mps > 1.0 and 0.0 < rate * RobotConfig().react_s < 0.15
+    assert _limit(x_m, 0.11)[1] == 0.0  # the bend before widens the envelope by 0.01
+    safety, _ = _limit(x_m, 0.13)
+    assert safety.stopped and safety.reason == Reason.POSE
+
+
+def test_a_forklift_turns_freely_at_a_turning_node_but_leaves_only_when_aligned():
+    safety, rate = _limit(-42.0, 1.0, (0, 1), y_m=-0.4)
+    assert (safety.stopped, safety.speed_limit_mps, rate) == (False, 0.0, 1.5)
+    assert _limit(-42.0, 1.0, (0, 1), y_m=-0.4, point=0.75 + 0.47j)[1] < 0.5
+
+
+def test_the_corridor_is_as_wide_as_the_polygon():
+    def speed_with(y_m):
+        return _limit(-1.0, 0.0, peers=[Peer(
+            'FL2', 1, 1, Mode.AUTOMATIC, Pose(0.8, y_m, pi), Motion(0.0, 0.0), 0.9, (), 0.0)]
+        )[0].speed_limit_mps
+    assert speed_with(1.3) == 1.5 and speed_with(0.7) < 0.4
+    assert _limit(-1.0, 0.0, point=0.3 + 0.55j)[0].speed_limit_mps == 1.5
+    assert _limit(-1.0, 0.0, point=1.0 + 0.35j)[0].speed_limit_mps < 0.3
+    assert _limit(-1.0, 0.0, point=0.8 + 0.42j)[0].stopped
