@@ -72,6 +72,8 @@ class MakingWay:
             self._advise(now_s)
         self.resolution.search(now_s)
         before, self._routes = self._routes, self.resolution.routes()
+        if is_due:
+            self._take_back(now_s)
         self._advice += [
             (robot, node) for robot, (node, route) in sorted(self._routes.items())
             if is_due or robot not in before or before[robot][1][-1] != route[-1]]
@@ -107,6 +109,13 @@ class MakingWay:
                 waits_for.pop(robot, None)
         self.advisor.advise(now_s, standers, waits_for, self._claims.holder)
         self._advice = sorted(self.advisor.to.items())
+
+    def _take_back(self, now_s: float) -> None:
+        """Tell robots with nodes that they cannot use to stay put, so that they release those."""
+        for robot in self._requests:
+            node = self._situation.holds_in_vain(now_s, robot)
+            if node is not None:
+                self._routes[robot] = node, (node,)
 
     def _to_solve(self, now_s: float, standers: Mapping[int, Stander],
                   waits_for: Mapping[int, List[int]]) -> List[int]:

@@ -24,6 +24,9 @@ _SILENT_S = 3.0
 _STILL_S = 0.3
 """A robot that has not moved for this long is at rest [s]."""
 
+_IN_VAIN_S = 3.0
+"""A robot that waits on a node for this long has no use for the other nodes that it holds [s]."""
+
 _TRAFFIC = (Reason.NONE, Reason.AUTHORITY, Reason.PEER, Reason.LEASE)
 """Reasons to stand that do not keep a robot from following a plan."""
 
@@ -51,6 +54,21 @@ class Situation:
         if node is None or len(report.held) == 1:
             return node
         return node if node in guards and guards[node].cabin.issuperset(report.held) else None
+
+    def holds_in_vain(self, now_s: float, robot: int) -> Optional[int]:
+        """
+        Return the node of a robot that has long waited there with a part of its next lane.
+
+        That is left over from an earlier route. Plans take a robot for one node, so it has to go.
+        """
+        request = self._requests[robot]
+        report = request.report
+        if (len(report.held) < 2 or now_s - request.active_s < _IN_VAIN_S
+                or report.safety != Reason.AUTHORITY or request.obstacle is None or report.heir_of
+                or not self._graph.site.guards.keys().isdisjoint(report.held)
+                or self._graph.site.free_zone_at(report.held[0]) is not None):
+            return None
+        return next((node for node in report.held if self._units.is_at(report.pose, node)), None)
 
     def position(self, robot: int) -> int:
         """Return where a robot stands, or will stand if it is granted nothing more."""

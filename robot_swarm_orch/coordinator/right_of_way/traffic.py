@@ -258,7 +258,7 @@ class Traffic:
         free = 0
         while self._claims.is_free_for(number, unit[free]):
             free += 1
-        if free and ((wish.end, unit[free - 1]) not in self._units.edges
+        if free and ((wish.end, unit[free - 1]) not in self._survey.edges_ahead(wish)
                      or self.heirs.awaited(wish)
                      or not self._site.guards.keys().isdisjoint(unit[:free])):
             return False  # nobody waits in a doorway
