@@ -65,6 +65,7 @@ class ActiveOrder:
         self._legs: List[Tuple[Leg, Waypoint]] = []    # released, and not passed
         self._newest: Optional[Order] = None           # as it came
         self._end: Optional[Waypoint] = None           # the last one that was released
+        self._reached: Optional[Waypoint] = None       # the last one at which it stayed
         self._is_cancelled = False
         self._facing_rad = nan                         # how it is to stand before it goes on
 
@@ -174,13 +175,23 @@ class ActiveOrder:
     def _arrive(self, stop: Waypoint) -> None:
         """Stay at a waypoint until all that is to be done there is done."""
         self.todo = [((stop.sequence, index), action) for index, action in enumerate(stop.actions)]
-        self._facing_rad = stop.yaw_rad
+        self._facing_rad, self._reached = stop.yaw_rad, stop
 
     def _turn(self, body: Odometry) -> None:
         """Note whether the robot stands as it has to."""
         if (abs(wrap_rad(self._facing_rad - body.pose.yaw_rad)) < _FACES_RAD
                 and abs(body.motion.yaw_rate_radps) < _TURNS_RADPS):
             self._facing_rad = nan
+
+    @property
+    def turning_at(self) -> Optional[Waypoint]:
+        """Return the waypoint whose theta the robot has yet to take."""
+        return None if isnan(self._facing_rad) else self._reached
+
+    @property
+    def is_backwards(self) -> bool:
+        """Return whether the robot is to reverse now."""
+        return bool(self._legs) and self._legs[0][1].is_backwards and not self.is_busy
 
     @property
     def is_busy(self) -> bool:
@@ -200,6 +211,8 @@ class ActiveOrder:
             face = Leg(body.pose.x_m, body.pose.y_m, None, self._facing_rad)
         elif not (self.todo or is_paused):
             for leg, stop in self._legs:
+                if stop.is_backwards != self.is_backwards:
+                    break
                 legs.append(leg)
                 if stop.actions:
                     break

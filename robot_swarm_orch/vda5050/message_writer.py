@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 import json
-from math import isfinite
+from math import isfinite, remainder, tau
 from typing import Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
@@ -99,8 +99,13 @@ class MessageWriter:
 
     def _node(self, words: Dialect, stop: Stop, sequence: int, sheet: Factsheet) -> Document:
         x_m, y_m = stop.at or map(float, self._names.site.xy[stop.node])
-        map_id, pose = self.on_map(stop.node, Pose(x_m, y_m, 0.0))
+        map_id, pose = self.on_map(stop.node, Pose(x_m, y_m, stop.yaw_rad or 0.0))
         where: Document = {'x': round(pose.x_m, 4), 'y': round(pose.y_m, 4), 'mapId': map_id}
+        if stop.yaw_rad is not None:
+            where['theta'] = remainder(pose.yaw_rad, tau)
+        if stop.tolerance_rad is not None and sheet.takes(
+                'order.nodes.nodePosition.allowedDeviationTheta'):
+            where['allowedDeviationTheta'] = stop.tolerance_rad
         if sheet.takes('order.nodes.nodePosition.allowedDeviationXY'):
             radius = round(stop.deviation_m, 4)
             where['allowedDeviationXY'] = ({'a': radius, 'b': radius, 'theta': 0.0}
@@ -116,6 +121,13 @@ class MessageWriter:
         if words['start_node']:
             told[words['start_node']] = self._names.stop(before)
             told[words['end_node']] = self._names.node(stop.node)
+        if stop.orientation_rad is not None:
+            told['orientation'] = stop.orientation_rad
+            # Lock sets assume that a vehicle turns at nodes only.
+            turning = words['rotation_allowed'] or 'reachOrientationBeforeEntering'
+            told.update({name: value for name, value in (
+                ('orientationType', 'TANGENTIAL'), (turning, not words['rotation_allowed']))
+                if sheet.takes(f'order.edges.{name}')})
         if isfinite(stop.speed_mps) and self.sends_speed(sheet):
             told[words['maximum_speed']] = round(stop.speed_mps, 3)
         return told

@@ -50,6 +50,9 @@ class VehicleOptions:
         (), "the vehicle's maps, with their transforms to the site; empty: the site's own frame")
     horizon_edges: int = param(
         8, 'maximum number of unreleased edges that an order shows ahead; 0: no horizon', 0, 64)
+    always_send_headings: bool = param(
+        False, 'send theta and orientation on sites without headings too, whatever the factsheet '
+        'lists')
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

@@ -7,7 +7,7 @@ A waypoint is a node of the order with the street that leads there.
 """
 
 from dataclasses import dataclass
-from math import hypot, inf, isfinite, nan
+from math import hypot, inf, isfinite, nan, pi
 from typing import FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import WireError
@@ -63,6 +63,7 @@ class Waypoint:
     edge_sequence: int = -1
     speed_mps: float = inf
     rate_radps: float = inf
+    is_backwards: bool = False
 
 
 @dataclass(frozen=True)
@@ -75,13 +76,13 @@ class Order:
 
 
 def order_of(told: Mapping[str, Json], address: Address, map_id: str,
-             known: FrozenSet[str]) -> Order:
+             known: FrozenSet[str], reverses: bool = False) -> Order:
     """Return the order in a message; OrderRefused. known: types of actions that can be done."""
     try:
         nodes, edges = objects(told, 'nodes'), objects(told, 'edges')
         if not nodes or len(edges) != len(nodes) - 1:
             raise WireError(f'{len(nodes)} nodes do not match {len(edges)} edges')
-        stops = tuple(_stop(node, edge, address, map_id, known)
+        stops = tuple(_stop(node, edge, address, map_id, known, reverses)
                       for node, edge in zip(nodes, ({}, *edges)))
         _check_row(stops)
         return Order(member(told, 'orderId', str), member(told, 'orderUpdateId', int), stops)
@@ -105,7 +106,7 @@ def _check_row(stops: Tuple[Waypoint, ...]) -> None:
 
 
 def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, map_id: str,
-          known: FrozenSet[str]) -> Waypoint:
+          known: FrozenSet[str], reverses: bool) -> Waypoint:
     """Return one node, with the edge that leads there; {} for the first one."""
     words, name = address.dialect, member(node, 'nodeId', str)
     where = member(node, 'nodePosition', dict, None)
@@ -128,11 +129,12 @@ def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, 
             raise OrderRefused('INVALID_ORDER_ACTION', 'this robot does not support actions on '
                                'edges: put actions at nodes')
         turned = number(edge, 'orientation', 0.0)
-        if edge.get('orientation') is not None and (
-                edge.get('orientationType') == 'GLOBAL' or abs(turned) > _ASKEW_RAD):
+        is_backwards = reverses and abs(abs(turned) - pi) <= _ASKEW_RAD
+        if edge.get('orientation') is not None and (edge.get('orientationType') == 'GLOBAL' or (
+                abs(turned) > _ASKEW_RAD and not is_backwards)):
             raise OrderRefused('UNSUPPORTED_PARAMETER', 'orientation: this robot only drives '
-                               'forward')
-        more = {'edge_id': member(edge, 'edgeId', str),
+                               'forward' + ' or backward' * reverses)
+        more = {'edge_id': member(edge, 'edgeId', str), 'is_backwards': is_backwards,
                 'edge_sequence': member(edge, 'sequenceId', int),
                 'speed_mps': number(edge, words['maximum_speed'], inf),
                 'rate_radps': number(edge, words['maximum_rate'], inf)}

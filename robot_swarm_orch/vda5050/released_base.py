@@ -14,6 +14,7 @@ stops behind the base. A vehicle that has one waits for an update and takes no n
 """
 
 from dataclasses import dataclass
+from itertools import groupby
 from math import inf
 from typing import FrozenSet, Optional, Tuple
 
@@ -54,6 +55,8 @@ class Stop:
     A released node; speed_mps: on the street that leads there.
 
     at: (x, y) of a temporary first node, for a vehicle that has stopped between two nodes.
+    yaw_rad, tolerance_rad: the body yaw at the node, in the site's frame. orientation_rad: body
+    yaw minus direction of travel on the lane that leads there. None: not sent.
     """
 
     node: int
@@ -61,6 +64,9 @@ class Stop:
     speed_mps: float = inf
     actions: Tuple[Action, ...] = ()
     at: Optional[Tuple[float, float]] = None
+    yaw_rad: Optional[float] = None
+    tolerance_rad: Optional[float] = None
+    orientation_rad: Optional[float] = None
 
 
 class Released:
@@ -85,9 +91,14 @@ class Released:
     @property
     def way(self) -> Tuple[int, ...]:
         """Return the nodes of the way that the vehicle may drive whatever comes."""
-        return () if self.is_over else tuple(stop.node for stop in self.stops[self.passed:])
+        return () if self.is_over else self.nodes_from(self.passed)
 
-    def begin(self, order_id: str, stops: Tuple[Stop, ...], horizon: Tuple[Stop, ...] = ()) -> None:
+    def nodes_from(self, index: int) -> Tuple[int, ...]:
+        """Return the nodes from a stop on; the two stops of a turn on the spot count once."""
+        return tuple(node for node, _ in groupby(stop.node for stop in self.stops[index:]))
+
+    def begin(self, order_id: str, stops: Tuple[Stop, ...],
+              horizon: Tuple[Stop, ...] = ()) -> None:
         """Make a new order; the vehicle stands at the first stop."""
         assert self.is_over and stops, 'an order is under way'
         self.order_id, self.update_id, self.stops = order_id, 0, stops

@@ -43,6 +43,8 @@ _IDEMPOTENT = frozenset(('startPause', 'stopPause', 'stateRequest', 'factsheetRe
 class VdaRobot:
     """One robot as a master control sees it, without its body."""
 
+    reverses = False  # it drives edges whose orientation is pi
+
     def __init__(self, address: Address, config: RobotConfig, map_id: str, device: PayloadDriver,
                  visualization_s: float = inf):
         """Stand without an order; visualization_s: how often it says where it is."""
@@ -102,7 +104,7 @@ class VdaRobot:
         if self.mode not in CONTROLLED:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', f'its mode is {self.mode}')
         order = order_of(told, self.address, self.map_id,
-                         frozenset((*self.load_actions, *self.config.tools)))
+                         frozenset((*self.load_actions, *self.config.tools)), self.reverses)
         if self.body is None:
             raise OrderRefused('START_NODE_OUT_OF_RANGE', 'the robot is not localized')
         before = self.errand.order_id

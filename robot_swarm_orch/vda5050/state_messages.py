@@ -3,7 +3,7 @@
 """Builds the state and factsheet messages that a robot sends to its master control."""
 
 from math import isfinite
-from typing import Any, List, Optional
+from typing import Any, List, Optional, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.types import LoadReading, Odometry, Pose, STANDSTILL
@@ -79,9 +79,14 @@ def factsheet(robot: Any) -> Document:
                'factsheetRequest', words['init_position'], words['clear_actions'])
     actions += [{'actionType': kind, 'actionScopes': ['INSTANT'], 'pauseAllowed': False,
                  'cancelAllowed': False} for kind in instant if kind]
-    supported = ('nodes.nodePosition.theta', 'nodes.nodePosition.allowedDeviationXY',
-                 'nodes.actions.actionParameters', f'edges.{words["maximum_speed"]}',
-                 f'edges.{words["maximum_rate"]}')
+    supported: Tuple[str, ...] = (
+        'nodes.nodePosition.theta', 'nodes.nodePosition.allowedDeviationXY',
+        'nodes.actions.actionParameters', f'edges.{words["maximum_speed"]}',
+        f'edges.{words["maximum_rate"]}')
+    if robot.reverses:
+        supported += ('nodes.nodePosition.allowedDeviationTheta', 'edges.orientation',
+                      'edges.orientationType',
+                      f'edges.{words["rotation_allowed"] or "reachOrientationBeforeEntering"}')
     optional = [{'parameter': 'order.nodes.nodePosition', 'support': 'REQUIRED'},
                 *({'parameter': f'order.{name}', 'support': 'SUPPORTED'} for name in supported)]
     return {

@@ -23,7 +23,7 @@ docs/how_to/vda5050.md.
 
 from dataclasses import replace
 from datetime import datetime
-from math import hypot, inf
+from math import hypot, inf, pi
 from typing import Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
@@ -40,6 +40,8 @@ from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
 from robot_swarm_orch.vda5050.load_actions import LoadActions
 from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
+from robot_swarm_orch.vda5050.navigation.headings import (
+    ORIENTATION, oriented, unsupported, with_heading)
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.pause import Pause, PAUSE_PREFIX
@@ -199,7 +201,14 @@ class Vehicle:
         """Return whether the fleet is to give its orders to other robots for now."""
         state = self.ears.state
         return (state is None or not self.ears.is_heard or self._is_too_large
-                or any(blockers_of(state, self.pause.owner)))
+                or bool(self._lacking) or any(blockers_of(state, self.pause.owner)))
+
+    @property
+    def _lacking(self) -> str:
+        """Return an order parameter that the site needs and the vehicle does not take, else ''."""
+        if not self._site.driving or self.options.always_send_headings:
+            return ''
+        return unsupported(self._site.driving_of(self.robot), self.ears.sheet)
 
     @property
     def _is_too_large(self) -> bool:
@@ -253,9 +262,39 @@ class Vehicle:
         if (goes and base.edges and known is not None and not self._is_astray
                 and not any(self._obstacles())):
             self._release(body, base, known)
+        elif goes and not base.edges and len(self._route) == 1:
+            self._turn(body)
         if known is not None:
             self._revise_horizon(known)
         return self.ears.motion
+
+    def _turn(self, body: Odometry) -> None:
+        """Let a vehicle that is on its goal take the heading there, by an edge of no length."""
+        heading = self._site.driving_of(self.robot).heading_at(self._node)
+        if (heading is None or heading.admits(body.pose.yaw_rad) or not self.released.is_over
+                or self.handling.is_running and not self.handling.waits or self._must_stop
+                or self.ears.now_s - self.released.sent_s < _ROUND_TRIP_S
+                or any(self._obstacles())):
+            return
+        self._sets_out = True
+        if self._takes_new_order:
+            start = replace(self._start(body), at=(body.pose.x_m, body.pose.y_m))
+            end = Stop(self._node, self.options.deviation_m,
+                       orientation_rad=0.0 if self.options.always_send_headings else None)
+            self.released.begin(self._new_id(), (
+                start, with_heading(end, self._site.driving_of(self.robot))))
+
+    def _stop(self, a: int, b: int) -> Stop:
+        """Return the stop at the end of a lane."""
+        site, always = self._site, self.options.always_send_headings
+        stop = Stop(b, self.options.deviation_m, min(site.speed_mps(a, b), self._config.speed_mps))
+        if not (site.driving or always):
+            return stop
+        rules, is_goal = site.driving_of(self.robot), self._route[-1:] == (b,)
+        if always or rules.restricts_motion or rules.headings and self.ears.sheet.takes(
+                ORIENTATION):
+            return oriented(stop, rules, a, is_goal)
+        return with_heading(stop, rules) if is_goal else stop
 
     def _planned(self, end: int, index: int) -> Nodes:
         """Return the route behind the last released node, which is its node number `index`."""
@@ -265,11 +304,9 @@ class Vehicle:
 
     def _horizon(self, message: Tuple[Stop, ...], index: int) -> Tuple[Stop, ...]:
         """Return as much horizon as the vehicle takes behind the released stops of a message."""
-        site, sheet, end = self._site, self.ears.sheet, message[-1].node
+        sheet, end = self.ears.sheet, message[-1].node
         nodes = self._planned(end, index)
-        stops = tuple(Stop(b, self.options.deviation_m,
-                           min(site.speed_mps(a, b), self._config.speed_mps))
-                      for a, b in zip((end, *nodes), nodes))
+        stops = tuple(map(self._stop, (end, *nodes), nodes))
         # The vehicle's state also lists the `index` released nodes that it has not passed.
         while stops and (index + len(stops) >= sheet.nodes
                          or not self._scribe.fits((*message, *stops), sheet)):
@@ -330,7 +367,7 @@ class Vehicle:
             return 0
         nodes = (base.node, *(edge.b for edge in base.edges))
         # The vehicle may say that it passed a node which its body has not reached.
-        way = [stop.node for stop in self.released.stops[max(0, self.released.passed - 1):]]
+        way = self.released.nodes_from(max(0, self.released.passed - 1))
         return next((len(way) - 1 - first for first in range(len(way))
                      if all(a == b for a, b in zip(way[first:], nodes))), None)
 
@@ -348,8 +385,7 @@ class Vehicle:
                 self._slow_lane = '' if stops else (
                     f'{self._site.node_names[edge.b]} ({edge.speed_mps:g} m/s)')
                 break
-            stops.append(Stop(edge.b, self.options.deviation_m,
-                              min(edge.speed_mps, config.speed_mps)))
+            stops.append(self._stop(edge.a, edge.b))
             room_m += edge.length_m
         while stops and self._is_doorway(stops[-1]):
             stops.pop()
@@ -375,9 +411,13 @@ class Vehicle:
         x_m, y_m = map(float, self._site.xy[self._node])
         off_m = hypot(body.pose.x_m - x_m, body.pose.y_m - y_m)
         if off_m > self._config.position_error_m and not actions and self._refusals % 2 == 0:
-            return Stop(self._node, self._config.position_error_m,
+            stop = Stop(self._node, self._config.position_error_m,
                         at=(body.pose.x_m, body.pose.y_m))
-        return Stop(self._node, off_m + self.options.deviation_m, actions=actions)
+        else:
+            stop = Stop(self._node, off_m + self.options.deviation_m, actions=actions)
+        if self.options.always_send_headings:
+            return replace(stop, yaw_rad=body.pose.yaw_rad, tolerance_rad=pi)
+        return stop
 
     # The seam for loads
 
@@ -522,6 +562,10 @@ class Vehicle:
         if self._is_too_large:
             yield Condition(2, f'extends {ears.sheet.radius_m:.2f} m from its center, more than '
                             f'footprint_radius_m {radius_m:.2f}: it gets no orders', 'setup')
+        if self._lacking:
+            yield Condition(2, f'cannot keep the headings of this site: its factsheet does not '
+                            f'list {self._lacking}; if it does obey that, set '
+                            'always_send_headings in the vehicles file', 'setup')
         if self._has_strange_order:
             yield Condition(2, 'is driving an order that did not come from this fleet', 'foreign')
         if ears.now_s < self._again_s:

@@ -9,13 +9,13 @@ and the load device are not in here, so that a simulation can bring its own; the
 in `virtual_body.py`. `Faults` are what vehicles in the field do wrong.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 import json
-from math import inf
+from math import inf, pi
 from typing import Dict, List, Optional, Tuple
 
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.types import LoadAction, Motion, Odometry
@@ -61,6 +61,8 @@ QUIRKS = ('forgets_actions', 'numeric_ids', 'trickle_charges', 'omits_references
 class VirtualVehicle(VdaRobot):
     """One vehicle, without its body."""
 
+    reverses = True
+
     def __init__(self, address: Address, config: RobotConfig, map_id: str,
                  device: Optional[PayloadDriver] = None, faults: Optional[Faults] = None,
                  visualization_s: float = inf, options: VehicleOptions = VehicleOptions()):
@@ -76,6 +78,7 @@ class VirtualVehicle(VdaRobot):
         self._reckoner = Reckoner(config)
         self._follower = Follower(config, self._reckoner)
         self._unsaid: List[Tuple[float, Waypoint]] = []  # passed, not told yet
+        self._is_backwards = False
         self._states = 0
         self._was_pressed = False
         self._fatal: Optional[Document] = None  # its entry in `complaints`
@@ -143,12 +146,18 @@ class VirtualVehicle(VdaRobot):
             self.charging = False
         while self._unsaid and self._unsaid[0][0] <= now_s:
             super().passed(self._unsaid.pop(0)[1], now_s)
+        if abs(body.motion.speed_mps) < STILL_MPS:
+            self._is_backwards = self.errand.is_backwards
+        if self._is_backwards:  # the follower steers the end that leads
+            body = replace(body, pose=replace(body.pose, yaw_rad=body.pose.yaw_rad + pi),
+                           motion=Motion(-body.motion.speed_mps, body.motion.yaw_rate_radps))
         state = self._reckoner.at(body, now_s)
-        base = self.errand.base(body, self.paused or self._is_disabled)
+        base = self.errand.base(body, self.paused or self._is_disabled
+                                or self._is_backwards != self.errand.is_backwards)
         motion = self._follower.drive(state, base, base.speed_mps(
             state.pose.x_m, state.pose.y_m, self.config.brake_mps2))
         self._reckoner.sent(now_s, motion)
-        return motion
+        return Motion(-motion.speed_mps, motion.yaw_rate_radps) if self._is_backwards else motion
 
     def passed(self, stop: Waypoint, now_s: float) -> None:
         """Tell of a waypoint, some time later."""
@@ -167,7 +176,10 @@ class VirtualVehicle(VdaRobot):
     @property
     def ahead(self) -> List[Waypoint]:
         """Return the waypoints that the master is told it has not passed."""
-        return [stop for _, stop in self._unsaid] + super().ahead
+        stops, turning = [stop for _, stop in self._unsaid], self.errand.turning_at
+        if turning is not None and turning not in stops:
+            stops.append(turning)
+        return stops + super().ahead
 
     def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what it says now."""
