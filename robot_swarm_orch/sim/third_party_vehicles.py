@@ -137,8 +137,12 @@ class MixedCluster(Cluster):
         """Put a vehicle into the hall; all versions of the standard come to it."""
         address = Address('uagv', VERSIONS[index % len(VERSIONS)], 'KIT', name)
         orders: Dict[str, str] = {}
-        return ThirdParty(index, address, VirtualVehicle(
-            address, config, self.site.name, Forks(self.world, index, orders)), orders)
+        vehicle = VirtualVehicle(address, config, self.site.name, Forks(self.world, index, orders))
+        footprint = self.site.polygon_of(name)
+        if footprint is not None:  # the centered rectangle that reaches to its nearer sides
+            vehicle.size_m = tuple(2.0 * min(max(axis), -min(axis))
+                                   for axis in zip(*footprint.empty))
+        return ThirdParty(index, address, vehicle, orders)
 
     def _deliver(self) -> None:
         """Hand over what arrives now, from the brokers too."""

@@ -11,6 +11,8 @@ from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Dialect
 
+Outline = Tuple[Tuple[float, float], ...]
+
 
 @dataclass(frozen=True)
 class Factsheet:
@@ -19,7 +21,8 @@ class Factsheet:
 
     nodes: of one order, all of them released. actions: kinds that may stand at nodes, None: it
     does not say. parameters: optional ones that it takes, None: it does not say. radius_m: of the
-    circle around its control point that holds it, 0: unknown.
+    circle around its control point that holds it, 0: unknown. outline: the corners of its
+    envelopes, else of its length and width around the control point [m].
     """
 
     message_bytes: float = inf
@@ -31,6 +34,7 @@ class Factsheet:
     parameters: Optional[FrozenSet[str]] = None
     radius_m: float = 0.0
     speed_mps: float = inf
+    outline: Outline = ()
 
     @cached_property
     def tools(self) -> Tuple[str, ...]:
@@ -54,6 +58,7 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
                   if isinstance(one.get('parameter'), str)]
     orders = [name for name in parameters if name.startswith('order.')]
     physical = _object(told, 'physicalParameters')
+    outline = _outline(told, words, physical)
     return Factsheet(
         message_bytes=_most(lengths, words['message_length']),
         nodes=min(_most(arrays, 'order.nodes'), _most(arrays, 'state.nodeStates'),
@@ -63,17 +68,19 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
         has_numerical_ids=lengths.get('idNumericalOnly') is True,
         actions=frozenset(actions) if actions else None,
         parameters=frozenset(orders) if orders else None,
-        radius_m=_radius_m(told, words, physical),
+        radius_m=max((hypot(*corner) for corner in outline), default=0.0), outline=outline,
         speed_mps=_most(physical, words['top_speed']))
 
 
-def _radius_m(told: Mapping[str, Json], words: Dialect, physical: Mapping[str, Json]) -> float:
-    """Return how far the vehicle reaches from its control point [m], 0 if it does not say."""
-    reach = [hypot(_number(point, 'x'), _number(point, 'y'))
-             for envelope in _objects(_object(told, words['geometry']), 'envelopes2d')
-             for point in _objects(envelope, words['envelope'])]
-    return max(reach, default=0.5 * hypot(_number(physical, 'length'),
-                                          _number(physical, 'width')))
+def _outline(told: Mapping[str, Json], words: Dialect, physical: Mapping[str, Json]) -> Outline:
+    """Return the corners of the vehicle, () if it does not say."""
+    corners = tuple((_signed(point, 'x'), _signed(point, 'y'))
+                    for envelope in _objects(_object(told, words['geometry']), 'envelopes2d')
+                    for point in _objects(envelope, words['envelope']))
+    x_m, y_m = 0.5 * _number(physical, 'length'), 0.5 * _number(physical, 'width')
+    if corners or not (x_m or y_m):
+        return corners
+    return (x_m, y_m), (x_m, -y_m), (-x_m, -y_m), (-x_m, y_m)
 
 
 def _object(told: Mapping[str, Json], name: str) -> Mapping[str, Json]:
@@ -88,8 +95,12 @@ def _objects(told: Mapping[str, Json], name: str) -> Iterator[Mapping[str, Json]
 
 def _number(told: Mapping[str, Json], name: str) -> float:
     """Return a number without its sign, 0 for what is none."""
+    return abs(_signed(told, name))
+
+
+def _signed(told: Mapping[str, Json], name: str) -> float:
     value = told.get(name)
-    return abs(float(value)) if isinstance(value, (int, float)) and isfinite(value) else 0.0
+    return float(value) if isinstance(value, (int, float)) and isfinite(value) else 0.0
 
 
 def _most(told: Mapping[str, Json], name: str) -> float:

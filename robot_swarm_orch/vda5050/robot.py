@@ -11,7 +11,7 @@ from datetime import datetime
 from itertools import islice
 import json
 from math import inf
-from typing import Dict, List, Optional
+from typing import Dict, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.action_parameters import parameters_of, why_no_value
@@ -44,6 +44,7 @@ class VdaRobot:
     """One robot as a master control sees it, without its body."""
 
     reverses = False  # it drives edges whose orientation is pi
+    size_m: Tuple[float, ...] = ()  # length and width in the factsheet; (): from the radius
 
     def __init__(self, address: Address, config: RobotConfig, map_id: str, device: PayloadDriver,
                  visualization_s: float = inf):

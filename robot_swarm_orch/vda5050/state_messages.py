@@ -72,6 +72,7 @@ def factsheet(robot: Any) -> Document:
     """Return the body of the factsheet of a robot (`robot.VdaRobot`)."""
     config, address = robot.config, robot.address
     words, side_m = address.dialect, round(1.414 * config.footprint_radius_m, 3)
+    length_m, width_m = robot.size_m or (side_m, side_m)
     own = {what: names[address.version == '3.0'] for what, names in _FORMS.items()}
     actions = [{'actionType': kind, 'actionScopes': ['NODE'], 'pauseAllowed': False,
                 'cancelAllowed': True} for kind in (*robot.load_actions, *config.tools)]
@@ -99,7 +100,7 @@ def factsheet(robot: Any) -> Document:
             words['top_speed']: config.speed_mps, own['slowest']: 0.01,
             own['acceleration']: config.acceleration_mps2, own['braking']: config.brake_mps2,
             own['lowest']: robot.type.height_m, own['highest']: robot.type.height_m,
-            'length': side_m, 'width': side_m},
+            'length': length_m, 'width': width_m},
         'protocolLimits': {
             words['string_limits']: {words['message_length']: LARGEST_BYTES},
             words['array_limits']: {},

@@ -37,6 +37,7 @@ from robot_swarm_orch.types import (
 from robot_swarm_orch.vda5050.auto_charging import AutoCharging
 from robot_swarm_orch.vda5050.conditions import blockers_of, Condition, warnings_of
 from robot_swarm_orch.vda5050.dialects import Address
+from robot_swarm_orch.vda5050.factsheet import Outline
 from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
 from robot_swarm_orch.vda5050.load_actions import LoadActions
 from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
@@ -107,6 +108,7 @@ class Vehicle:
         self._slow_lane = ''     # the next lane, if its speed limit cannot be sent
         self._node = -1          # where the mind has it
         self._route: Nodes = ()  # as the agent plans it, from the node passed last
+        self._fitted: Tuple[Site, Outline, bool] = (site, (), False)  # the last polygon check
         self._refusals, self._again_s = 0, -inf
         self._missing_s: Optional[float] = None  # since when states lack its order or action
         self._lost_s = -inf                      # when that was given up
@@ -201,7 +203,18 @@ class Vehicle:
         """Return whether the fleet is to give its orders to other robots for now."""
         state = self.ears.state
         return (state is None or not self.ears.is_heard or self._is_too_large
-                or bool(self._lacking) or any(blockers_of(state, self.pause.owner)))
+                or self._exceeds_polygon or bool(self._lacking)
+                or any(blockers_of(state, self.pause.owner)))
+
+    @property
+    def _exceeds_polygon(self) -> bool:
+        """Return whether the factsheet's outline leaves the polygon that the site assumes."""
+        outline, site = self.ears.sheet.outline, self._site
+        if self._fitted[:2] != (site, outline):
+            polygon = site.polygon_of(self.robot)
+            self._fitted = site, outline, bool(
+                outline and polygon is not None and not polygon.covers(outline))
+        return self._fitted[2]
 
     @property
     def _lacking(self) -> str:
@@ -562,6 +575,10 @@ class Vehicle:
         if self._is_too_large:
             yield Condition(2, f'extends {ears.sheet.radius_m:.2f} m from its center, more than '
                             f'footprint_radius_m {radius_m:.2f}: it gets no orders', 'setup')
+        if self._exceeds_polygon:
+            yield Condition(2, 'does not fit the footprint of its robot type, by its factsheet: '
+                            'enlarge that polygon in the site file, or give it another type',
+                            'setup')
         if self._lacking:
             yield Condition(2, f'cannot keep the headings of this site: its factsheet does not '
                             f'list {self._lacking}; if it does obey that, set '

@@ -315,6 +315,19 @@ def test_a_vehicle_larger_than_its_streets_are_drawn_for_gets_no_orders():
     assert not rig.told('order') and 'extends 0.90 m' in words(rig)
 
 
+@pytest.mark.parametrize('size_m, fits', [((1.2, 0.6), True), ((0.6, 1.2), False)])
+def test_a_vehicle_must_fit_the_polygon_of_its_type(size_m, fits):
+    rig = VdaRig(load_site({
+        'name': 'hall', 'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']],
+        'robots': {'long': {'names': 'r1', 'footprint': [
+            [0.6, 0.3], [0.6, -0.3], [-0.6, -0.3], [-0.6, 0.3]]}}}))
+    rig.robot_side.size_m = size_m
+    rig.run(2.0)
+    rig.send(CommandKind.GO, 1)
+    rig.run(2.0)
+    assert bool(rig.told('order')) == fits == ('does not fit the footprint' not in words(rig))
+
+
 def test_limits_of_the_factsheet_are_kept():
     rig = joined()
     rig.vehicle.ears.sheet = replace(
