@@ -12,13 +12,16 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge import polygon_safety
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.safety import Situation
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.checkers.polygon_checks import gap_m
-from robot_swarm_orch.site import load_site
+from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
+from robot_swarm_orch.sim.world import World
+from robot_swarm_orch.site import load_site, loading
+from robot_swarm_orch.site.vehicles import swept_bodies
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, Reason, Scan
 import yaml
@@ -49,6 +52,8 @@ def test_forklifts_fit_narrow_aisles_only_where_they_may_not_turn():
         _example(no_turn=[])
     with pytest.raises(SiteError, match='touches a rack'):
         _example(racks=[[0.6, 1.5, 2, 6.5]])
+    with pytest.raises(SiteError, match=r'touches a rack at: a0 \(forklift\):'):
+        _example(racks=[[-2, -1, -0.68, -0.68]])
 
 
 def test_forklifts_pass_on_lanes_where_their_circles_could_not():
@@ -121,3 +126,49 @@ def test_the_corridor_is_as_wide_as_the_polygon():
     assert _limit(-1.0, 0.0, point=0.3 + 0.55j)[0].speed_limit_mps == 1.5
     assert _limit(-1.0, 0.0, point=1.0 + 0.35j)[0].speed_limit_mps < 0.3
     assert _limit(-1.0, 0.0, point=0.8 + 0.42j)[0].stopped
+
+
+def _envelope():
+    test_a_forklift_keeps_to_its_yaw_envelope_and_stops_outside(0.0)
+
+
+_BODIES = test_true_bodies_with_disjoint_reservations_never_touch
+_RACKS = test_forklifts_fit_narrow_aisles_only_where_they_may_not_turn
+_TURNS = test_a_forklift_turns_freely_at_a_turning_node_but_leaves_only_when_aligned
+_CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
+
+
+@pytest.mark.parametrize('module, rule, mutant, check', (
+    (swept_bodies, 'else footprint.yaw_error_rad', 'else 0.0', _RACKS),
+    (swept_bodies, 'pi if yaws is None', '0.0 if yaws is None', _RACKS),
+    (swept_bodies, ' + margin)', ')', _RACKS),
+    (swept_bodies, 'footprint.empty + footprint.loaded', 'footprint.empty', _RACKS),
+    (swept_bodies, 'rate[away]).min())', 'rate[away]).min()) - 0.3', _BODIES),
+    (polygon_safety, 'if self._node_m == inf and', 'if False and', _envelope),
+    (polygon_safety, 'self._room_rad(yaw, sign), ', 'pi, ', _envelope),
+    (polygon_safety, 'self._aligned_mps(situation, body, yaw)', 'inf', _TURNS),
+    (polygon_safety, 'self._turn_radps(near, sign)', 'inf', _TURNS),
+    (polygon_safety, 'min(ahead, hidden) - body', 'hidden - body', _CORRIDOR),
+    (polygon_safety, 'best, who = room_m, peer.robot', 'pass', _CORRIDOR)))
+def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):
+    source, mutated = Path(module.__file__).read_text(), {'__name__': module.__name__}
+    assert source.count(rule) == 1
+    exec(source.replace(rule, mutant), mutated)
+    if module is swept_bodies:
+        monkeypatch.setattr(loading, 'swept_bodies_of', mutated['swept_bodies_of'])
+    else:
+        monkeypatch.setitem(globals(), 'PolygonLimiter', mutated['PolygonLimiter'])
+    with pytest.raises((AssertionError, pytest.fail.Exception)):
+        check()
+
+
+def test_the_contact_checker_finds_robots_and_racks():
+    site, checker = _example(), PolygonContactChecker()
+    world = World(site, [('FL_1', 1), ('FL_2', 0)], RobotConfig())
+    world.put(1, Pose(0.0, 2.4, 0.5 * pi))
+    checker.feed(0.0, world)
+    assert not checker.violations
+    world.put(1, Pose(0.0, 2.7, 1.0))
+    checker.feed(1.0, world)
+    assert {text.split(' at ')[0] for text in checker.violations} == {
+        '1.00 s: FL_1 touches FL_2', '1.00 s: FL_2 touches the rack'}

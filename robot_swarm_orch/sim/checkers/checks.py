@@ -198,6 +198,8 @@ class InsideJudge:
 
     def feed(self, time_s: float, robot: str, x: float, y: float, held) -> bool:
         """Judge one body; return whether it is inside what it holds."""
+        if self._site.has_polygons:
+            return True  # circles say nothing there; `polygon_checks.py` finds contacts
         held = frozenset(held)
         if self._zones is not None and self._zones.allows(x, y, held):
             return True

@@ -89,7 +89,7 @@ class Judges:
             return
         report, cluster = outputs.report, self.cluster
         self.hold.feed(robot.name, report.boot_id, report.seq, cluster.now_s, report.held)
-        if robot.reports % _INSIDE_EVERY == 0 and not outputs.by_hand and self.polygons is None:
+        if robot.reports % _INSIDE_EVERY == 0 and not outputs.by_hand:
             self.inside.on(robot.agent.site).feed(
                 cluster.now_s, robot.name, cluster.world.x[robot.index],
                 cluster.world.y[robot.index], report.held + report.heir_of)
