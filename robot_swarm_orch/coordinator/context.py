@@ -52,7 +52,8 @@ class Context:
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
         planner = planner or Planner(site, self.robot)
-        return site, TravelTimes(planner), Reachability(site), Units(site), planner
+        travel = TravelTimes(planner.for_estimates())
+        return site, travel, Reachability(site), Units(site), planner
 
     def _use(self, worked: Worked) -> None:
         self.site, self.travel, self.reach, self.units, self.planner = worked

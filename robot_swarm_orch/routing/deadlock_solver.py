@@ -68,7 +68,8 @@ class Problem:
     use, such as the nodes of robots that cannot be moved. taken: area -> how many of those are in
     it. horizon: the plan ends after this many moves of the route, if the goal is further away.
     estimate_s: roughly the travel time from a node to the goal; it only speeds up routing.
-    unwelcome: nodes on which other robots had better not be left.
+    unwelcome: nodes on which other robots had better not be left. closed_to: robot -> lanes that
+    its type cannot drive.
     """
 
     positions: Mapping[int, int]
@@ -81,6 +82,7 @@ class Problem:
     horizon: Optional[int] = None
     estimate_s: Optional[Callable[[int], float]] = None
     unwelcome: AbstractSet[int] = frozenset()
+    closed_to: Mapping[int, FrozenSet[Lane]] = field(default_factory=dict)
 
 
 class _State(NamedTuple):
@@ -112,7 +114,9 @@ class _Solver:
 
     def __init__(self, graph: MoveGraph, problem: Problem):
         self._graph, self._problem = graph, problem
-        barred = {robot: problem.barred.get(robot, frozenset()) for robot in problem.positions}
+        barred = {robot: (problem.barred.get(robot, frozenset()),
+                          problem.closed_to.get(robot, frozenset()))
+                  for robot in problem.positions}
         self._barred = [barred.pop(problem.first), *dict.fromkeys(barred.values())]
         self._start = {problem.positions[robot]: self._barred.index(nodes, 1)
                        for robot, nodes in barred.items()}
@@ -204,10 +208,10 @@ class _Solver:
         """Return the moves that a type of robot could make from a node if it were alone."""
         moves = self._open.get((node, kind))
         if moves is None:
-            problem = self._problem
+            problem, (nodes, lanes) = self._problem, self._barred[kind]
             moves = self._open[node, kind] = tuple(
                 move for move in self._graph.moves_from(node)
-                if self._barred[kind].isdisjoint(move.path)
+                if nodes.isdisjoint(move.path) and lanes.isdisjoint(move.lanes)
                 and move.locks.isdisjoint(problem.closed_nodes)
                 and problem.closed_lanes.isdisjoint(move.lanes)
                 and all(self._room({}, area) > 0 for area in move.areas))

@@ -89,6 +89,24 @@ def drive_time_s(site: Site, route: Tuple[int, ...], yaw_rad: float, robot: Robo
     return total + _run_time_s(run, robot)
 
 
+def ruled_time_s(site: Site, route: Tuple[int, ...], robot: RobotConfig,
+                 rules: DrivingRules) -> float:
+    """Return `drive_time_s` of a robot type with rules, which starts in the right yaw [s]."""
+    total, run, before = 0.0, 0.0, None
+    for lane in zip(route, route[1:]):
+        if lane in site.rides:
+            total, run, before = total + _run_time_s(run, robot) + site.rides[lane], 0.0, None
+            continue
+        if before is not None:
+            turn_s = turn_time_s(rules.yaw_rad(*lane) - rules.yaw_rad(*before), robot)
+            if turn_s or rules.offset_rad(*lane) != rules.offset_rad(*before):
+                total, run = total + _run_time_s(run, robot) + turn_s, 0.0
+        length, before = site.edge_length_m(*lane), lane
+        run += length
+        total += length / min(robot.speed_mps, rules.speed_mps(*lane)) - length / robot.speed_mps
+    return total + _run_time_s(run, robot)
+
+
 def round_time_s(turn_rad: float, robot: RobotConfig) -> float:
     """Return the time lost by driving round a bend; inf if it is none, or to stop is quicker."""
     if not STRAIGHT_RAD <= turn_rad <= 0.5 * pi + RIGHT_RAD:
@@ -232,6 +250,7 @@ class Planner:
         """
         self.site = site
         self.robot = robot
+        self.rules: Optional[DrivingRules] = None  # of its robot type, if they restrict motion
         self._search = search
         self.graph = ArcGraph(site, robot.speed_mps, lambda angles: turn_costs_s(angles, robot))
         self.look_ahead = LookAhead(self.graph, robot, site.clearance_m,
@@ -261,11 +280,26 @@ class Planner:
                 other._follow(rules)
         return self._others[barred, rules]
 
+    def for_estimates(self) -> 'Planner':
+        """Return the planner for estimates that all robot types share: the slowest one counts."""
+        every = self.site.driving.values()
+        if not any(rules.restricts_motion for rules in every):
+            return self
+        other = copy(self)
+        other._tables, other._others = OrderedDict(), {}
+        other.graph = self.graph.slowest_of(
+            [self._graph_for(rules) if rules.restricts_motion else self.graph for rules in every])
+        return other
+
+    def _graph_for(self, rules: DrivingRules) -> ArcGraph:
+        robot = self.robot
+        return self.graph.with_rules(self.site, rules, robot.speed_mps, stop_cost_s(robot),
+                                     lambda angles: turn_times_s(angles, robot))
+
     def _follow(self, rules: DrivingRules) -> None:
         """Plan with the speeds, turns and closed lanes of one robot type."""
         robot = self.robot
-        self.graph = self.graph.with_rules(self.site, rules, robot.speed_mps, stop_cost_s(robot),
-                                           lambda angles: turn_times_s(angles, robot))
+        self.graph, self.rules = self._graph_for(rules), rules
         self.look_ahead = LookAhead(self.graph, robot, self.site.clearance_m,
                                     turn_time_s(0.5 * pi, robot) + stop_cost_s(robot))
         self._barred[[self.graph.arc(*lane) for lane in rules.closed

@@ -9,6 +9,9 @@ any node; `deadlock_solver.py` then finds such moves. Each of two conditions is 
 *   Free nodes: enough nodes stay free to clear the longest single lane (here).
 *   Sidings: every robot can be put out of the way, with one siding to spare (`sidings.py`).
 
+Lane orientations and no-turn nodes leave both intact, because a robot can drive any open lane
+whatever it did before. Lanes that are closed to some robot type are not counted on.
+
 docs/concepts/progress.md has the argument for both.
 """
 
@@ -16,7 +19,7 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Dict, FrozenSet, List, NamedTuple, Optional, Set, Tuple
 
-from robot_swarm_orch.routing.move_graph import Move, MoveGraph
+from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
 from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected, siding_sites
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import some
@@ -55,15 +58,24 @@ def check_progress(site: Site, robots: int) -> Verdict:
             f'replace the free zones with lanes: {some(zone.name for zone in site.free_zones)}',))
     if robots <= 1:
         return Verdict(True, 'a single robot meets no other')
-    closed = sorted({lane for rules in site.driving.values() for lane in rules.closed})
-    if closed:  # orientations and no-turn nodes alone leave every move possible
-        lanes_named = some(f'{site.node_names[a]} -> {site.node_names[b]}' for a, b in closed)
-        return Verdict(False, 'deadlock resolution does not know that some robot types cannot '
-                       'drive some lanes', ('allow turning at these lanes, change their '
-                                            f'orientation, or remove them: {lanes_named}',))
+    closed = frozenset(lane for rules in site.driving.values() for lane in rules.closed)
+    verdict = _check_moves(site, robots, closed)
+    if verdict.holds or not closed or not _check_moves(site, robots, frozenset()).holds:
+        return verdict
+    names = site.node_names
+    return Verdict(
+        False, 'robots may need lanes to pass each other that not all robot types can drive',
+        ('allow turning at these lanes, or change their orientation: '
+         + some(f'{names[a]} -> {names[b]}' for a, b in sorted(closed)),),
+        tuple(sorted({names[node] for lane in closed for node in lane})))
+
+
+def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
+    """Return the verdict if nobody uses some lanes."""
     graph = MoveGraph(site)
     nodes = [node for node in site.points if node not in site.guards]
-    moves = [move for node in nodes for move in graph.moves_from(node)]
+    moves = [move for node in nodes for move in graph.moves_from(node)
+             if closed.isdisjoint(move.lanes)]
     plain = [move for move in moves if not _restriction(site, move, robots)]
     lanes = _single_lanes(site, nodes, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots

@@ -116,6 +116,14 @@ class ArcGraph:
         other._ways = (*self._ways[:-1], other.turn_s)
         return other
 
+    def slowest_of(self, graphs):
+        """Return this graph with the highest times that any of its variants has."""
+        other = copy(self)
+        for name in ('drive_s', 'plain_s', 'cost_s', 'turn_s'):
+            setattr(other, name, np.max([getattr(graph, name) for graph in graphs], axis=0))
+        other._ways = (*self._ways[:-1], other.turn_s)
+        return other
+
     def _slow_down(self, site, zone, speed_mps):
         """Take a free zone's speed for the ways in it."""
         for a, b in ((a, b) for a in zone.points for b in site.successors[a]

@@ -33,19 +33,21 @@ class _Plan:
 class Advisor:
     """What one leader has told robots; `to` maps a robot's number to the node it should go to."""
 
-    def __init__(self, site, neighbours, cost_s, admit=None, barred_to=nowhere, searches=True):
+    def __init__(self, site, neighbours, cost_s, admit=None, barred_to=nowhere, searches=True,
+                 closed_to=nowhere):
         """
         Use a site, and functions that say where robots may go and how far it is.
 
         neighbours(node): the nodes next on the ways out. cost_s(goal, node): an estimate of the
         way to go [s]. admit: is told, once in each round, the goals that will be asked about.
         barred_to(number): the nodes where a robot may not be. searches: whether to try plans.
+        closed_to(number): the lanes that a robot cannot drive.
         """
         self._site, self._neighbours = site, neighbours
         self._cost_s, self._admit, self._barred_to = cost_s, admit, barred_to
         self._bridge_ends = frozenset(node for pair in site.bridges for node in pair)
         self._searches, self._until_s = searches, {}
-        self._plans = []
+        self._plans, self._closed_to = [], closed_to
         self.to = {}
 
     def is_involved(self, number):
@@ -87,7 +89,7 @@ class Advisor:
             self._admit([one.goal for one in (*stuck, *standers.values()) if one.goal >= 0])
         world = (standers, cache(self._neighbours), self._site.lock_through, holder,
                  cache(self._cost_s), self._barred_to)
-        pusher = Pusher(*world)
+        pusher = Pusher(*world, self._can_drive)
         may_plan = self._searches
         for stander in stuck:
             if pusher.has_tried(stander.number):
@@ -95,12 +97,29 @@ class Advisor:
             if may_plan and self.is_near_a_bridge(stander, waits_for, standers):
                 may_plan = False  # one search a round bounds the time
                 moves = untangle(stander.number, *world)
-                if moves:
+                if moves and self._can_make(moves, standers):
                     self._begin(moves, now_s, pusher)
                     continue
             pusher.push(stander.number)
         for number, node in pusher.advice.items():
             self._tell(number, node, now_s + ADVICE_S)
+
+    def _can_drive(self, number, start, end):
+        """Return whether a robot's type can drive to a neighbouring node, also through a door."""
+        closed = self._closed_to(number)
+        if not closed:
+            return True
+        way = (start, *self._site.passages.get((start, end), (end,)))
+        return closed.isdisjoint(zip(way, way[1:]))
+
+    def _can_make(self, moves, standers):
+        """Return whether the robots' types can drive all moves (number, node) of a plan."""
+        at = {}
+        for number, node in moves:
+            if not self._can_drive(number, at.get(number, standers[number].node), node):
+                return False
+            at[number] = node
+        return True
 
     def is_near_a_bridge(self, stander, waits_for, standers):
         """Return whether a robot that has a goal, or one that it waits for, stands at a bridge."""

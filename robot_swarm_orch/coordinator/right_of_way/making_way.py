@@ -46,7 +46,8 @@ class MakingWay:
         self._situation = situation
         self._watch = ProgressWatch(requests, situation.waits_for_device)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to,
-                               searches=bool(graph.site.free_zones))
+                               searches=bool(graph.site.free_zones),
+                               closed_to=restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0
         self._advice: List[Tuple[int, int]] = []

@@ -85,16 +85,18 @@ def deadlocked(standers, waits_for):
 class Pusher:
     """One round of pushing among robots at rest; nobody is moved twice."""
 
-    def __init__(self, standers, neighbours, lock_set, holder, cost_s, barred_to=nowhere):
+    def __init__(self, standers, neighbours, lock_set, holder, cost_s, barred_to=nowhere,
+                 can_drive=lambda number, start, end: True):
         """
         Begin a round.
 
         neighbours(node): nodes to which an edge leads. lock_set(a, b): nodes to hold for an edge.
         holder(node): who holds a node, None if it is free; a number that is no stander's stands
         for somebody who cannot be pushed. cost_s(goal, node): estimate of the way to go [s].
-        barred_to(number): the nodes where a robot may not be.
+        barred_to(number): the nodes where a robot may not be. can_drive(number, start, end):
+        whether its type can drive from a node to a neighbouring one.
         """
-        self._standers = standers
+        self._standers, self._can_drive = standers, can_drive
         self._neighbours, self._lock_set = neighbours, lock_set
         self._holder, self._cost_s, self._barred_to = holder, cost_s, barred_to
         self.advice = {}  # number -> the node that it should go to
@@ -143,8 +145,8 @@ class Pusher:
             cost_s += _AHEAD_S * (node in ahead)
             return cost_s, self._holder(node) is not None, node
         barred = self._barred_to(stander.number)
-        return sorted((node for node in self._neighbours(stander.node) if node not in barred),
-                      key=rank)
+        return sorted((node for node in self._neighbours(stander.node) if node not in barred
+                       and self._can_drive(stander.number, stander.node, node)), key=rank)
 
     def _can_be_pushed(self, holders, locked):
         """Return whether the holders of a lock set are one robot that stands in it."""

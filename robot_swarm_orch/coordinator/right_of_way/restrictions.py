@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes that a robot may not enter because of operator commands or site rules."""
 
-from typing import Collection, Dict, FrozenSet, List
+from typing import Collection, Dict, FrozenSet, List, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
@@ -50,6 +50,12 @@ class Restrictions:
     def barred_to(self, number: int) -> FrozenSet[int]:
         """Return the nodes where a robot may not be."""
         return self._site.barred_to(self._keeper.names[number])
+
+    def closed_to(self, number: int) -> FrozenSet[Tuple[int, int]]:
+        """Return the lanes that a robot's type cannot drive."""
+        if not self._site.driving:
+            return frozenset()
+        return self._site.driving_of(self._keeper.names[number]).closed
 
     def open_neighbours(self, node: int) -> List[int]:
         """

@@ -135,7 +135,9 @@ class Situation:
                   } if graph.site.only else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
                        self.closed_lanes(now_s), taken, horizon, estimate_s,
-                       graph.site.escape.union(one.goal for one in self._requests.values()))
+                       graph.site.escape.union(one.goal for one in self._requests.values()),
+                       {robot: self._restrictions.closed_to(robot) for robot in positions
+                        } if graph.site.driving else {})
 
     def _positions(self, now_s: float, first: int, busy: FrozenSet[int]) -> Dict[int, int]:
         """Return where the robots are that can be moved; one that arrives for work cannot."""

@@ -6,7 +6,7 @@ from math import dist
 from typing import Dict, List, Optional, Set, Tuple
 
 import numpy as np
-from robot_swarm_orch.routing.planning import drive_time_s, Planner, RouteTable
+from robot_swarm_orch.routing.planning import drive_time_s, Planner, RouteTable, ruled_time_s
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Report
 
@@ -117,7 +117,9 @@ class Trip:
             for a, b in zip(route, route[1:]) if (a, b) not in site.rides)
         opening_s = {site.guards[node].name: site.guards[node].opens_s
                      for node in route if node in site.guards}
-        return drive_time_s(site, route, self._yaw_rad, robot) + slower_s + sum(opening_s.values())
+        driving_s = (drive_time_s(site, route, self._yaw_rad, robot) if planner.rules is None
+                     else ruled_time_s(site, route, robot, planner.rules))
+        return driving_s + slower_s + sum(opening_s.values())
 
     @property
     def best_s(self) -> float:
