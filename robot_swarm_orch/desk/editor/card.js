@@ -6,6 +6,8 @@ import { direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
 import { rounded } from './drawing.js';
 import { pointOf } from './laying.js';
+import {
+  headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
 
 /**
  * The card of what is chosen: its name, where it is, what it is for, and what can be done to it.
@@ -15,6 +17,8 @@ import { pointOf } from './laying.js';
 
 const KINDS = [['', 'none'], ['storage', 'storage'], ['station', 'station'], ['charger', 'charger'],
   ['parking', 'parking']];
+const ORIENTATIONS = [['', 'no rule'], ['forwards', 'forwards'], ['backwards', 'backwards'],
+  ['left', 'sideways, left'], ['right', 'sideways, right'], ['closed', 'closed']];
 
 /** A field whose value counts when it is left, or with Enter. @param {string} label @param {string | number} value
  * @param {(text: string) => void} act @param {Record<string, any>} [set] */
@@ -29,6 +33,47 @@ function field(label, value, act, set = {}) {
 function number(label, value, act, set = {}) {
   return field(label, value, (text) => Number.isFinite(Number(text)) && text !== '' && act(Number(text)),
     { type: 'number', step: 'any', ...set });
+}
+
+/** @param {string} label @param {string} now @param {string[][]} options @param {(value: string) => void} act */
+function choose(label, now, options, act) {
+  return el('label', {}, label, el('select', {
+    name: label, onchange: (/** @type {any} */ event) => act(event.target.value) },
+  ...options.map(([value, text]) => el('option', { value, selected: value === now }, text))));
+}
+
+/** Fields for all robots, and again for each robot type. @param {Editor} editor
+ * @param {(scope: string, suffix: string) => Node[]} fields */
+function perScope(editor, fields) {
+  return scopesOf(editor.drawing).flatMap((scope) => fields(scope, scope ? `, ${scope}` : ''));
+}
+
+/** @param {Editor} editor @param {'nodes' | 'areas'} key @param {string} name */
+function turningFields(editor, key, name) {
+  return perScope(editor, (scope, suffix) => [choose(
+    `Turning${suffix}`, isNoTurn(editor.drawing, key, name, scope) ? 'no' : '', [['', 'no rule'], ['no', 'forbidden']],
+    (value) => editor.change((paper) => setNoTurn(paper, key, name, scope, value === 'no')))]);
+}
+
+/** @param {Editor} editor @param {string} place */
+function headingFields(editor, place) {
+  return perScope(editor, (scope, suffix) => {
+    const known = headingOf(editor.drawing, place, scope);
+    const tolerance = Number(known?.tolerance_deg ?? 5);
+    const set = (/** @type {string} */ yaw, /** @type {number} */ within) => editor.change((paper) => setHeading(
+      paper, place, scope, yaw === '' ? undefined : { yaw_deg: Number(yaw), tolerance_deg: within }));
+    const yaw = field(`Heading [°]${suffix}`, known?.yaw_deg ?? '', (text) => set(text, tolerance),
+      { type: 'number', step: 'any', min: -360, max: 360 });
+    return known ? [el('div', { className: 'pair' }, yaw, number(
+      `Tolerance [°]${suffix}`, tolerance, (within) => set(known.yaw_deg, within), { min: 1, max: 180 }))] : [yaw];
+  });
+}
+
+/** @param {Editor} editor @param {import('./drawing.js').Street} street */
+function orientationFields(editor, { a, b, both }) {
+  return perScope(editor, (scope, suffix) => (both ? [[a, b], [b, a]] : [[a, b]]).map(([from, to]) => choose(
+    `Drive ${from} to ${to}${suffix}`, orientationOf(editor.drawing, from, to, scope), ORIENTATIONS,
+    (value) => editor.change((paper) => setOrientation(paper, from, to, scope, value)))));
 }
 
 /** @param {Editor} editor @param {string} name */
@@ -51,7 +96,8 @@ function nodeCard(editor, name) {
     place ? field('Place name', place[0], call('places', place[0])) : undefined,
     field('Node name', name, call('nodes', name)),
     el('div', { className: 'pair' }, number('x [m]', x, (value) => put(value, y)),
-      number('y [m]', y, (value) => put(x, value)))];
+      number('y [m]', y, (value) => put(x, value))),
+    ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name)];
 }
 
 /** @param {Editor} editor @param {string} name */
@@ -68,7 +114,7 @@ function areaCard(editor, name) {
       editor.change((paper) => rename(paper, 'areas', name, text));
     }),
     number('Robot limit, 0: none', editor.drawing.areas.get(name)?.robots_max ?? 0, set,
-      { min: 0, step: 1 })];
+      { min: 0, step: 1 }), ...turningFields(editor, 'areas', name)];
 }
 
 /** @param {Editor} editor @param {string} key */
@@ -113,7 +159,8 @@ export function cardOf(editor) {
   return [
     ...card, streets > 0 && number('Speed limit [m/s], 0: none', speeds.size === 1 ? [...speeds][0] : NaN, (speed) => {
       editor.change((paper) => limit(paper, choice.streets, speed));
-    }, { min: 0 }), el('div', { className: 'acts' }, ...(streets ? streetButtons(editor) : []),
+    }, { min: 0 }), ...(told ? orientationFields(editor, told) : []),
+    el('div', { className: 'acts' }, ...(streets ? streetButtons(editor) : []),
       button('Repeat …', () => editor.dispatchEvent(new Event('repeat'))),
       button('Delete', () => editor.clear()))];
 }

@@ -3,6 +3,7 @@
 
 import { reversed, shifted } from './curves.js';
 import { between, rounded } from './drawing.js';
+import { dropOrphanedRules, renameInRules } from './rules.js';
 
 /**
  * Changes of a drawing that keep it whole: names, and what refers to them.
@@ -47,6 +48,7 @@ export function rename(drawing, part, old, name) {
   const value = entries.get(old);
   drawing.put(part, old, undefined);
   drawing.put(part, name, value);
+  renameInRules(drawing, part, old, name);
   if (part !== 'nodes') return '';
   const now = (/** @type {string} */ node) => (node === old ? name : node);
   for (const key of drawing.streetsOf(old)) {
@@ -72,10 +74,13 @@ export function rename(drawing, part, old, name) {
 export function setPlace(drawing, node, kind, name) {
   const known = drawing.placeAt(node);
   if (known && (!kind || known[1].kind !== kind)) drawing.put('places', known[0], undefined);
+  if (known && !kind) dropOrphanedRules(drawing);
   if (!kind || known?.[1].kind === kind) return;
   // Who called a place by a name of its own keeps it; a counted one is counted anew.
   const own = known && !known[0].startsWith(`${known[1].kind}_`) ? known[0] : undefined;
-  drawing.put('places', name ?? own ?? freeName(drawing.places, `${kind}_`, 2), { kind, node });
+  const called = name ?? own ?? freeName(drawing.places, `${kind}_`, 2);
+  drawing.put('places', called, { kind, node });
+  if (known) renameInRules(drawing, 'places', known[0], called);
 }
 
 /** Take out what is chosen, and what means nothing without it. @param {Drawing} drawing @param {Choice} choice */
@@ -96,6 +101,7 @@ export function remove(drawing, choice) {
     }
   }
   for (const name of choice.nodes) drawing.put('nodes', name, undefined);
+  dropOrphanedRules(drawing);
 }
 
 /** Shift what is chosen. @param {Drawing} drawing @param {Choice} choice @param {number} dx @param {number} dy */
@@ -161,4 +167,6 @@ export function merge(drawing, name, into) {
   const place = drawing.placeAt(name);
   if (place) drawing.put('places', place[0], drawing.placeAt(into) ? undefined : { ...place[1], node: into });
   drawing.put('nodes', name, undefined);
+  renameInRules(drawing, 'nodes', name, into);
+  dropOrphanedRules(drawing);
 }

@@ -1,0 +1,145 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Headings, lane orientations and no-turn nodes of a drawing: the file's lists, read and changed in place.
+ *
+ * A scope is the name of a robot type, or '' for all robots.
+ *
+ * @typedef {import('./drawing.js').Drawing} Drawing
+ * @typedef {Record<string, any>} Entry
+ */
+
+/** Where names stand: [list, key in its entries, part of the drawing]. */
+const NAMES = /** @type {const} */ ([['headings', 'places', 'places'], ['orientations', 'along', 'nodes'],
+  ['no_turn', 'nodes', 'nodes'], ['no_turn', 'areas', 'areas']]);
+
+/** @param {any} value @returns {string[]} */
+const listOf = (value) => [value ?? []].flat().map(String);
+
+/** @param {Drawing} drawing @param {string} list @returns {Entry[]} */
+const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []].flat().filter(Boolean);
+
+/** @param {Entry} entry @param {string} scope */
+const isFor = (entry, scope) => (scope ? listOf(entry.only).includes(scope) : !listOf(entry.only).length);
+
+/** @param {Drawing} drawing @param {string} list @param {Entry[]} entries */
+function store(drawing, list, entries) {
+  if (JSON.stringify(entries) !== JSON.stringify(entriesOf(drawing, list))) {
+    drawing.put('facts', list, entries.length ? entries : undefined);
+  }
+}
+
+/** @param {Drawing} drawing */
+export function scopesOf(drawing) {
+  return ['', ...Object.keys(drawing.parts.facts.get('robots') ?? {})];
+}
+
+/** Take something out of a scope's entries, and add a new entry; those for a type come last, so they win.
+ * @param {Drawing} drawing @param {string} list @param {string} scope @param {(entry: Entry) => boolean} has
+ * @param {(entry: Entry) => Entry[]} without @param {Entry} [added] */
+function replace(drawing, list, scope, has, without, added) {
+  const kept = entriesOf(drawing, list).flatMap((entry) => {
+    if (!isFor(entry, scope) || !has(entry)) return [entry];
+    const others = listOf(entry.only).filter((type) => type !== scope);
+    return others.length ? [{ ...entry, only: others }, ...without({ ...entry, only: [scope] })] : without(entry);
+  });
+  store(drawing, list, !added ? kept : scope ? [...kept, { ...added, only: [scope] }] : [added, ...kept]);
+}
+
+/** An entry with only some of its names; none if nothing is left. @param {Entry} entry @param {string} key
+ * @param {(name: string) => boolean} stays @returns {Entry[]} */
+function keeping(entry, key, stays) {
+  const names = listOf(entry[key]);
+  if (names.every(stays)) return [entry];
+  const rest = { ...entry, [key]: names.filter(stays) };
+  return ['places', 'nodes', 'areas'].some((one) => listOf(rest[one]).length) ? [rest] : [];
+}
+
+/** The pieces of an orientation's chain. @param {Entry} entry @param {(a: string, b: string) => boolean} stays
+ * @returns {Entry[]} */
+function cut(entry, stays) {
+  const chain = listOf(entry.along);
+  const pieces = [chain.slice(0, 1)];
+  for (let at = 1; at < chain.length; at += 1) {
+    if (stays(chain[at - 1], chain[at])) pieces[pieces.length - 1].push(chain[at]);
+    else pieces.push([chain[at]]);
+  }
+  return pieces.length === 1 ? [entry]
+    : pieces.filter((along) => along.length > 1).map((along) => ({ ...entry, along }));
+}
+
+/** @param {Drawing} drawing @param {string} place @param {string} scope @returns {Entry | undefined} */
+export function headingOf(drawing, place, scope) {
+  return entriesOf(drawing, 'headings').filter(
+    (entry) => isFor(entry, scope) && listOf(entry.places).includes(place)).at(-1);
+}
+
+/** @param {Drawing} drawing @param {string} place @param {string} scope
+ * @param {{yaw_deg: number, tolerance_deg: number}} [heading] */
+export function setHeading(drawing, place, scope, heading) {
+  replace(drawing, 'headings', scope, (entry) => listOf(entry.places).includes(place),
+    (entry) => keeping(entry, 'places', (name) => name !== place), heading && { places: [place], ...heading });
+}
+
+/** @param {Drawing} drawing @param {'nodes' | 'areas'} key @param {string} name @param {string} scope */
+export function isNoTurn(drawing, key, name, scope) {
+  return entriesOf(drawing, 'no_turn').some((entry) => isFor(entry, scope) && listOf(entry[key]).includes(name));
+}
+
+/** @param {Drawing} drawing @param {'nodes' | 'areas'} key @param {string} name @param {string} scope
+ * @param {boolean} forbids */
+export function setNoTurn(drawing, key, name, scope, forbids) {
+  replace(drawing, 'no_turn', scope, (entry) => listOf(entry[key]).includes(name),
+    (entry) => keeping(entry, key, (other) => other !== name), forbids ? { [key]: [name] } : undefined);
+}
+
+/** @param {Entry} entry @param {string} a @param {string} b */
+function leads(entry, a, b) {
+  return listOf(entry.along).some((name, at, chain) => name === a && chain[at + 1] === b);
+}
+
+/** How a lane is driven from a to b, '' without a rule. @param {Drawing} drawing @param {string} a
+ * @param {string} b @param {string} scope @returns {string} */
+export function orientationOf(drawing, a, b, scope) {
+  return entriesOf(drawing, 'orientations').filter((entry) => isFor(entry, scope)).map(
+    (entry) => (leads(entry, a, b) && entry.drive) || (leads(entry, b, a) && entry.back)).filter(Boolean).at(-1) ?? '';
+}
+
+/** @param {Drawing} drawing @param {string} a @param {string} b @param {string} scope @param {string} drive */
+export function setOrientation(drawing, a, b, scope, drive) {
+  const back = orientationOf(drawing, b, a, scope);
+  replace(drawing, 'orientations', scope, (entry) => leads(entry, a, b) || leads(entry, b, a),
+    (entry) => cut(entry, (from, to) => !([a, b].includes(from) && [a, b].includes(to))),
+    drive || back ? { along: [a, b], ...(drive && { drive }), ...(back && { back }) } : undefined);
+}
+
+/** Rename the entries of `docking`; '' deletes one. @param {Drawing} drawing @param {(place: string) => string} now */
+function renameDocks(drawing, now) {
+  const docks = Object.entries(drawing.parts.facts.get('docking') ?? {});
+  if (docks.every(([place]) => now(place) === place)) return;
+  const kept = docks.filter(([place]) => now(place)).map(([place, dock]) => [now(place), dock]);
+  drawing.put('facts', 'docking', kept.length ? Object.fromEntries(kept) : undefined);
+}
+
+/** @param {Drawing} drawing @param {'nodes' | 'places' | 'areas'} part @param {string} old @param {string} name */
+export function renameInRules(drawing, part, old, name) {
+  if (part === 'places') renameDocks(drawing, (place) => (place === old ? name : place));
+  for (const [list, key] of NAMES.filter((row) => row[2] === part)) {
+    store(drawing, list, entriesOf(drawing, list).map((entry) => (listOf(entry[key]).includes(old)
+      ? { ...entry, [key]: listOf(entry[key]).map((one) => (one === old ? name : one)) } : entry)));
+  }
+}
+
+/** Take out the rules for what has been deleted. @param {Drawing} drawing */
+export function dropOrphanedRules(drawing) {
+  renameDocks(drawing, (place) => (drawing.places.has(place) ? place : ''));
+  for (const [list, key, part] of NAMES.filter((row) => row[1] !== 'along')) {
+    store(drawing, list, entriesOf(drawing, list).flatMap(
+      (entry) => keeping(entry, key, (name) => drawing.parts[part].has(name))));
+  }
+  const chains = entriesOf(drawing, 'orientations');
+  if (!chains.length) return;
+  const lanes = new Set([...drawing.streets.values()].flatMap(({ a, b }) => [`${a}\n${b}`, `${b}\n${a}`]));
+  store(drawing, 'orientations', chains.flatMap((entry) => cut(entry, (a, b) => lanes.has(`${a}\n${b}`))));
+}
