@@ -3,8 +3,8 @@
 """
 Reads the Layout Interchange Format (VDMA, "LIF - Layout Interchange Format", 1.0.0).
 
-Nodes and edges become nodes and streets, if robots may use them (see `whole`): those of the chosen
-vehicle type or, where none is chosen, of every type in the file; and both with a load and without,
+Nodes and edges become nodes and lanes for each vehicle type that may use them (`read_layout` can
+instead take one type's, or those common to all), provided that it may both loaded and empty,
 since a site has one roadmap for both. A station becomes a place at the first of its interaction
 nodes. LIF has no kinds of stations, so the actions that vehicles may carry out there decide
 (startCharging: charger; pick and drop: station, pick alone: storage), and people's own rules

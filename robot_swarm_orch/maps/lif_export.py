@@ -6,16 +6,18 @@ Writes a site in the Layout Interchange Format 1.0.0: one layout for each level.
 Curves are written as the straight lanes that robots drive, and lifts as edges between layouts.
 """
 
-from math import inf
+from math import inf, pi, remainder
 from typing import Dict, List, Tuple
 
 from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.util.documents import Document
 
 _ANY_TYPE, _ONLY_LEVEL = 'robot', 'map'
 _ACTIONS = {PlaceKind.STORAGE: ('pick', 'drop'), PlaceKind.STATION: ('pick', 'drop'),
             PlaceKind.CHARGER: ('startCharging',), PlaceKind.PARKING: ()}
-_EXPORTED = {'name', 'nodes', 'edges', 'places', 'levels', 'robots', 'areas', 'devices'}
+_EXPORTED = {'name', 'nodes', 'edges', 'places', 'levels', 'robots', 'areas', 'devices',
+             'headings', 'orientations', 'no_turn'}
 
 
 def lif_document(site: Site, timestamp: str) -> Document:
@@ -29,7 +31,7 @@ def lif_document(site: Site, timestamp: str) -> Document:
             'edges': [], 'stations': []})
         layout['nodes'].append(_node(site, node, level))
         layout['edges'] += [_edge(site, node, end) for end in site.successors[node]
-                            if site.free_zone_at(end) is None and _types(site, node, end)]
+                            if site.free_zone_at(end) is None and _users(site, node, end)]
         place = site.place_at(node)
         if place is not None:
             layout['stations'].append({'stationId': place.name, 'interactionNodeIds': [name],
@@ -45,6 +47,7 @@ def not_exported(site: Site, mapping: Document) -> List[str]:
             *(f'{device.kind} {device.name}' for device in site.devices if not device.is_lift),
             *(f'{one.kind} {one.name}' for one in site.handovers),
             *(f'the limit of area {area.name}' for area in site.areas if area.robots_max),
+            *(['heading tolerances'] if mapping.get('headings') else []),
             *(f'names and size of type {kind.name}' for kind in site.robot_kinds)]
 
 
@@ -55,14 +58,37 @@ def _types(site: Site, *nodes: int) -> Tuple[str, ...]:
     return tuple(kind.name for kind in site.robot_kinds) or (_ANY_TYPE,)
 
 
+def _users(site: Site, start: int, end: int) -> List[str]:
+    return [name for name in _types(site, start, end) if _rules(site, name).is_open(start, end)]
+
+
+def _rules(site: Site, name: str) -> DrivingRules:
+    return site.driving_of_kind(name if site.robot_kinds else '')
+
+
+def _theta(rules: DrivingRules, node: int) -> Document:
+    heading = rules.heading_at(node)
+    return {} if heading is None else {'theta': remainder(heading.yaw_rad, 2.0 * pi)}
+
+
+def _motion(site: Site, rules: DrivingRules, start: int, end: int) -> Document:
+    """Return orientation and rotations on a lane, for a type that is restricted in them."""
+    if not rules.restricts_motion or (start, end) in site.rides:
+        return {}
+    return {'vehicleOrientation': rules.offset_rad(start, end), 'orientationType': 'TANGENTIAL',
+            'rotationAtStartNodeAllowed': 'BOTH' if rules.may_turn(start) else 'NONE',
+            'rotationAtEndNodeAllowed': 'BOTH' if rules.may_turn(end) else 'NONE'}
+
+
 def _node(site: Site, node: int, level: str) -> Document:
     x_m, y_m = (site.xy[node] - site.origins.get(level, (0.0, 0.0))).round(4).tolist()
     place = site.place_at(node)
     actions = [{'actionType': action, 'requirementType': 'CONDITIONAL', 'blockingType': 'HARD'}
                for action in (_ACTIONS[place.kind] if place else ())]
     return {'nodeId': site.node_names[node], 'mapId': level, 'nodePosition': {'x': x_m, 'y': y_m},
-            'vehicleTypeNodeProperties': [{'vehicleTypeId': name, 'actions': actions}
-                                          for name in _types(site, node)]}
+            'vehicleTypeNodeProperties': [
+                {'vehicleTypeId': name, 'actions': actions, **_theta(_rules(site, name), node)}
+                for name in _types(site, node)]}
 
 
 def _edge(site: Site, start: int, end: int) -> Document:
@@ -71,5 +97,6 @@ def _edge(site: Site, start: int, end: int) -> Document:
     return {'edgeId': f'{start}-{end}', 'startNodeId': site.node_names[start],
             'endNodeId': site.node_names[end],
             'vehicleTypeEdgeProperties': [
-                {'vehicleTypeId': name, 'rotationAllowed': False, **limit}
-                for name in _types(site, start, end)]}
+                {'vehicleTypeId': name, 'rotationAllowed': False, **limit,
+                 **_motion(site, _rules(site, name), start, end)}
+                for name in _users(site, start, end)]}

@@ -19,9 +19,9 @@ from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
-from robot_swarm_orch.maps.graph.rules import add_rules, LaneRules
-from robot_swarm_orch.maps.graph.values import finite, speed_limit
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
+from robot_swarm_orch.maps.nav2_metadata import (
+    add_lane_metadata, add_node_metadata, complete, LANE_KEYS, NODE_KEYS)
 from robot_swarm_orch.site.format import some
 
 _EARTH_M = 6378137.0  # radius that EPSG:3857 counts with
@@ -44,7 +44,7 @@ def read_graph(path, is_moved: bool = False, max_speed_mps: float = 0.0) -> Draw
         shape, facts = _parts(where, feature)
         if shape.get('type') == 'Point':
             _add_node(drawing, where, shape, facts, is_moved)
-            _note(unheld, facts, 'at nodes', ('name', 'kind'))
+            _note(unheld, facts, 'at nodes', NODE_KEYS)
         elif shape.get('type') in ('MultiLineString', 'LineString'):
             edges.append((where, shape, facts))
         else:
@@ -58,22 +58,16 @@ def read_graph(path, is_moved: bool = False, max_speed_mps: float = 0.0) -> Draw
             need(end in drawing.nodes, f'{where}: it joins {ends[0]} and {ends[1]}, but there is '
                  f'no node {end}')
         drawing.streets.add((ends[0], ends[1]))
-        add_rules(drawing.lane_rules, (ends[0], ends[1]), LaneRules(
-            _speed_mps(where, facts.get('metadata'), max_speed_mps or RobotConfig.speed_mps)))
-        _note(unheld, facts, 'on lanes', ('speed_limit', 'abs_speed_limit'))
+        add_lane_metadata(drawing, where, (ends[0], ends[1]), facts.get('metadata'),
+                          max_speed_mps or RobotConfig.speed_mps)
+        _note(unheld, facts, 'on lanes', LANE_KEYS)
         _add_curve(curves, (ends[0], ends[1]), shape)
     _turn_into_metres(drawing, path, told.get('crs'))
     need(not edges or any(a != b for a, b in drawing.streets),
          f'{path}: the only lane leads from node {ends[0]} to itself' if edges else '')
+    complete(drawing)
     drawing.remarks += unheld.remarks() + curves.remarks()
     return drawing
-
-
-def _speed_mps(where: str, metadata: object, max_speed_mps: float) -> float:
-    """Return the limit of a lane: `abs_speed_limit`, or `speed_limit` in percent."""
-    given = metadata if isinstance(metadata, dict) else {}
-    return min(speed_limit(f'{where}: {key}', unit * finite(f'{where}: {key}', given.get(key, 0)))
-               for key, unit in (('abs_speed_limit', 1.0), ('speed_limit', max_speed_mps / 100.0)))
 
 
 def _several_frames(features: list) -> list:
@@ -107,6 +101,7 @@ def _add_node(drawing, where, shape, facts, is_moved):
     need(isinstance(at, list) and len(at) >= 2, f'{where}: node {name} has no coordinates [x, y]')
     drawing.nodes[name] = point_of(where, at[0], at[1])
     metadata = facts.get('metadata')
+    add_node_metadata(drawing, where, name, metadata)
     if isinstance(metadata, dict) and str(metadata.get('kind')) in KINDS:
         place = normal(metadata.get('name') or name)
         need(place not in drawing.places, f'{where}: two places are named {place}')

@@ -3,9 +3,10 @@
 """Open-RMF and openTCS maps become valid sites, and graphs keep their speed limits."""
 
 import json
+from math import pi
 
 from hypothesis import given, settings, strategies as st
-from map_files import GRAPH, graph, lif, line, square
+from map_files import GRAPH, graph, lif, line, point, square
 import pytest
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.importer import ImportOptions, read_any
@@ -73,3 +74,78 @@ def test_a_site_with_a_lift_and_two_types_returns_from_lif(tmp_path_factory, lan
     for field in ('node_names', 'successors', 'speeds', 'places', 'only', 'devices', 'origins'):
         assert getattr(back, field) == getattr(site, field), field
     assert (back.xy == site.xy).all()
+
+
+def test_headings_and_reversing_return_from_lif(tmp_path):
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [5, 0], 'c': [5, 5]}, 'edges': [['a', 'b'], ['b', 'c']],
+        'places': {'rack': ['storage', 'c']}, 'headings': [{'places': ['rack'], 'yaw_deg': 90}],
+        'no_turn': [{'nodes': ['c']}]})
+    (tmp_path / 'site.json').write_text(json.dumps(lif_document(site, '')))
+    rules = imported(tmp_path / 'site.json')[0].driving_of('r001')
+    assert rules.heading_at(2).yaw_rad == pytest.approx(pi / 2) and not rules.may_turn(2)
+    assert abs(rules.offset_rad(2, 1)) == pytest.approx(pi)
+
+
+def test_nav2_metadata_gives_lifts_headings_and_types(tmp_path):
+    nodes = [point(0, 0, 0, metadata={'level': 1, 'kind': 'station', 'yaw': pi}),
+             point(1, 4, 0, metadata={'level': 1}), point(2, 4, 0, metadata={'level': 2}),
+             point(3, 0, 0, metadata={'level': 2}), point(4, 0, 4, metadata={'level': 2})]
+    lanes = [line(9, *ends, metadata={'vehicle_types': ['tote']} if 4 in ends else {})
+             for a in range(4) for ends in ((a, a + 1), (a + 1, a))]
+    site, _ = imported(graph(tmp_path, nodes + lanes))
+    assert site.devices[0].levels == (('1', 1), ('2', 2))
+    assert site.barred_to('r001') == {4} and not site.barred_to('tote_1')
+    assert abs(site.driving_of('tote_1').heading_at(0).yaw_rad) == pytest.approx(pi)
+
+
+def test_levels_are_aligned_by_fiducials_and_graphs_become_types(tmp_path):
+    def lane(a, b, graph_idx, **more):
+        return [a, b, {'bidirectional': [4, True], 'graph_idx': [2, graph_idx], **more}]
+    ground = {'vertices': [[0, 0, 0, 'plug', {'dock_name': [1, 'bay']}], [50, 0], [100, 0]],
+              'lanes': [lane(0, 1, 0, speed_limit=[3, 0.4], orientation=[1, 'backward']),
+                        lane(1, 2, 0), lane(1, 2, 1)],
+              'measurements': [[0, 2, {'distance': [3, 10.0]}]],
+              'fiducials': [[0, 0, 'west'], [100, 0, 'east']]}
+    upper = {'elevation': 4, 'lanes': [lane(0, 1, 1, mutex=[1, 'ward'])],  # turned, at half scale
+             'vertices': [[0, 200], [0, 100, 0, 'bed', {'dropoff_ingestor': [1, 'hatch']}]],
+             'fiducials': [[0, 0, 'west'], [0, 200, 'east']]}
+    path, fleet = tmp_path / 'ward.building.yaml', tmp_path / 'fleet.yaml'
+    path.write_text(json.dumps({'levels': {'L1': ground, 'L2': upper}, 'lifts': {
+        'car': {'x': 100, 'y': 0, 'width': 2, 'depth': 2}}}))
+    fleet.write_text('rmf_fleet: {profile: {footprint: 0.3}, robots: {nurse: {}}}')
+    site, _ = imported(path, fleet=(('graph_1', str(fleet)),))
+    plug, bed = site.places['plug'].node, site.places['bed'].node
+    assert site.xy[bed] - site.origins['L2'] == pytest.approx((5.0, 0.0))
+    assert [device.name for device in site.devices] == ['car']
+    assert site.footprint_of('nurse') == 0.3 and site.barred_to('nurse') == {plug}
+    assert site.docks['plug'].name == 'bay' and site.handovers[0].name == 'hatch'
+    assert [area.name for area in site.areas if area.robots_max == 1] == ['ward']
+    assert site.speed_mps(plug, 1) == 0.4
+    assert abs(site.driving_of('graph_0_a').offset_rad(plug, 1)) == pytest.approx(pi)
+
+
+def test_locations_blocks_doors_and_vehicles_of_a_plant_model(tmp_path):
+    (tmp_path / 'plant.xml').write_text(PLANT.replace('</model>', """
+<point name="C" positionX="0" positionY="6000" vehicleOrientationAngle="90"/>
+<path name="AC" sourcePoint="A" destinationPoint="C" maxVelocity="500" maxReverseVelocity="500">
+<peripheralOperation name="Open" locationName="shutter"/></path>
+<vehicle name="AGV-1"><boundingBox length="1200" width="500" height="300"/></vehicle>
+<locationType name="T"><allowedOperation name="CHARGE"/></locationType>
+<location name="plug" type="T"><link point="C"/></location>
+<block name="bay"><member name="AB"/></block></model>"""))
+    site, _ = imported(tmp_path / 'plant.xml')
+    assert site.chargers == ('plug',) and [door.name for door in site.devices] == ['shutter']
+    assert site.areas[0].nodes == {0, 1} and site.areas[0].robots_max == 1
+    assert site.polygon_of('AGV_1').empty[0] in ((0.6, 0.25), (-0.6, 0.25), (0.6, -0.25))
+    assert site.driving_of('AGV_1').heading_at(2).yaw_rad == pytest.approx(pi / 2)
+
+
+def test_a_dense_chain_is_thinned_and_keeps_its_lowest_limit(tmp_path):
+    features = [point(index, 0.5 * index, 0) for index in range(21)] + [
+        line(99, *ends, metadata={'abs_speed_limit': 0.2 if a == 9 else 1.0})
+        for a in range(20) for ends in ((a, a + 1), (a + 1, a))]
+    site, remarks = imported(graph(tmp_path, features))
+    assert 'are removed from their lanes' in remarks and {'0', '20'} <= set(site.node_names)
+    assert all(speed_mps == 0.2 for (a, b), speed_mps in site.speeds.items()
+               if site.xy[a][0] < 4.75 < site.xy[b][0])

@@ -152,7 +152,15 @@ def _found(options):
 
 def _checked(options, found):
     """Return the site of a map; draws and names what is wrong, and raises SiteError."""
-    return checked_site(found.mapping, options.file, getattr(options, 'picture', ''), found.walls)
+    picture = getattr(options, 'picture', '')
+    try:
+        return checked_site(found.mapping, options.file, picture, found.walls)
+    except SiteError as error:
+        if not found.remarks or 'closer than' not in str(error):
+            raise
+        raise SiteError(f'{error}. If the robots are smaller than a radius of '
+                        f'{found.mapping["footprint_radius_m"]:g} m, pass --footprint-radius or '
+                        '--fleet', error.nodes) from error
 
 
 def _check(options) -> int:

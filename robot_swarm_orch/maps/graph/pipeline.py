@@ -20,8 +20,6 @@ from robot_swarm_orch.maps.graph_repair import mended
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.curves import is_curved
 from robot_swarm_orch.site.format import some
-from robot_swarm_orch.site.loading import SITE_FORM
-from robot_swarm_orch.site.robot_kinds import robot_kinds_of
 from robot_swarm_orch.util.documents import Document
 
 _NO_TURN_RETRIES = 20
@@ -43,7 +41,6 @@ def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: flo
     largest_m = max((one.radius_m or radius_m for one in drawing.robot_types.values()),
                     default=radius_m)
     keys, remarks = site_keys(drawing, radius_m)
-    remarks += _drop_unsupported(keys, largest_m)
     mapping = {**drawing.mapping(name, largest_m, pose_error_m), **keys}
     remarks = [*drawing.remarks, *door_remarks(editor), *remarks, *allow_tight_curves(mapping)]
     if repair and drawing.curves:
@@ -71,22 +68,6 @@ def _straighten_obstructing_curves(mapping: Document) -> List[str]:
         allow_tight_curves(mapping)
     return [f'{len(names)} curves would obstruct other lanes and are driven straight; check that '
             f'the floor is free: {", ".join(names)}'] if names else []
-
-
-def _drop_unsupported(keys: Document, radius_m: float) -> List[str]:
-    """Remove what the site format has no key for, and name it."""
-    dropped = [f'{len(keys.pop(key))} entries of {key}'
-               for key in ('headings', 'orientations', 'no_turn', 'docking')
-               if key in keys and key not in SITE_FORM]
-    for name, entry in keys.get('robots', {}).items():
-        for key in sorted(entry.keys() - {'names', 'footprint_radius_m'}):
-            try:
-                robot_kinds_of({name: {'names': '*', key: entry[key]}}, radius_m)
-            except SiteError:
-                del entry[key]
-                dropped.append(f'{key} of {name}')
-    return [f'the site format cannot hold these, so robots will ignore them: {some(dropped)}'
-            ] if dropped else []
 
 
 def _without_places_in_devices(drawing: Drawing) -> Drawing:
