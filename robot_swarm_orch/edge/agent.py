@@ -371,7 +371,8 @@ class RobotAgent:
                 self._stays = self._stays and self.runner.goal < 0  # the leader's word comes later
         # Who takes over lets the robot brake first.
         self._by_hand = (inputs.manual or self._taken) and (
-            self._by_hand or self._stands(inputs))
+            self._by_hand or self._stands(inputs)
+            and (self.docking is None or not self.docking.is_moving))
         return acks
 
     def _obeys(self, word, inputs):

@@ -35,11 +35,16 @@ class Factsheet:
     radius_m: float = 0.0
     speed_mps: float = inf
     outline: Outline = ()
+    instant_actions: Optional[FrozenSet[str]] = None  # None: it lists no action at all
 
     @cached_property
     def tools(self) -> Tuple[str, ...]:
         """Return the names of all actions as a robot's tools, which orders ask for."""
         return tuple(sorted(self.actions or ()))[:TOOLS_MAX]
+
+    def takes_instantly(self, kind: str) -> bool:
+        """Return whether an optional action may be sent as an instant action."""
+        return self.instant_actions is None or kind in self.instant_actions
 
     def takes(self, parameter: str) -> bool:
         """Return whether an optional parameter of orders may be sent."""
@@ -51,9 +56,11 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
     limits, features = _object(told, 'protocolLimits'), _object(told, 'protocolFeatures')
     lengths, arrays = (_object(limits, words['string_limits']),
                        _object(limits, words['array_limits']))
-    actions = [one['actionType'] for one in _objects(features, words['actions'])
-               if isinstance(one.get('actionType'), str)
-               and one.get('actionScopes') != ['INSTANT']]
+    scopes = [(one['actionType'], one.get('actionScopes'))
+              for one in _objects(features, words['actions'])
+              if isinstance(one.get('actionType'), str)]
+    actions = [kind for kind, its in scopes if its != ['INSTANT']]
+    instant = [kind for kind, its in scopes if not isinstance(its, list) or 'INSTANT' in its]
     parameters = [one['parameter'].lower() for one in _objects(features, 'optionalParameters')
                   if isinstance(one.get('parameter'), str)]
     orders = [name for name in parameters if name.startswith('order.')]
@@ -67,6 +74,7 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
         id_length=_most(lengths, words['id_length']),
         has_numerical_ids=lengths.get('idNumericalOnly') is True,
         actions=frozenset(actions) if actions else None,
+        instant_actions=frozenset(instant) if scopes else None,
         parameters=frozenset(orders) if orders else None,
         radius_m=max((hypot(*corner) for corner in outline), default=0.0), outline=outline,
         speed_mps=_most(physical, words['top_speed']))

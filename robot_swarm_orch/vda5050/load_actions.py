@@ -20,6 +20,7 @@ from robot_swarm_orch.vda5050.state import ActionState, ASIDE, ENDED, State
 
 _FULL = 0.995
 _NO_WORK = ASIDE | {'stopCharging'}  # what concerns no load and no place
+_NO_UNDOCK = 'its factsheet lacks the action undock: add that, or set distance_m to 0'
 
 
 class LoadActions:
@@ -50,12 +51,12 @@ class LoadActions:
         return (self.is_running and self._request is not None
                 and self._request.action == LoadAction.CHARGE)
 
-    @property
-    def has_left_dock(self) -> bool:
-        """Return whether the newest action is undocking, or docking that did not succeed."""
+    def has_left_dock(self, place: str) -> bool:
+        """Return whether the newest action is undocking at a place, or docking that failed."""
         request = self._request
-        return request is not None and (request.action_name == UNDOCK or (
-            request.action == LoadAction.DOCK and self._status != LoadStatus.DONE))
+        return request is not None and request.place == place and (
+            request.action_name == UNDOCK
+            or request.action == LoadAction.DOCK and self._status != LoadStatus.DONE)
 
     @property
     def action_id(self) -> str:
@@ -73,8 +74,12 @@ class LoadActions:
         self._request = self._action = None
         self._end(LoadStatus.IDLE)
 
-    def request(self, request: LoadRequest, sheet: Factsheet) -> None:
-        """Start an action unless it is known, or stop the one that runs."""
+    def request(self, request: LoadRequest, sheet: Factsheet, must_undock: bool = False) -> None:
+        """
+        Start an action unless it is known, or stop the one that runs.
+
+        must_undock: the action docks or undocks at a place where that moves the vehicle.
+        """
         if request.action == LoadAction.CANCEL:
             self.cancel(request.action_id)
             return
@@ -85,7 +90,9 @@ class LoadActions:
         self._action = Action(kind, _told_id(request.action_id, sheet), self._parameters(request))
         self._has_charged = self._is_charge_begun = self.is_cancelled = False
         self._carried = self._state.carrying if self._state is not None else None
-        if sheet.actions is None or kind in sheet.actions:
+        if must_undock and sheet.actions is not None and UNDOCK not in sheet.actions:
+            self._status, self._reason = LoadStatus.FAILED, _NO_UNDOCK
+        elif sheet.actions is None or kind in sheet.actions:
             self._status, self.waits = LoadStatus.RUNNING, True
         elif kind == UNDOCK:  # not in the standard: enough for a vehicle that docks on its node
             self._status = LoadStatus.DONE

@@ -11,7 +11,7 @@ from datetime import datetime
 from itertools import islice
 import json
 from math import inf
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, FrozenSet, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.action_parameters import parameters_of, why_no_value
@@ -43,6 +43,7 @@ _IDEMPOTENT = frozenset(('startPause', 'stopPause', 'stateRequest', 'factsheetRe
 class VdaRobot:
     """One robot as a master control sees it, without its body."""
 
+    also_instant: FrozenSet[str] = frozenset()  # load actions that may be instant actions too
     reverses = False  # it drives edges whose orientation is pi
     size_m: Tuple[float, ...] = ()  # length and width in the factsheet; (): from the radius
 

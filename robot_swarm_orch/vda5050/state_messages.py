@@ -74,7 +74,8 @@ def factsheet(robot: Any) -> Document:
     words, side_m = address.dialect, round(1.414 * config.footprint_radius_m, 3)
     length_m, width_m = robot.size_m or (side_m, side_m)
     own = {what: names[address.version == '3.0'] for what, names in _FORMS.items()}
-    actions = [{'actionType': kind, 'actionScopes': ['NODE'], 'pauseAllowed': False,
+    actions = [{'actionType': kind, 'pauseAllowed': False,
+                'actionScopes': ['NODE', 'INSTANT'] if kind in robot.also_instant else ['NODE'],
                 'cancelAllowed': True} for kind in (*robot.load_actions, *config.tools)]
     instant = ('cancelOrder', 'startPause', 'stopPause', 'stopCharging', 'stateRequest',
                'factsheetRequest', words['init_position'], words['clear_actions'])

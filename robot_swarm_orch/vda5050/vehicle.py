@@ -28,6 +28,7 @@ from typing import Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.errors import ConfigError
@@ -267,7 +268,8 @@ class Vehicle:
         # Where the base was cut back, as before a door that shut, it does not stop by itself.
         is_cut = known is not None and known > len(base.edges)
         self._halts = is_cut or self._has_strange_order or not goes and left > 0
-        self._charging.observe(self.ears.now_s, self._site, base, self._may_charge(base.node))
+        self._charging.observe(self.ears.now_s, self._site, base,
+                               self.ears.state if self._may_charge(base.node) else None)
         if base.node >= 0:
             self._node = base.node
         self._is_astray = self._is_astray or goes and known is None
@@ -342,7 +344,7 @@ class Vehicle:
         if not self.released.is_over or self.handling.is_running or self._must_stop:
             return False
         place = self._site.place_at(node)
-        return not (place and place.name in self._site.docks and self.handling.has_left_dock)
+        return not (place and self.handling.has_left_dock(place.name))
 
     def _release(self, body: Odometry, base: Base, known: int) -> None:
         """Release more of the base, by a new order or by an update of the one under way."""
@@ -436,7 +438,10 @@ class Vehicle:
 
     def request(self, request: LoadRequest) -> None:
         """Start a load action, or stop it; one that is known is not started again."""
-        self.handling.request(request, self.ears.sheet)
+        dock = self._site.docks.get(request.place)
+        docks = request.action_id.startswith(ACTION_PREFIX)
+        self.handling.request(request, self.ears.sheet,
+                              docks and dock is not None and dock.distance_m > 0.0)
 
     def cancel(self, action_id: str) -> None:
         """Stop a load action, if the vehicle can."""
@@ -504,9 +509,10 @@ class Vehicle:
         kinds = {'factsheetRequest': not self.ears.has_sheet}
         if state is not None:
             command = self.pause.command(self._must_stop, now_s)
-            charge, known = self.options.action(LoadAction.CHARGE), self.ears.sheet.actions
+            charge = self.options.action(LoadAction.CHARGE)
             kinds.update({
-                charge: self._charging.is_due(now_s, state) and (known is None or charge in known),
+                charge: (self._charging.is_due(now_s) and not self.is_by_hand
+                         and self.ears.sheet.takes_instantly(charge)),
                 'startPause': command == 'startPause',
                 'stopPause': command == 'stopPause',
                 'cancelOrder': self._must_cancel and not state.is_idle,
@@ -519,7 +525,6 @@ class Vehicle:
                 # Each attempt stays in the vehicle's state, so these become rarer.
                 waited_s = 0.5 * self._acts.unheeded_s(kind, now_s)
                 self._acts.want(kind, now_s, anew_s={
-                    self.options.action(LoadAction.CHARGE): max(_PAUSE_MAX_S, waited_s),
                     'factsheetRequest': max(_FACTSHEET_S, waited_s),
                     'stopCharging': max(ANEW_S, min(_PAUSE_MAX_S, waited_s))}.get(kind, ANEW_S))
             else:

@@ -61,6 +61,7 @@ QUIRKS = ('forgets_actions', 'numeric_ids', 'trickle_charges', 'omits_references
 class VirtualVehicle(VdaRobot):
     """One vehicle, without its body."""
 
+    also_instant = frozenset(('startCharging',))
     reverses = True
 
     def __init__(self, address: Address, config: RobotConfig, map_id: str,

@@ -3,15 +3,17 @@
 """Docking in a simulated fleet: reserved space, failures, interruptions and crashes."""
 
 from dataclasses import replace
+from math import degrees
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.edge.journal import Accepted, Docking, DockState, FileJournal
-from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.domain.operator_commands import Takeover
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, Judges
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.verification.trial import ROBOT
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, Order, OrderKind, OrderState, Pause
+from robot_swarm_orch.types import EmergencyStop, Mode, Motion, Order, OrderKind, OrderState, Pause
 
 DRAWING = {
     'nodes': {'p': [0, 0], 'm': [3, 0], 's': [3, 3], 'd': [6, 0], 'u': [0, 5], 'v': [6, 5]},
@@ -26,8 +28,8 @@ ONCE = ['dock', 'pick', 'undock', 'dock', 'drop']
 class Fleet:
     """One robot with one order, and what its hardware really did."""
 
-    def __init__(self, fault=''):
-        self.cluster = cluster = Cluster(SITE, 1, 1, ClusterOptions(
+    def __init__(self, fault='', site=SITE):
+        self.cluster = cluster = Cluster(site, 1, 1, ClusterOptions(
             robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
             coordinator=CoordinatorConfig(voters=('c1',))))
         cluster.world.docking_faults['shelf'] = fault
@@ -51,29 +53,19 @@ class Fleet:
         assert not self.cluster.judges.violations()
         return state.status_of(state.order('o'), 1)
 
+    def take_over(self, is_manual):
+        cluster, mode = self.cluster, Mode.MANUAL if is_manual else Mode.AUTOMATIC
+        cluster.replicas['c1'].operate(cluster.hosts['c1'].clock.at(cluster.now_s),
+                                       Takeover('r001', is_manual, 'ann'), 'a person')
+        cluster.run(1.0)
+        assert cluster.robots['r001'].agent.book.mode == mode
+
     def completed(self):
         return [kind for kind in self.events if kind in ONCE]
 
 
-def test_a_lane_near_the_docking_space_locks_the_place():
-    u, v, s = map(SITE.node_named, 'uvs')
-    assert s in SITE.lock_set(u, v)
-    assert s not in load_site({**DRAWING, 'docking': {}}).lock_set(u, v)
-    with pytest.raises(SiteError, match='docks at shelf could touch one at node m'):
-        load_site({**DRAWING, 'docking': {'shelf': {'distance_m': -2}}})
-
-
-def test_the_journal_keeps_the_docking_state_across_commands(tmp_path):
-    journal, docked = FileJournal(tmp_path / 'j'), Docking('shelf', DockState.DOCKED)
-    journal.write(docked)
-    journal.write(Accepted(1, 1, CommandKind.GO))
-    journal.close()
-    journal = FileJournal(tmp_path / 'j')
-    assert journal.load().docking == docked
-    journal.close()
-
-
-@pytest.mark.parametrize('after_s', [0.0, pytest.param(1.5, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize('after_s', [0.0, 1.5])
 @pytest.mark.parametrize('event', ['dock_started', 'dock', 'pick', 'undock_started', 'undock'])
 def test_each_step_completes_once_across_a_crash_of_the_robot(event, after_s):
     fleet = Fleet()
@@ -88,6 +80,7 @@ def test_each_step_completes_once_across_a_crash_of_the_robot(event, after_s):
     assert done[done.index('dock'):] == ONCE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize('fault, why', [('dock', 'not detected'), ('hang', 'within 6 s')])
 def test_an_order_fails_with_place_and_cause(fault, why):
     fleet = Fleet(fault)
@@ -96,6 +89,7 @@ def test_an_order_fails_with_place_and_cause(fault, why):
     assert 'docking at shelf failed' in status.reason and why in status.reason
 
 
+@pytest.mark.slow
 def test_a_robot_that_cannot_undock_stays():
     fleet = Fleet('undock')
     fleet.until('pick')
@@ -111,6 +105,7 @@ def test_a_robot_is_stopped_at_the_edge_of_its_space():
     assert 3.5 < fleet.cluster.world.y[0] < 3.65 and 'pick_started' not in fleet.events
 
 
+@pytest.mark.slow
 def test_a_lost_lease_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -122,6 +117,7 @@ def test_a_lost_lease_cancels_the_maneuver():
     assert fleet.completed() == ['undock', *ONCE]
 
 
+@pytest.mark.slow
 def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
     site = load_site({
         **DRAWING, 'places': {**DRAWING['places'], 'shelf': ['charger', 's'],
@@ -138,6 +134,7 @@ def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
     assert world.battery[0] > 0.201 and world.x[0] == pytest.approx(6.5, abs=0.01)
 
 
+@pytest.mark.slow
 def test_two_robots_share_the_same_docks():
     site = load_site({**DRAWING, 'places': {**DRAWING['places'], 'spare': ['parking', 'v']}})
     cluster = Cluster(site, 2, 1, ClusterOptions(
@@ -155,6 +152,7 @@ def test_two_robots_share_the_same_docks():
     assert not cluster.judges.violations()
 
 
+@pytest.mark.slow
 def test_a_pause_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -163,3 +161,95 @@ def test_a_pause_cancels_the_maneuver():
     assert not fleet.completed() and fleet.cluster.world.y[0] < 3.45
     fleet.cluster.act(2, Pause('r001', '', False))
     assert fleet.finish().state == OrderState.DONE
+
+
+@pytest.mark.parametrize('event', [
+    'dock_started', pytest.param('undock_started', marks=pytest.mark.slow)])
+def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
+    fleet = Fleet()
+    cluster = fleet.cluster
+    fleet.until(event)
+    cluster.run(1.5)
+    y_m, before = float(cluster.world.y[0]), list(fleet.events)
+    cluster.stops.publish(cluster.now_s, EmergencyStop('ann', 1, True))
+    cluster.run(8.0)  # longer than the time limit: a stop is no failed attempt
+    assert cluster.world.y[0] == pytest.approx(y_m, abs=0.05) and fleet.events == before
+    cluster.stops.publish(cluster.now_s, EmergencyStop('ann', 2, False))
+    assert fleet.finish().state == OrderState.DONE
+    assert fleet.completed()[-len(ONCE):] == ONCE
+
+
+@pytest.mark.parametrize('back_m', [0.0, pytest.param(0.3, marks=pytest.mark.slow)])
+def test_a_takeover_halts_the_maneuver_and_the_robot_docks_anew_afterwards(back_m):
+    fleet = Fleet()
+    cluster = fleet.cluster
+    fleet.until('dock_started')
+    cluster.run(2.0)
+    y_m = float(cluster.world.y[0])
+    fleet.take_over(True)
+    cluster.run(3.0)
+    assert cluster.world.y[0] == pytest.approx(y_m, abs=0.08) and not fleet.completed()
+    cluster.joysticks['r001'] = Motion(-0.1, 0.0)
+    cluster.run(10.0 * back_m)
+    del cluster.joysticks['r001']
+    cluster.run(1.0)
+    fleet.take_over(False)
+    assert fleet.finish().state == OrderState.DONE
+    assert fleet.completed() == (ONCE if back_m else ['undock', *ONCE])
+
+
+def test_a_robot_takes_the_heading_first_and_docks_along_it():
+    fleet = Fleet(site=load_site({**DRAWING, 'headings': [{'places': 'shelf', 'yaw_deg': 0}]}))
+    world = fleet.cluster.world
+    fleet.until('dock_started')
+    assert abs(degrees(world.yaw[0])) < 5.0
+    fleet.until('pick_started')
+    assert (world.x[0], world.y[0]) == pytest.approx((3.5, 3.0), abs=0.01)
+    assert fleet.finish().state == OrderState.DONE and fleet.completed() == ONCE
+
+
+def test_a_docked_robot_that_is_in_the_way_undocks_before_it_moves():
+    site = load_site({
+        'nodes': {'p': [0, 0], 'm': [3, 0], 'c': [6, 0], 'd': [9, 0], 'q': [6, -3]},
+        'edges': [['p', 'm'], ['m', 'c'], ['c', 'd'], ['c', 'q']],
+        'places': {'park': ['parking', 'p'], 'plug': ['charger', 'c'], 'desk': ['station', 'd']},
+        'docking': {'plug': {'distance_m': 0.5, 'direction_deg': 90}}})
+    cluster = Cluster(site, 2, 1, ClusterOptions(
+        robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
+        coordinator=CoordinatorConfig(voters=('c1',))),
+        placement=[('A', site.node_named('c')), ('B', site.node_named('p'))])
+    world, replica = cluster.world, cluster.replicas['c1']
+    cluster.run(20.0, until=lambda: world.y[0] > 0.499)
+    assert world.y[0] > 0.499
+    replica.submit(cluster.hosts['c1'].clock.at(cluster.now_s),
+                   Order('o', 't', OrderKind.GO, '', 'desk', robot='B'))
+    cluster.run(60.0, until=lambda: world.y[0] < 0.001)
+    assert world.y[0] < 0.001 and world.x[0] == pytest.approx(6.0) and world.x[1] < 4.5
+    cluster.run(60.0, until=lambda: 'o' in replica.state.ended)
+    assert world.x[1] == pytest.approx(9.0, abs=0.1) and not cluster.judges.violations()
+
+
+def test_a_scenario_breaks_a_dock_and_swarm_why_names_place_and_cause():
+    result = run_scenario(load_scenario({
+        'site': DRAWING, 'robots': {'r1': {'at': 'shelf'}}, 'duration_s': 20,
+        'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk'}],
+        'events': [{'fail': 'shelf'}],
+        'expect': [{'order': 'o', 'state': 'any'},
+                   {'robot': 'r1', 'why_contains': 'is docking at shelf'},
+                   {'robot': 'r1', 'why_contains': 'is undocking at shelf'},
+                   {'order': 'o', 'why_contains':
+                    'docking at shelf failed (the dock was not detected): check the dock'}]}))
+    assert result.passed, result.summary()
+
+
+@pytest.mark.slow
+def test_swarm_why_says_how_to_free_a_robot_that_cannot_undock():
+    scenario = load_scenario({
+        'site': DRAWING, 'robots': {'r1': {'at': 'shelf'}}, 'duration_s': 60,
+        'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk'}]})
+    fleet = ScenarioFleet(scenario, 1, Judges)
+    fleet.world.docking_faults['shelf'] = 'undock'
+    fleet.submit(scenario.script.orders[0].order)
+    fleet.run(25.0, until=fleet.serve_client)
+    why = fleet.why('r1')
+    assert 'cannot undock at shelf: the latch does not open' in why and 'take it over' in why

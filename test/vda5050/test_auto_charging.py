@@ -4,6 +4,7 @@
 
 import pytest
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import CommandKind, Outcome
 from vda_rig import VdaRig
 
 DRAWING = {'name': 'hall', 'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']]}
@@ -29,3 +30,38 @@ def test_start_charging_is_sent_once_and_only_on_a_charger(kind, count):
 def test_a_vehicle_docks_by_fine_positioning():
     ordered, instant = sent({'places': {'here': ['charger', 'a']}, 'docking': {'here': {}}})
     assert ordered == ['finePositioning'] and instant.count('startCharging') == 1
+
+
+@pytest.mark.parametrize('is_listed, answers, count', [(False, True, 0), (True, True, 3),
+                                                       (True, False, 3)])
+def test_a_vehicle_that_does_not_take_start_charging_is_left_alone_and_works(
+        is_listed, answers, count):
+    rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['charger', 'a']}}))
+    vehicle, act = rig.robot_side, rig.robot_side._act
+    vehicle.start_charging = lambda: False
+    vehicle._act = lambda action: (answers or action.kind != 'startCharging') and act(action)
+    if not is_listed:
+        vehicle.also_instant = frozenset()
+    rig.run(105.0 if count else 10.0)
+    assert len({action['actionId'] for message in rig.told('instantActions')
+                for action in message['actions']
+                if action['actionType'] == 'startCharging'}) == count
+    assert not rig.vehicle.conditions()
+    rig.send(CommandKind.CHARGE, 0, place='here')
+    assert rig.run(5.0, lambda: vehicle.charging) < 5.0
+    vehicle.battery = 1.0
+    assert rig.run(35.0, lambda: rig.has(Outcome.DONE)) < 35.0
+    rig.send(CommandKind.GO, 1)
+    assert rig.run(20.0, lambda: rig.has(Outcome.DONE)) < 20.0
+
+
+def test_a_vehicle_that_could_not_undock_is_not_docked():
+    rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['station', 'a']},
+                            'docking': {'here': {'distance_m': 0.5}}}))
+    rig.run(3.0)
+    rig.send(CommandKind.PICK, 0, place='here')
+    rig.run(10.0, lambda: rig.has(Outcome.FAILED))
+    assert 'lacks the action undock: add that, or set distance_m to 0' in rig.acks[-1].reason
+    assert not rig.told('order')
+    rig.send(CommandKind.GO, 1)
+    assert rig.run(20.0, lambda: rig.has(Outcome.DONE)) < 20.0

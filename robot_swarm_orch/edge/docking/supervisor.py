@@ -63,6 +63,13 @@ class DockingSupervisor:
         return self.is_engaged and (self._leaves or self.sequence.state != DockState.DOCKED)
 
     @property
+    def is_moving(self) -> bool:
+        """Return whether a maneuver moves the robot, although the agent sees it at rest."""
+        maneuver, seen = self.sequence.maneuver, self._seen
+        return maneuver is not None and (not maneuver.is_cancelled or seen is not None
+                                         and abs(seen.motion.speed_mps) >= STILL_MPS)
+
+    @property
     def is_outside(self) -> bool:
         """Return whether the robot has left its docking space."""
         dock, seen = self.sequence.dock, self._seen
@@ -98,11 +105,13 @@ class DockingSupervisor:
         reading = inputs.load if inputs.docking is None else inputs.docking.reading
         self.sequence.watch(inputs.now_s, reading, at_node)
         if tolerance_m >= 0.0:
+            has_left = at_node and dock.distance_m > 2.0 * tolerance_m
             if mode == Mode.MANUAL:
-                self.sequence.take_over(
-                    self.is_outside or at_node and dock.distance_m > 2.0 * tolerance_m)
+                self.sequence.take_over(self.is_outside or has_left)
             elif mode == Mode.JOINING and dock.off_space_m(x_m, y_m) > _MOVED_M:
                 self.sequence.take_over(True)
+            elif mode == Mode.JOINING and has_left and self.sequence.state == DockState.DOCKED:
+                self.sequence.take_over(False)  # it was pulled off the dock while it was off
         if not self.is_engaged or mode == Mode.MANUAL and self.is_outside:
             return inputs
         return replace(inputs, odometry=replace(seen, motion=STANDSTILL, pose=replace(
@@ -116,7 +125,7 @@ class DockingSupervisor:
         but docking keeps it from moving.
         """
         sequence, runner = self.sequence, self._runner
-        self._leaves = leaves
+        leaves = self._leaves = leaves and runner.phase != Phase.DOCKING  # a command comes first
         wanted = self._wanted(now_s, site, node)
         may_move = may_move and node >= 0 and not self._is_paused(site, node)
         maneuver, dock, seen = sequence.maneuver, sequence.dock, self._seen

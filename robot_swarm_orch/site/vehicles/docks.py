@@ -18,6 +18,7 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M, segment_segment_m
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.dock import Dock
+from robot_swarm_orch.site.vehicles.driving_rules import angle_between
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 from robot_swarm_orch.util.text_files import as_number
 
@@ -62,7 +63,7 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
     value = {key: _number(place, entry, key) for key in _NUMBERS}
     distance_m, yaw_rad = value['distance_m'], radians(value['direction_deg'])
     if distance_m and 'direction_deg' not in entry:
-        yaw_rad = _onward_rad(site, place)
+        yaw_rad = _default_direction_rad(site, place, only)
     return Dock(place, as_name(entry.get('name', place)),
                 (float(site.xy[node][0]), float(site.xy[node][1])),
                 (round(distance_m * cos(yaw_rad), 6), round(distance_m * sin(yaw_rad), 6)),
@@ -80,6 +81,18 @@ def _number(place: str, entry: Mapping[str, 'Json'], key: str) -> float:
         raise SiteError(f'docking at {place}: {key} is {entry[key]!r}: it must be a number from '
                         f'{least:g} to {most:g}, with a decimal point')
     return number
+
+
+def _default_direction_rad(site: Site, place: str, only: Tuple[str, ...]) -> float:
+    """Return the place's heading for the robot types that dock, else that of its only lane."""
+    node = site.places[place].node
+    headings = [site.driving_of_kind(kind).heading_at(node)
+                for kind in only or ('', *(kind.name for kind in site.robot_kinds))]
+    yaws = [heading.yaw_rad for heading in headings if heading is not None]
+    if any(angle_between(yaw_rad, yaws[0]) > 1e-6 for yaw_rad in yaws):
+        raise SiteError(f'docking at {place} needs direction_deg, because robot types have '
+                        'different headings there', {site.node_names[node]})
+    return yaws[0] if yaws else _onward_rad(site, place)
 
 
 def _onward_rad(site: Site, place: str) -> float:
