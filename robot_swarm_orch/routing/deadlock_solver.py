@@ -114,12 +114,13 @@ class _Solver:
 
     def __init__(self, graph: MoveGraph, problem: Problem):
         self._graph, self._problem = graph, problem
-        barred = {robot: (problem.barred.get(robot, frozenset()),
+        limits = {robot: (problem.barred.get(robot, frozenset()),
                           problem.closed_to.get(robot, frozenset()))
                   for robot in problem.positions}
-        self._barred = [barred.pop(problem.first), *dict.fromkeys(barred.values())]
-        self._start = {problem.positions[robot]: self._barred.index(nodes, 1)
-                       for robot, nodes in barred.items()}
+        kinds = [limits.pop(problem.first), *dict.fromkeys(limits.values())]
+        self._barred, self._closed = [nodes for nodes, _ in kinds], [lanes for _, lanes in kinds]
+        self._start = {problem.positions[robot]: kinds.index(kind, 1)
+                       for robot, kind in limits.items()}
         self._start[problem.positions[problem.first]] = _FIRST
         self._open: Dict[Tuple[int, int], Moves] = {}
         self._branches: Dict[int, List[FrozenSet[int]]] = {}
@@ -208,10 +209,11 @@ class _Solver:
         """Return the moves that a type of robot could make from a node if it were alone."""
         moves = self._open.get((node, kind))
         if moves is None:
-            problem, (nodes, lanes) = self._problem, self._barred[kind]
+            problem = self._problem
             moves = self._open[node, kind] = tuple(
                 move for move in self._graph.moves_from(node)
-                if nodes.isdisjoint(move.path) and lanes.isdisjoint(move.lanes)
+                if self._barred[kind].isdisjoint(move.path)
+                and self._closed[kind].isdisjoint(move.lanes)
                 and move.locks.isdisjoint(problem.closed_nodes)
                 and problem.closed_lanes.isdisjoint(move.lanes)
                 and all(self._room({}, area) > 0 for area in move.areas))
