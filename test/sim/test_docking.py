@@ -179,7 +179,8 @@ def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
     assert fleet.completed()[-len(ONCE):] == ONCE
 
 
-@pytest.mark.parametrize('back_m', [0.0, pytest.param(0.3, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize('back_m', [0.0, 0.3])
 def test_a_takeover_halts_the_maneuver_and_the_robot_docks_anew_afterwards(back_m):
     fleet = Fleet()
     cluster = fleet.cluster
@@ -253,3 +254,15 @@ def test_swarm_why_says_how_to_free_a_robot_that_cannot_undock():
     fleet.run(25.0, until=fleet.serve_client)
     why = fleet.why('r1')
     assert 'cannot undock at shelf: the latch does not open' in why and 'take it over' in why
+
+
+@pytest.mark.slow
+def test_a_forklift_that_backs_into_an_aisle_docks_there():
+    result = run_scenario(load_scenario({
+        'site': {**DRAWING, 'robots': {'forklift': {
+            'names': 'FL*', 'footprint': [[0.6, 0.3], [0.6, -0.3], [-0.6, -0.3], [-0.6, 0.3]]}},
+            'headings': [{'places': 'shelf', 'yaw_deg': -90}], 'no_turn': [{'nodes': ['s']}],
+            'docking': {'shelf': {'distance_m': -0.5}, 'desk': {'distance_m': 0.5}}},
+        'robots': {'FL1': {'at': 'park'}}, 'duration_s': 90,
+        'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk'}]}))
+    assert result.passed, result.summary()

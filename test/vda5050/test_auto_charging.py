@@ -32,8 +32,8 @@ def test_a_vehicle_docks_by_fine_positioning():
     assert ordered == ['finePositioning'] and instant.count('startCharging') == 1
 
 
-@pytest.mark.parametrize('is_listed, answers, count', [(False, True, 0), (True, True, 3),
-                                                       (True, False, 3)])
+@pytest.mark.parametrize('is_listed, answers, count', [
+    (False, True, 0), pytest.param(True, True, 3, marks=pytest.mark.slow), (True, False, 3)])
 def test_a_vehicle_that_does_not_take_start_charging_is_left_alone_and_works(
         is_listed, answers, count):
     rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['charger', 'a']}}))

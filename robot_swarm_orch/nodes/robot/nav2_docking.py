@@ -7,6 +7,7 @@ The server's velocities come on `cmd_vel_dock`, and reach the base only through 
 """
 
 from importlib import import_module
+from math import inf
 from time import monotonic
 from typing import Optional, Protocol, Union
 
@@ -24,6 +25,8 @@ from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadSta
 _ERRORS = {901: 'the dock is not in its database', 902: 'the dock is not valid',
            903: 'staging failed', 904: 'the dock was not detected', 905: 'the approach failed',
            906: 'charging did not start'}
+# A goal without a result this long after it was cancelled was lost in a restart of the server [s].
+_LOST_S = 3.0
 
 
 class _Answer(Protocol):
@@ -50,7 +53,8 @@ class Nav2Docking:
         node.create_subscription(TwistStamped if stamped else Twist, prefix + 'cmd_vel_dock',
                                  self._on_velocity, 1)
         self._reading = LoadReading('', LoadStatus.IDLE, False)
-        self._motion, self._motion_s, self._watchdog_s = STANDSTILL, 0.0, watchdog_s
+        self._motion, self._motion_s, self._watchdog_s = STANDSTILL, -inf, watchdog_s
+        self._cancelled_s = inf
 
     def state(self) -> DockingServerState:
         """Return the newest action's state, and the server's velocity while that is fresh."""
@@ -63,7 +67,9 @@ class Nav2Docking:
             ready = [client for client in self._cancellers if client.service_is_ready()]
             for canceller in ready:
                 canceller.call_async(CancelGoal.Request())
-            if not ready:  # the server is gone, and its goal with it
+            self._cancelled_s = min(self._cancelled_s, monotonic())
+            if self._reading.status == LoadStatus.RUNNING and (
+                    not ready or monotonic() - self._cancelled_s >= _LOST_S):
                 self._reading = LoadReading('', LoadStatus.IDLE, False)
             return
         docks, action_id = request.action == LoadAction.DOCK, request.action_id
@@ -74,6 +80,7 @@ class Nav2Docking:
             use_dock_id=True, dock_id=dict(request.parameters)['dock_id'],
             navigate_to_staging_pose=False)
         self._reading = LoadReading(action_id, LoadStatus.RUNNING, False)
+        self._cancelled_s = inf
         client.send_goal_async(goal).add_done_callback(
             lambda future: self._on_response(action_id, future))
 
