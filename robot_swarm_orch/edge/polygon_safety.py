@@ -7,7 +7,8 @@ The safety limiter on a site with polygon footprints: three rules of `safety.py`
     where it may turn. Outside that envelope it stops. It drives only onto lanes whose envelope it
     is in, and turns no faster than it could stop inside the envelope if this process died.
 -   *Scan*: the corridor is the polygon, as it is oriented now, moved along the lane; turning stops
-    before the polygon would meet a point.
+    before the polygon would meet a point. A turn sweeps new space on all sides, so a robot with a
+    blind sector near its body only steers within the envelope.
 -   *Neighbors*: the same corridor, against the outline of each neighbor.
 """
 
@@ -18,7 +19,7 @@ from typing import Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m
+from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m, SMALL_M
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.safety import BLIND, Limiter, Situation
 from robot_swarm_orch.site import Site
@@ -49,6 +50,13 @@ class PolygonLimiter(Limiter):
         self._lead_rad, self._tolerance_m, self._node_m = 0.0, 0.0, inf
         self._envelope: Sequence[float] = ()
         self._rates = [0.0, 0.0]  # highest yaw rate to the left and to the right
+        self._turn_detail = ''    # what the scan has near the body, if anything
+        self._is_blind = False    # something near the body could be unseen
+
+    @property
+    def is_at_turning_node(self) -> bool:
+        """Return whether the robot was last seen at a node where it may turn."""
+        return self._node_m < inf
 
     def locate(self, where: RoadmapPosition, held: Sequence[int], seen: Optional[Odometry],
                true_yaw_rad: float, is_empty: bool) -> None:
@@ -75,7 +83,7 @@ class PolygonLimiter(Limiter):
 
     def limit(self, situation: Situation) -> Safety:
         """Return the allowed speed, and note the allowed yaw rates for `limit_turn`."""
-        self._rates = [inf, inf]
+        self._rates, self._turn_detail, self._is_blind = [inf, inf], '', False
         safety, body = super().limit(situation), situation.body
         if self._footprint is None or safety.stopped or body is None:
             return safety
@@ -84,11 +92,15 @@ class PolygonLimiter(Limiter):
             return Safety(0.0, Reason.POSE, True, 'the heading is outside the yaw envelope here')
         speed = min(safety.speed_limit_mps, self._aligned_mps(situation, body, yaw))
         fastest = max(abs(body.motion.speed_mps), min(speed, abs(situation.wanted.speed_mps)))
-        if not self._node_m + stop_distance_m(
-                fastest, config.react_s, config.brake_mps2) <= self._tolerance_m:
+        if self._is_blind or not self._node_m + stop_distance_m(
+                fastest, config.react_s + max(0.0, situation.odometry_age_s),
+                config.brake_mps2) <= self._tolerance_m:
             for side, sign in enumerate((1.0, -1.0)):
                 self._rates[side] = min(self._rates[side], stoppable_speed_mps(
                     self._room_rad(yaw, sign), config.react_s, config.yaw_acceleration_radps2))
+        rate = situation.wanted.yaw_rate_radps
+        if self._turn_detail and rate and speed == 0.0 and self._rates[rate < 0.0] == 0.0:
+            return Safety(0.0, Reason.SCAN, False, self._turn_detail)
         return Safety(speed, safety.reason, False, safety.detail)
 
     def limit_turn(self, motion: Motion) -> Motion:
@@ -134,6 +146,8 @@ class PolygonLimiter(Limiter):
         if not self._polygon or scan is None or body is None:
             return super()._scan(s)
         ranges, age = np.asarray(scan.ranges_m), max(0.0, s.control_s - scan.taken_s)
+        if (ranges <= 0.0).any():  # too near to measure
+            return 0.0, Reason.SCAN, '0.00 m', True
         x, y = self._points(scan, ranges)
         turned = body.motion.yaw_rate_radps * age
         points = (x + 1j * y) * _turn(-self._lead_rad - turned)
@@ -142,6 +156,10 @@ class PolygonLimiter(Limiter):
             if _touches(self._polygon, near).any():
                 return 0.0, Reason.SCAN, f'{np.abs(near).min():.2f} m', True
             self._rates = [self._turn_radps(near, sign) for sign in (1.0, -1.0)]
+            self._turn_detail = f'{np.abs(near).min():.2f} m'
+        blind_m = self._blind_from_m(scan, ranges)
+        if blind_m < config.footprint_radius_m + _BREADTH_M:
+            self._is_blind, self._turn_detail = True, f'{BLIND}{blind_m:.2f} m'
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         way = self._way(s) - body.pose.yaw_rad
@@ -150,6 +168,13 @@ class PolygonLimiter(Limiter):
         room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
                 f'{BLIND if hidden < ahead else ""}{min(ahead, hidden):.2f} m', False)
+
+    def _blind_from_m(self, scan: Scan, ranges: np.ndarray) -> float:
+        """Return how near the center something could stand unseen, in any direction."""
+        if (self.config.scan_required and scan.view is not None
+                and (2.0 * pi - scan.view[1]) * self.config.footprint_radius_m > SMALL_M):
+            return 0.0
+        return float(min((sector[2] for sector in self._blind(scan, ranges)), default=inf))
 
     def _turn_radps(self, points: np.ndarray, sign: float) -> float:
         """Return the yaw rate at which a turn to one side stops before any of some points."""
@@ -173,8 +198,9 @@ class PolygonLimiter(Limiter):
         corners = _outline(self._polygon) * _turn(-body_way)
         front = max(0.0, float(corners.real.max()))
         half = float(np.abs(corners.imag).max()) + _BREADTH_M
-        return (hidden_ahead_m(sectors, way, front, half)
-                - front + sqrt(max(front * front - half * half, 0.0)))
+        shoulder = _shoulder_m(self._polygon, cos(body_way) < 0.0)
+        return (hidden_ahead_m(sectors, way, shoulder, half)
+                - front + sqrt(max(shoulder * shoulder - half * half, 0.0)))
 
     def _peers(self, s: Situation) -> Verdict:
         config, best, who = self.config, _FAR_M, ''
@@ -221,6 +247,14 @@ def _outline(polygon: Polygon) -> np.ndarray:
     corners = [complex(*corner) for corner in polygon]
     return np.concatenate([np.linspace(a, b, ceil(abs(b - a) / _STEP_M), endpoint=False)
                            for a, b in zip(corners, corners[1:] + corners[:1])])
+
+
+@lru_cache(maxsize=64)
+def _shoulder_m(polygon: Polygon, backwards: bool) -> float:
+    """Return how far ahead a polygon has its full width; things can stand beside a taper."""
+    points = _outline(polygon) * (-1.0 if backwards else 1.0)
+    return max(0.0, min(float(points.real[side >= side.max() - _BREADTH_M].max())
+                        for side in (points.imag, -points.imag)))
 
 
 @lru_cache(maxsize=64)
