@@ -18,3 +18,17 @@ def test_it_is_still_inside_its_reserved_nodes(fault, at_s):
         'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'goal'}],
         'events': [{'at_s': at_s, 'for_s': 4, fault: 'r1'}]}))
     assert result.passed, result.summary()
+
+
+@pytest.mark.parametrize('at_s', [2.2, 2.4])
+def test_a_lane_for_smaller_robots_needs_only_their_clearance(at_s):
+    site = {'footprint_radius_m': 0.6, 'pose_error_m': 0.1,
+            'nodes': {'a': [3, 1.5], 'b': [1.5, 1.5], 'c': [1.5, 3], 'bay': [1.5, 0]},
+            'edges': [['a', 'b'], ['b', 'c'], ['b', 'bay']], 'places': {'goal': ['station', 'c']},
+            'areas': {'narrow': {'nodes': ['bay'], 'only': 'small'}},
+            'robots': {'small': {'names': 'small*', 'footprint_radius_m': 0.25}}}
+    result = run_scenario(load_scenario({
+        'site': site, 'duration_s': 25, 'robots': {'r1': {'at': 'a'}}, 'robot': {'speed_mps': 1.0},
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'goal'}], 'step_s': 0.05,
+        'events': [{'at_s': at_s, 'for_s': 2, 'kill': 'r1'}]}))
+    assert result.passed, result.summary()

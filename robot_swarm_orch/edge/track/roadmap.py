@@ -130,8 +130,10 @@ class Roadmap:
 
         Others may stand at nodes and drive on edges that are not held, and where an edge shares a
         node with `held`, on the part beyond which that node may have been let go. empty: a
-        directed edge on which nobody can be, except at its end.
+        directed edge on which nobody can be, except at its end. The gap is that to the largest
+        robot of the site; it shrinks on lanes that are only for smaller ones.
         """
+        largest_m = 0.5 * self.site.clearance_m
         for a, b in self._edges_near(x_m, y_m, gap_m):
             if b in held:
                 continue
@@ -142,7 +144,7 @@ class Roadmap:
                     start = max(start, release)
             nearest = min(max(edge.along_m(x_m, y_m), start), edge.length_m)
             x, y = edge.x_m + nearest * edge.ux, edge.y_m + nearest * edge.uy
-            if hypot(x - x_m, y - y_m) < gap_m:
+            if hypot(x - x_m, y - y_m) < gap_m - (largest_m - self.site.room_m(a, b)):
                 return False
         return all(zone.room_m(x_m, y_m) <= -gap_m and all(
             door in held or zone.lane_m(door, x_m, y_m) >= gap_m for door in zone.doors)
