@@ -11,6 +11,8 @@ import sys
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
+from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.sites.families import FAMILIES
@@ -52,6 +54,17 @@ def test_a_sample_of_seeds_passes(seed):
     assert not outcome.record.failure, f'{outcome.explanation}\n{outcome.scenario_yaml}'
     assert (outcome.record.solo_ratio is None) == outcome.record.has_faults
     assert outcome.record.leader_step_ms > 0.0
+
+
+def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
+    """The leader is made to grant a locked node as if it were a step of the route."""
+    edges_ahead = NextUnits.edges_ahead
+    monkeypatch.setattr(NextUnits, 'edges_ahead', lambda units, request: (
+        *edges_ahead(units, request), *((request.end, node) for node in request.next_unit[:1]
+                                        if (request.end, node) in units._units.edges)))
+    monkeypatch.setattr(DeadEndLimits, 'of', lambda limits, order: ())
+    result = run_scenario(load_scenario({**generate(128).scenario, 'duration_s': 200}))
+    assert result.passed, result.summary()
 
 
 def test_all_sites_are_within_the_guarantee_and_many_at_its_limit(population):

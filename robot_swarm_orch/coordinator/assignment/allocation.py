@@ -207,7 +207,7 @@ def allowed(robots, lanes, times_s, reach=None, costs_s=None):
     if asks:
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:
-            limits.setdefault(lanes[index]._replace(goal=0, tail_s=0.0, step_s=0.0),
+            limits.setdefault(lanes[index]._replace(goal=0, tail_s=0.0, step_s=0.0, dead_ends=()),
                               []).append(index)
         for lane, columns in limits.items():
             may_not = [row for row, robot in enumerate(robots) if not robot.may(lane)]

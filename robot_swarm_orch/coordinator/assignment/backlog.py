@@ -58,7 +58,7 @@ class Lane(NamedTuple):
     one that may do it, '': any. tail_s: time from the goal to the end and on to a charger [s],
     -inf: the goal is a charger, so that no battery is too low for it. kinds: of robots that may be
     at all of its places, None: any. step_s: the tail of the first of several legs, after which a
-    robot could charge; inf for a single leg.
+    robot could charge; inf for a single leg. dead_ends: those that its orders queue for.
     """
 
     goal: int
@@ -69,6 +69,7 @@ class Lane(NamedTuple):
     tail_s: float = 0.0
     kinds: Optional[FrozenSet[str]] = None
     step_s: float = np.inf
+    dead_ends: Tuple[Tuple[int, ...], ...] = ()
 
 
 class Backlog:
@@ -158,6 +159,13 @@ class Backlog:
         return [order_id for order_id in map(self._ids.__getitem__, rows)
                 if order_id not in without][:count]
 
+    def urgency_s(self, order, now_ms, now_s) -> float:
+        """Return the bonus of an OrderRecord, whether it waits or has a robot."""
+        row = self._rows.get(order.order_id)
+        return float(bonus_s(now_ms, now_s, *(
+            (order.placed_ms, order.priority, order.deadline_s) if row is None
+            else (column[row] for column in self._columns()[:-1]))))
+
     def ahead_of(self, order_id, now_ms, now_s):
         """
         Return (how many orders are more urgent, how many of them for being due alone).
@@ -171,12 +179,12 @@ class Backlog:
         ahead = urgent_s > urgent_s[row]
         return int(ahead.sum()), int((ahead & (patient_s <= urgent_s[row])).sum())
 
-    def look(self, now_ms, now_s, without=()):
+    def look(self, now_ms, now_s, without=(), floor_s=None):
         """
         Return the Queues of now.
 
         now_ms: log time. now_s: ROS time [s], 0: unknown. without: ids of orders that can't be
-        given out now.
+        given out now. floor_s(lane): the bonus that its orders must exceed to be given out.
         """
         count = len(self._ids)
         rows = np.arange(count)
@@ -185,6 +193,11 @@ class Backlog:
                                     if order_id in self._rows])
         bonuses_s = bonus_s(now_ms, now_s, self._placed_ms[rows], self._priority[rows],
                             self._deadline_s[rows], self._must_begin_s[rows])
+        if floor_s is not None:
+            lanes, lane_of = np.unique(self._lane[rows], return_inverse=True)
+            floors_s = np.array([floor_s(self.lanes[lane]) for lane in lanes.tolist()])
+            is_due = bonuses_s > floors_s[lane_of]
+            rows, bonuses_s = rows[is_due], bonuses_s[is_due]
         return Queues(self, rows, self._lane[rows], bonuses_s)
 
 

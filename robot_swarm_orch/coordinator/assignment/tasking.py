@@ -16,6 +16,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import allocate, Candida
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.assignment.charge_targets import charge_targets
+from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
 from robot_swarm_orch.coordinator.assignment.energy import Energy
 from robot_swarm_orch.coordinator.assignment.energy_manager import EnergyManager
@@ -68,6 +69,8 @@ class Tasking:
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
         self._adapt_s = -inf
         self._drop_places = DropPlaces(parts, state, self._node_of)
+        self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
+                                        parts.travel.routes, parts.robot.speed_mps)
         self._held = set()  # waiting orders whose drop place can't be used
         self._bids = BidBook(term, parts.config.bid_period_s)
         self._call = None
@@ -163,11 +166,23 @@ class Tasking:
         why_not = '' if now_s is None else self._drop_places.why_not(order)
         if why_not:
             return replace(status, reason=NO_PLACE + why_not)
+        why_not = '' if now_s is None else self._why_crowded(order, self._state.time_ms)
+        if why_not:
+            return replace(status, reason=why_not)
         told = self._who_could(order, now_s)
         if now_s is not None and order.order_id in self._backlog:
             told += bars.behind(*self._backlog.ahead_of(
                 order.order_id, self._state.time_ms, self._parts.ros_time()))
         return replace(status, reason=bars.with_words(status.reason, told))
+
+    def _urgency_s(self, order, now_ms):
+        return self._backlog.urgency_s(order, now_ms, self._parts.ros_time())
+
+    def _why_crowded(self, order, now_ms):
+        """Return for which dead end a waiting order is held back, '' if for none."""
+        if not self._dead_ends.is_any_full:
+            return ''
+        return self._dead_ends.why_not(order, self._lane_of(order), self._urgency_s(order, now_ms))
 
     def _who_could(self, order, now_s) -> str:
         """
@@ -333,14 +348,19 @@ class Tasking:
         able = [robot for robot in free if robot.name not in busy]
         again, decided = self._drop_places.look_again(self._in_turn(self._held), now_ms)
         held = self._held.difference(order.order_id for order in again)
-        queues = self._backlog.look(now_ms, parts.ros_time(), without=held)
+        dead_ends = self._dead_ends
+        dead_ends.count(now_ms, map(self._state.live.get, self._state.engaged),
+                        lambda order: self._urgency_s(order, now_ms))
+        queues = self._backlog.look(now_ms, parts.ros_time(), held,
+                                    dead_ends.floor_s if dead_ends.is_any_full else None)
         self._call = self._call or self._bids.call(
             now_s, self._free_soon(able), queues.urgent_goals())
         robot_of = {order_id: (name, why) for name, order_id, why in allocate(
             self._strategy, free, queues, parts.travel, self._time_box(), parts.reach)}
         round_, given, whys = Round(now_ms), {}, {}
         for order in self._in_turn(robot_of):
-            if self._drop_places.begin(order, round_):
+            if not self._why_crowded(order, now_ms) and self._drop_places.begin(order, round_):
+                dead_ends.add(order, self._urgency_s(order, now_ms))
                 name, whys[order.order_id] = robot_of[order.order_id]
                 given[name] = order
         if parts.config.preempt_priority_gap:
@@ -470,7 +490,8 @@ class Tasking:
                     self._energy.tail_s((goal, *nodes[1:])) if once else -inf,
                     self._parts.site.kinds_at(goal, *self._nodes_along(legs)),
                     self._energy.tail_s((goal, *self._nodes_along(once[:1])[1:]))
-                    if len(once) > 1 else inf)
+                    if len(once) > 1 else inf,
+                    () if order.only_robot else self._dead_ends.of(order))
 
     def _nodes_of(self, order):
         """Return the nodes to which the legs left of an OrderRecord lead, in turn."""

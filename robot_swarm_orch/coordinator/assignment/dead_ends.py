@@ -1,0 +1,96 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Limits how many orders are under way to each dead end.
+
+A dead end serves one robot at a time. By Little's law it is fully used when the orders under way
+to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
+in the way of the one that has to come out. So further orders wait unassigned, and often go to that
+very robot.
+
+An order waits only for orders that are about as urgent or more, and that still advance. There are
+finitely many of those, so none waits for ever.
+"""
+
+from collections import defaultdict
+from math import inf
+from typing import Callable, Dict, Iterable, List, Mapping, Tuple
+
+from robot_swarm_orch.coordinator.assignment.backlog import Lane
+from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Nodes
+
+_CHANGE_LANES = 8.0
+"""Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
+
+_PICKED = saga.CARRYING | {saga.State.DROPPING}
+
+_STUCK_TRIPS = 3.0
+"""An order that has taken no step in the time of this many longest trips holds back no other."""
+
+
+class DeadEndLimits:
+    """The orders under way to each dead end."""
+
+    def __init__(self, site: Site, dead_ends: Mapping[int, Nodes], routes: RouteCosts,
+                 speed_mps: float):
+        """Take the dead ends of `SingleLanes`."""
+        self._site, self._routes, self._speed_mps = site, routes, speed_mps
+        self._at = {name: dead_ends[place.node] for name, place in site.places.items()
+                    if place.node in dead_ends}
+        self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
+        self._floors_s: Dict[Nodes, float] = {}
+
+    def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
+        """Return the dead ends that the current leg of an order still has to visit."""
+        places = ('drop',) if order.state in _PICKED else ('pick', 'drop')
+        return tuple({self._at[name]: None for name in map(order.place, places)
+                      if name in self._at})
+
+    def count(self, now_ms: int, engaged: Iterable[OrderRecord],
+              urgency_s: Callable[[OrderRecord], float]) -> None:
+        """Begin a decision with the orders that have a robot; see `backlog.bonus_s`."""
+        self._under_way.clear()
+        self._floors_s.clear()
+        for order in engaged:
+            if self.of(order) and (
+                    now_ms - order.changed_ms < 1e3 * _STUCK_TRIPS * self._routes.longest_s):
+                self.add(order, urgency_s(order))
+
+    def add(self, order: OrderRecord, urgency_s: float) -> None:
+        """Count an order that gets a robot."""
+        for dead_end in self.of(order):
+            orders, limit = self._under_way[dead_end], self._limit(dead_end)
+            orders.append((urgency_s, order.order_id))
+            if len(orders) >= limit:
+                orders.sort(reverse=True)
+                # The allocator prefers a nearby order to one that is up to a trip more urgent.
+                self._floors_s[dead_end] = orders[limit - 1][0] + self._routes.longest_s
+
+    @property
+    def is_any_full(self) -> bool:
+        """Return whether any order could be held back."""
+        return bool(self._floors_s)
+
+    def floor_s(self, lane: Lane) -> float:
+        """Return the urgency that an order has to exceed to begin now [s]."""
+        return max((self._floors_s.get(one, -inf) for one in lane.dead_ends), default=-inf)
+
+    def why_not(self, order: OrderRecord, lane: Lane, urgency_s: float) -> str:
+        """Return why a waiting order is held back, '' if it is not."""
+        for name in map(order.place, ('pick', 'drop')):
+            dead_end = self._at.get(name, ())
+            if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
+                return (f'{name} is in a dead end that serves one robot at a time; order '
+                        f'{self._under_way[dead_end][0][1]} goes first')
+        return ''
+
+    def _limit(self, dead_end: Nodes) -> int:
+        site = self._site
+        lanes_s = [site.edge_length_m(a, b) / min(self._speed_mps, site.speed_mps(a, b))
+                   for a, b in zip(dead_end, dead_end[1:]) if site.is_street(a, b)]
+        per_robot_s = 2.0 * sum(lanes_s) + _CHANGE_LANES * min(lanes_s, default=inf)
+        return max(1, int(self._routes.longest_s / per_robot_s))
