@@ -24,6 +24,7 @@ from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.control.orientation import (
     apply_rules, PlaceHeading, PrescribedDirection, why_unable)
+from robot_swarm_orch.edge.control.polygon_direction import PolygonDirection
 from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -98,7 +99,14 @@ class RobotAgent:
         self.reckoner = Reckoner(config)
         self.driver = driver if driver is not None else Follower(config, self.reckoner)
         self.guide = DriverLimits(driver, config) if driver is not None else None
-        self._polygons = PolygonLimiter(config, site, robot_id) if site.has_polygons else None
+        self._polygons = (PolygonLimiter(config, site, robot_id, self.uses_cmd_vel)
+                          if site.has_polygons else None)
+        if site.polygon_of(robot_id) and not (
+                self.uses_cmd_vel or getattr(driver, 'keeps_orientation', False)):
+            raise ConfigError(
+                f'{robot_id} cannot have a polygon footprint, since {type(driver).__name__} does '
+                'not use cmd_vel and its turns cannot be limited: give its type a '
+                'footprint_radius_m instead')
         self._true_yaw_rad = 0.0  # of the front, whichever end leads
         self.limiter = self._polygons or Limiter(config)
         self.gear = (DrivingDirection(config, self.reckoner, self.limiter)
@@ -165,8 +173,11 @@ class RobotAgent:
         """Drive by a site's headings, lane orientations and no-turn nodes."""
         rules = site.driving_of(self.robot)
         self._rules = rules if rules.restricts_motion or rules.headings else None
-        if self.uses_cmd_vel and (rules.restricts_motion
-                                  or isinstance(self.gear, PrescribedDirection)):
+        if self.uses_cmd_vel and site.polygon_of(self.robot) is not None:
+            self.gear = PolygonDirection(self.config, self.reckoner, self._polygons, rules,
+                                         self._is_back)
+        elif self.uses_cmd_vel and (rules.restricts_motion
+                                    or isinstance(self.gear, PrescribedDirection)):
             self.gear = PrescribedDirection(self.config, self.reckoner, self.limiter, rules,
                                             self._is_back)
             self.where.stop_at_corners()

@@ -39,9 +39,14 @@ Verdict = Tuple[float, Reason, str, bool]
 class PolygonLimiter(Limiter):
     """Limits a robot that has a polygon, or a round one among such robots."""
 
-    def __init__(self, config: RobotConfig, site: Site, robot: str):
-        """Work by the footprints of a site, which cannot change while the fleet runs."""
+    def __init__(self, config: RobotConfig, site: Site, robot: str, uses_cmd_vel: bool = True):
+        """
+        Work by the footprints of a site, which cannot change while the fleet runs.
+
+        uses_cmd_vel: False for a vehicle that turns by itself, to the yaw of the lane ahead.
+        """
         super().__init__(config)
+        self._driving = None if uses_cmd_vel else site.driving_of(robot)
         self._site, self._footprint = site, site.polygon_of(robot)
         kind = site.kind_of_robot(robot)
         self._yaws = site.body_yaws.get(kind.name, {}) if kind else {}
@@ -88,7 +93,7 @@ class PolygonLimiter(Limiter):
         if self._footprint is None or safety.stopped or body is None:
             return safety
         config, yaw = self.config, body.pose.yaw_rad + self._lead_rad
-        if self._node_m == inf and not self._fits(self._envelope, yaw, _MEASURED_SHARE):
+        if self._node_m == inf and not self._is_in_envelope(situation, yaw):
             return Safety(0.0, Reason.POSE, True, 'the heading is outside the yaw envelope here')
         speed = min(safety.speed_limit_mps, self._aligned_mps(situation, body, yaw))
         fastest = max(abs(body.motion.speed_mps), min(speed, abs(situation.wanted.speed_mps)))
@@ -107,6 +112,13 @@ class PolygonLimiter(Limiter):
         """Return a motion with no more yaw rate than the last call of `limit` allows."""
         return Motion(motion.speed_mps,
                       max(-self._rates[1], min(self._rates[0], motion.yaw_rate_radps)))
+
+    def _is_in_envelope(self, s: Situation, yaw: float) -> bool:
+        """Return whether the yaw is allowed here, and a vehicle will not be told to turn back."""
+        ahead = s.base.ahead if s.base else None
+        return self._fits(self._envelope, yaw, _MEASURED_SHARE) and (
+            self._driving is None or ahead is None
+            or abs(wrap_rad(self._driving.yaw_rad(ahead.a, ahead.b) - yaw)) < 0.25 * pi)
 
     def _fits(self, yaws: Sequence[float], yaw: float, share: float) -> bool:
         return any(abs(wrap_rad(yaw - one)) <= share * self._error_rad for one in yaws)

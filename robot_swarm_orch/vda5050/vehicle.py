@@ -79,6 +79,7 @@ class Vehicle:
     """The master's view of one robot; also its drivers for motion and load (`edge/plugins.py`)."""
 
     uses_cmd_vel = False
+    keeps_orientation = True  # with a polygon footprint, each edge of an order prescribes it
 
     def __init__(self, robot: str, address: Address, site: Site, config: RobotConfig,
                  options: VehicleOptions = VehicleOptions()):
@@ -220,7 +221,11 @@ class Vehicle:
     @property
     def _lacking(self) -> str:
         """Return an order parameter that the site needs and the vehicle does not take, else ''."""
-        if not self._site.driving or self.options.always_send_headings:
+        if self.options.always_send_headings:
+            return ''
+        if self._site.polygon_of(self.robot) and not self.ears.sheet.takes(ORIENTATION):
+            return ORIENTATION
+        if not self._site.driving:
             return ''
         return unsupported(self._site.driving_of(self.robot), self.ears.sheet)
 
@@ -301,7 +306,8 @@ class Vehicle:
 
     def _stop(self, a: int, b: int) -> Stop:
         """Return the stop at the end of a lane."""
-        site, always = self._site, self.options.always_send_headings
+        site = self._site
+        always = self.options.always_send_headings or site.polygon_of(self.robot) is not None
         stop = Stop(b, self.options.deviation_m, min(site.speed_mps(a, b), self._config.speed_mps))
         if not (site.driving or always):
             return stop

@@ -37,7 +37,7 @@ def docks_of(drawn: Mapping['Json', 'Json'], site: Site) -> Dict[str, Dock]:
     """Return the docks by place; SiteError for one that is malformed or has no room."""
     docks = [_dock(as_name(place), {} if entry is None else entry, site)
              for place, entry in drawn.items()]
-    spacious = [dock for dock in docks if dock.distance_m or dock.margin_m]
+    spacious = [dock for dock in docks if _needs_space(dock, site)]
     for number, dock in enumerate(spacious):
         _check_room(dock, spacious[:number], site)
     return {dock.place: dock for dock in docks}
@@ -106,6 +106,13 @@ def _onward_rad(site: Site, place: str) -> float:
     return atan2(y_m, x_m)
 
 
+def _needs_space(dock: Dock, site: Site) -> bool:
+    """Return whether docking may leave what the node covers; it may also turn a polygon."""
+    return bool(dock.distance_m or dock.margin_m) or any(
+        (site.places[dock.place].node,) in yaws for kind, yaws in site.body_yaws.items()
+        if not dock.only or kind in dock.only)
+
+
 def _space(dock: Dock, site: Site) -> Tuple[np.ndarray, np.ndarray, float]:
     """Return the ends of the docking path, each (1, 2), and the room needed around it [m]."""
     start = np.asarray([dock.start_m])
@@ -140,7 +147,7 @@ def _check_room(dock: Dock, others: List[Dock], site: Site) -> None:
 def with_docking_space(site: Site) -> Site:
     """Return a site on which every lane near a docking space locks the node of its place."""
     docks = [dock for dock in site.docks.values()
-             if (dock.distance_m or dock.margin_m) and dock.place in site.places]
+             if dock.place in site.places and _needs_space(dock, site)]
     if not docks:
         return site
     locks, releases = dict(site._locks), dict(site._releases)
