@@ -7,14 +7,29 @@
  * @typedef {{name: string, hash: string, bounds: [number, number, number, number],
  *   footprint_radius_m: number, nodes: [number, number][], node_names: string[],
  *   streets: [number, number, 0 | 1][], places: Place[], racks: [number, number, number, number][],
- *   areas: Area[], aisles: Area[],
+ *   areas: Area[], aisles: Area[], footprints?: Footprint[],
  *   free_zones: {zone: string, polygon: [number, number][]}[]}} Plan  as GET /site tells it
+ * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
+ *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons
  * @typedef {{area: string, nodes: number[], robots_max?: number | null}} Area  a part with a name
  * @typedef {{nodes: string[], streets: [string, string][], words: string}} Block  what people blocked
  * @typedef {{place: string, kind: 'storage' | 'station' | 'charger' | 'parking', node: number}} Place
  */
 
 const TURN_COST_M = 4;  // a turn on the spot takes as long as so many metres
+
+/** Whether a name matches a shell pattern with `*`, `?` and `[...]`. @param {string} name @param {string} glob */
+function matches(name, glob) {
+  const source = glob.replace(/\[(!?)([\w-]+)\]|\W/g, (part, not, set) => {
+    if (set) return `[${not ? '^' : ''}${set}]`;
+    return { '*': '.*', '?': '.' }[part] ?? `\\${part}`;
+  });
+  try {
+    return new RegExp(`^${source}$`).test(name);
+  } catch {
+    return false;  // a range that runs backwards matches nothing
+  }
+}
 
 export class Floor {
   /** @param {Plan} plan */
@@ -37,6 +52,16 @@ export class Floor {
     this.placeAt = new Map(plan.places.map((place) => [place.node, place]));
     /** @type {Map<string, number>} */
     this.nodeOf = new Map(plan.node_names.map((name, node) => [name, node]));
+    /** @type {Map<string, Footprint | undefined>} */
+    this.footprints = new Map();
+  }
+
+  /** The footprint of a robot's type; none on a site without polygons. @param {string} robot */
+  footprintOf(robot) {
+    if (!this.footprints.has(robot)) {
+      this.footprints.set(robot, this.plan.footprints?.find(({ names }) => names.some((glob) => matches(robot, glob))));
+    }
+    return this.footprints.get(robot);
   }
 
   /** Whether a node is a point of the roadmap; robots also hold crossings, which lie nowhere.

@@ -199,7 +199,13 @@ export class Painter {
     const radius = Math.max(0.9 * floor.plan.footprint_radius_m, SMALLEST_PX / camera.scale);
     stamps.use(colors, radius * camera.scale * ratio);
     pen.setTransform(1, 0, 0, 1, 0, 0);
+    const hasPolygons = Boolean(floor.plan.footprints) && radius * camera.scale > 2 * SMALLEST_PX;
     for (const robot of robots) {
+      const footprint = hasPolygons && floor.footprintOf(robot.name);
+      if (footprint) {
+        this.drawFootprint(robot, footprint);
+        continue;
+      }
       const stamp = stamps.get(this.colorOf(robot), robot.facts.carrying, robot.nowYaw);
       const [x, y] = camera.toScreen(robot.nowX, robot.nowY);
       pen.drawImage(stamp, Math.round(x * ratio - stamp.width / 2), Math.round(y * ratio - stamp.height / 2));
@@ -213,6 +219,37 @@ export class Painter {
     pen.beginPath();
     pen.arc(at[0], at[1], 1.6 * radius, 0, TAU);
     pen.stroke();
+  }
+
+  /** Draw a body in its true shape and size.
+   * @param {Robot} robot @param {import('./floor.js').Footprint} footprint */
+  drawFootprint(robot, { radius_m: radius, empty, loaded }) {
+    const { pen, colors, camera } = this;
+    const corners = robot.facts.carrying ? loaded : empty;
+    const front = corners ? Math.max(...corners.map(([x]) => x)) : radius;
+    const half = corners ? Math.max(...corners.map(([, y]) => Math.abs(y))) : radius;
+    pen.save();
+    camera.aim(pen, this.ratio);
+    pen.translate(robot.nowX, robot.nowY);
+    pen.rotate(robot.nowYaw);
+    pen.beginPath();
+    if (corners) corners.forEach(([x, y]) => pen.lineTo(x, y));
+    else pen.arc(0, 0, radius, 0, TAU);
+    pen.closePath();
+    pen.fillStyle = this.colorOf(robot);
+    pen.fill();
+    pen.lineWidth = 1 / camera.scale;
+    pen.strokeStyle = colors.halo;
+    pen.stroke();
+    pen.beginPath();
+    pen.moveTo(front, 0);
+    pen.lineTo(front - 0.5 * half, 0.5 * half);
+    pen.lineTo(front - 0.5 * half, -0.5 * half);
+    pen.fillStyle = colors.ink;
+    pen.fill();
+    pen.fillStyle = colors.load;
+    if (robot.facts.carrying) pen.fillRect(-0.5 * half, -0.5 * half, half, half);
+    pen.restore();
   }
 
   /** @param {Robot[]} robots @param {number} radius */

@@ -18,6 +18,7 @@ def tell_site(site: Site) -> Document:
     """
     real = range(site.real_count)
     return {
+        **({'footprints': _footprints(site)} if site.has_polygons else {}),
         'name': site.name, 'hash': f'{site.hash:016x}',
         'bounds': [round(value, 3) for value in site.bounds],
         'footprint_radius_m': site.footprint_radius_m,
@@ -33,6 +34,15 @@ def tell_site(site: Site) -> Document:
                    for name, aisle in aisle_names(site).items()],
         'free_zones': [{'zone': zone.name, 'polygon': [
             [round(x, 3), round(y, 3)] for x, y in zone.polygon]} for zone in site.free_zones]}
+
+
+def _footprints(site: Site) -> List[Document]:
+    """Return the body of each robot type, then that of all other robots; the first match holds."""
+    return [{'names': list(kind.names), 'radius_m': kind.footprint_radius_m,
+             **({'empty': [list(corner) for corner in kind.footprint.empty],
+                 'loaded': [list(corner) for corner in kind.footprint.loaded]}
+                if kind.footprint else {})}
+            for kind in site.robot_kinds] + [{'names': ['*'], 'radius_m': site.untyped_radius_m}]
 
 
 def _streets(site: Site, real: range) -> List[List[int]]:

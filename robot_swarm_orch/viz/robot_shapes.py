@@ -17,6 +17,7 @@ from robot_swarm_orch.viz.shapes import (
 ROUTE_Z_M, HORIZON_Z_M, BASE_Z_M, ALARM_Z_M = 0.05, 0.08, 0.10, 0.12
 BODY_Z_M, HEADING_Z_M, LOAD_Z_M, LABEL_Z_M, ALARM_TEXT_Z_M = 0.15, 0.35, 0.45, 0.9, 1.2
 BASE_WIDTH_M, HORIZON_WIDTH_M, ROUTE_WIDTH_M = 0.35, 0.24, 0.08
+OUTLINE_WIDTH_M = 0.1
 # A report with more nodes than this is drawn in part: a scene's size is bounded.
 NODES_MAX = 64
 
@@ -56,8 +57,9 @@ class RobotArtist:
         radius_m = report.footprint_radius_m or self._site.footprint_radius_m
         color = MODES[mode] if mode != Mode.AUTOMATIC or report.goal >= 0 else IDLE
         pose = report.pose
+        footprint = self._site.polygon_of(report.robot) if self._site.has_polygons else None
         found = [*self._kept(track, 'body', (number, pose, color, report.carrying, radius_m),
-                             _body, report)]
+                             _body, report, footprint and footprint.polygon(report.carrying))]
         if report.site_hash == self._site.hash:
             base = base[:NODES_MAX]
             wanted = self._paths.real(report.wanted[:NODES_MAX])
@@ -113,21 +115,32 @@ class RobotArtist:
         return shapes
 
 
-def _body(number, pose, color, carrying, radius_m, report):
+def _body(number, pose, color, carrying, radius_m, report, polygon=None):
     """Return the robot itself: body, heading, name, and the load that it carries."""
     x, y, yaw = pose.x_m, pose.y_m, pose.yaw_rad
+    if polygon:  # heading, name and load are to fit into its width
+        radius_m = 0.5 * (max(left for _, left in polygon) - min(left for _, left in polygon))
     nose_m = 0.5 * radius_m
     name_m = min(0.7 * radius_m, 2.3 * radius_m / max(1, len(report.robot)))
     shapes = (
+        _outline(number, pose, color, polygon) if polygon else
         Shape('robot', number, Kind.CYLINDER, (2.0 * radius_m, 2.0 * radius_m, 0.3), color,
               (x, y, BODY_Z_M), yaw),
         Shape('heading', number, Kind.ARROW, (0.8 * radius_m, 0.3 * radius_m, 0.1), INK,
               (x + nose_m * cos(yaw), y + nose_m * sin(yaw), HEADING_Z_M), yaw),
-        text('label', number, report.robot, name_m, WHITE, (x, y, LABEL_Z_M)))
+        text('label', number, report.robot, name_m, INK if polygon else WHITE, (x, y, LABEL_Z_M)))
     if carrying:
         shapes += (Shape('load', number, Kind.CUBE, (1.1 * radius_m, 1.1 * radius_m, 0.3), LOAD,
                          (x, y, LOAD_Z_M), yaw),)
     return shapes
+
+
+def _outline(number, pose, color, polygon):
+    """Return a polygon footprint as a closed line."""
+    c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
+    return line('robot', number, Kind.LINE_STRIP, OUTLINE_WIDTH_M, color, tuple(
+        (pose.x_m + c * x - s * y, pose.y_m + s * x + c * y, BODY_Z_M)
+        for x, y in (*polygon, polygon[0])))
 
 
 def _alarm(number, pose, radius_m, alarm):

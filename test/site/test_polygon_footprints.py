@@ -13,17 +13,25 @@ import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge import polygon_safety
+from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.journal import MemoryJournal
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.safety import Situation
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
-from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.gateway.site_map import tell_site
+from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
+from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site, loading
 from robot_swarm_orch.site.vehicles import swept_bodies
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, Reason, Scan
+from robot_swarm_orch.viz.robot_shapes import RobotArtist, Track as RobotTrack
 import yaml
 
 _EXAMPLE = Path(__file__).parents[2] / 'examples' / 'scenarios' / 'narrow_aisles.yaml'
@@ -88,10 +96,13 @@ def test_true_bodies_with_disjoint_reservations_never_touch():
     assert 0.0 < min(gaps) < 0.15
 
 
-def _limit(x_m, yaw_rad, nodes=(1, 2), wanted=Motion(1.0, 1.5), point=None, peers=(), y_m=0.0):
+def _limit(x_m, yaw_rad, nodes=(1, 2), wanted=Motion(1.0, 1.5), point=None, peers=(), y_m=0.0,
+           scan=None, uses_cmd_vel=True, site=None):
     """Return the verdict on a stopped forklift, and the yaw rate that it may have."""
-    site, config = _two_lanes(1.3), RobotConfig(footprint_radius_m=0.9, scan_required=False)
-    limiter, s, roadmap = PolygonLimiter(config, site, 'FL'), Situation(), Roadmap(site)
+    site = site or _two_lanes(1.3)
+    config = RobotConfig(footprint_radius_m=0.9, scan_required=scan is not None)
+    limiter, s = PolygonLimiter(config, site, 'FL_1', uses_cmd_vel), Situation()
+    s.scan, roadmap = scan, Roadmap(site)
     track, held = Track(roadmap, config, nodes), frozenset(range(site.node_count))
     s.active, s.inside, s.mode, s.lease_left_s = True, True, Mode.AUTOMATIC, 1.0
     s.body, s.odometry_age_s = Odometry(Pose(x_m, y_m, yaw_rad), Motion(0.0, 0.0), 0.0, 0.01), 0.0
@@ -128,6 +139,86 @@ def test_the_corridor_is_as_wide_as_the_polygon():
     assert _limit(-1.0, 0.0, point=0.8 + 0.42j)[0].stopped
 
 
+def _scan(lost=slice(0), value=np.nan, view=None):
+    """Return a scan of empty space, one beam a degree from the back."""
+    ranges = np.full(360, inf)
+    ranges[lost] = value
+    return Scan(ranges, -pi, pi / 180, 8.0, 0.0, view=view)
+
+
+def test_a_forklift_does_not_turn_into_space_that_its_lidar_does_not_see():
+    assert _limit(-42.0, 1.0, (0, 1), y_m=-0.4, scan=_scan())[1] == 1.5
+    for scan in (_scan(slice(10, 40)), _scan(view=(-0.75 * pi, 1.5 * pi))):
+        safety, rate = _limit(-42.0, 1.0, (0, 1), Motion(0.0, 1.5), y_m=-0.4, scan=scan)
+        assert (rate, safety.reason) == (0.0, Reason.SCAN) and 'blind' in safety.detail
+        assert _limit(-1.0, 0.0, scan=scan)[0].speed_limit_mps == 1.5
+
+
+def test_a_blind_sector_beside_a_tapered_nose_stops_the_robot():
+    site = _two_lanes(1.3, [[0.8, 0], [0.1, 0.4], [-0.8, 0.4], [-0.8, -0.4], [0.1, -0.4]])
+    assert _limit(-1.0, 0.0, scan=_scan(slice(215, 240)), site=site)[0].speed_limit_mps == 0.0
+
+
+def test_a_return_too_near_to_measure_stops_the_robot():
+    assert _limit(-1.0, 0.0, scan=_scan(slice(90, 91), -inf))[0].stopped
+
+
+def test_a_vehicle_that_turns_by_itself_is_not_sent_back_between_nodes():
+    def verdict(yaw_rad):
+        return _limit(1.5, yaw_rad, (0, 3), uses_cmd_vel=False, site=_example())[0]
+    assert verdict(0.0).speed_limit_mps > 0.0 and verdict(pi).reason == Reason.POSE
+
+
+def test_a_driver_whose_turns_cannot_be_limited_is_refused():
+    site, config = _example(), RobotConfig()
+    with pytest.raises(ConfigError, match='FL_1 cannot have a polygon footprint'):
+        RobotAgent('FL_1', site, config, 1, MemoryJournal(), Planner(site, config), None,
+                   driver=SimpleNamespace(uses_cmd_vel=False))
+
+
+def test_docking_at_a_no_turn_node_needs_room_to_turn():
+    drawing = loading.drawing_in(loading.unpacked(_two_lanes(1.3).source))
+    with pytest.raises(SiteError, match='docks at S could touch one at node n6'):
+        load_site({**drawing, 'places': {'S': ['station', 'n1']}, 'docking': {'S': {}}})
+
+
+def test_a_forklift_that_faces_back_between_nodes_reverses():
+    run = Run(load_scenario({
+        'site': {'robots': {'forklift': {'names': 'FL*', 'footprint': rectangle(1.6, 0.8)}},
+                 'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']],
+                 'places': {'A': ['station', 'a'], 'B': ['station', 'b']}},
+        'robots': {'FL': {'at': 'a'}}, 'duration_s': 30, 'step_s': 0.05,
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'B'}]}))
+    world = run.fleet.world
+    while world.x[0] < 1.5:
+        run._advance(10)
+    world.put(0, Pose(1.5, 0.0, pi))
+    result = run.finish()
+    assert result.passed and abs(world.yaw[0]) > 3.0, result.summary()
+
+
+def test_the_truth_file_counts_contacts_of_polygons_and_not_of_circles():
+    world = World(_example(), [('FL_1', 0), ('FL_2', 3)], RobotConfig())
+    truth = TruthFile('', world)
+    for apart_m, contacts in ((0.8, 0), (0.6, 1)):
+        world.put(0, Pose(0.0, 0.0, 0.0))
+        world.put(1, Pose(0.0, -apart_m, 0.0))
+        truth.step(0.0)
+        assert truth.overlaps == contacts
+
+
+def test_clients_and_rviz_get_the_polygon():
+    site = _example()
+    forklift, others = tell_site(site)['footprints']
+    assert forklift['loaded'] == rectangle(1.6, 0.8) and others['radius_m'] == 0.35
+    for carrying, corner in ((False, (0.65, 2.7)), (True, (0.6, 2.8))):
+        report = SimpleNamespace(robot='FL_1', footprint_radius_m=0.9, goal=-1, site_hash=0,
+                                 pose=Pose(1.0, 2.0, 0.5 * pi), carrying=carrying)
+        body = RobotArtist(site, None, None).shapes(
+            RobotTrack(report, 0.0, 0), 0, Mode.AUTOMATIC, (), None)[0]
+        assert body.points[0][:2] == body.points[-1][:2] == pytest.approx(corner)
+
+
 def _envelope():
     test_a_forklift_keeps_to_its_yaw_envelope_and_stops_outside(0.0)
 
@@ -135,6 +226,7 @@ def _envelope():
 _BODIES = test_true_bodies_with_disjoint_reservations_never_touch
 _RACKS = test_forklifts_fit_narrow_aisles_only_where_they_may_not_turn
 _TURNS = test_a_forklift_turns_freely_at_a_turning_node_but_leaves_only_when_aligned
+_BLIND = test_a_forklift_does_not_turn_into_space_that_its_lidar_does_not_see
 _CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
 
 
@@ -148,6 +240,7 @@ _CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
     (polygon_safety, 'self._room_rad(yaw, sign), ', 'pi, ', _envelope),
     (polygon_safety, 'self._aligned_mps(situation, body, yaw)', 'inf', _TURNS),
     (polygon_safety, 'self._turn_radps(near, sign)', 'inf', _TURNS),
+    (polygon_safety, 'if self._is_blind or not', 'if not', _BLIND),
     (polygon_safety, 'min(ahead, hidden) - body', 'hidden - body', _CORRIDOR),
     (polygon_safety, 'best, who = room_m, peer.robot', 'pass', _CORRIDOR)))
 def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):

@@ -4,41 +4,67 @@
 
 from cmath import rect
 from itertools import combinations
-from typing import List, Sequence, Set, Tuple
+from typing import Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.sim.world import World
 
 Corners = Sequence[complex]
 
 
+class _Body(NamedTuple):
+    """A polygon, or a center with a radius, and the box around it (x0, y0, x1, y1)."""
+
+    corners: Corners
+    radius_m: float
+    box: Sequence[float]
+
+    def touches(self, other: '_Body') -> bool:
+        one, two = self.box, other.box
+        return (one[0] <= two[2] and two[0] <= one[2] and one[1] <= two[3] and two[1] <= one[3]
+                and gap_m(self.corners, other.corners) <= self.radius_m + other.radius_m)
+
+
 class PolygonContactChecker:
-    """Checks the true bodies of a simulated world."""
+    """Checks the true bodies of a simulated world, whose racks do not change."""
 
     def __init__(self) -> None:
         """Start without contacts."""
         self.violations: List[str] = []
         self._touching: Set[Tuple[str, str]] = set()
+        self._racks: Optional[List[Tuple[str, _Body]]] = None
+        self._known: Dict[int, Tuple[object, _Body, List[Tuple[str, str]]]] = {}
 
-    def feed(self, time_s: float, world: World) -> None:
-        """Note the contacts that have just begun."""
-        at = (world.x + 1j * world.y).tolist()
-        radii, names, bodies = world.radii_m.tolist(), world.robots, []
-        for index, centre in enumerate(at):
-            polygon, turn = world.polygon(index), rect(1.0, world.yaw[index])
-            bodies.append(([centre + turn * complex(*corner) for corner in polygon], 0.0)
-                          if polygon else ([centre], radii[index]))
-        now = {(names[i], names[j]) for i, j in combinations(range(len(at)), 2)
-               if abs(at[i] - at[j]) < radii[i] + radii[j]
-               and gap_m(bodies[i][0], bodies[j][0]) <= bodies[i][1] + bodies[j][1]}
-        for x0, y0, x1, y1 in world.site.racks.tolist():
-            rack = [complex(x0, y0), complex(x1, y0), complex(x1, y1), complex(x0, y1)]
-            now.update((name, f'the rack at ({x0:g}, {y0:g})')
-                       for name, p, r, (corners, radius_m) in zip(names, at, radii, bodies)
-                       if x0 - r < p.real < x1 + r and y0 - r < p.imag < y1 + r
-                       and gap_m(corners, rack) <= radius_m)
-        self.violations += [f'{time_s:.2f} s: {one} touches {two}'
-                            for one, two in sorted(now - self._touching)]
-        self._touching = now
+    def feed(self, time_s: float, world: World) -> List[Tuple[str, str]]:
+        """Note and return the contacts that have just begun: a robot, and a robot or rack."""
+        names = world.robots
+        found = [self._locate(world, index) for index in range(len(names))]
+        now = {(names[i], names[j]) for i, j in combinations(range(len(names)), 2)
+               if found[i][0].touches(found[j][0])}.union(*(racks for _, racks in found))
+        begun, self._touching = sorted(now - self._touching), now
+        self.violations += [f'{time_s:.2f} s: {one} touches {two}' for one, two in begun]
+        return begun
+
+    def _locate(self, world: World, index: int) -> Tuple[_Body, List[Tuple[str, str]]]:
+        """Return a robot's body and its contacts with racks; kept until it moves."""
+        if self._racks is None:
+            self._racks = [(f'the rack at ({x0:g}, {y0:g})', _body(
+                [complex(x0, y0), complex(x1, y0), complex(x1, y1), complex(x0, y1)]))
+                for x0, y0, x1, y1 in world.site.racks.tolist()]
+        center = complex(world.x.item(index), world.y.item(index))
+        turn, polygon = rect(1.0, world.yaw.item(index)), world.polygon(index)
+        known = self._known.get(index)
+        if known is None or known[0] != (center, turn, polygon):
+            body = (_body([center + turn * complex(*corner) for corner in polygon]) if polygon
+                    else _body([center], world.radii_m.item(index)))
+            known = self._known[index] = (center, turn, polygon), body, [
+                (world.robots[index], name) for name, rack in self._racks if body.touches(rack)]
+        return known[1], known[2]
+
+
+def _body(corners: Corners, radius_m: float = 0.0) -> _Body:
+    x, y = [one.real for one in corners], [one.imag for one in corners]
+    return _Body(corners, radius_m,
+                 (min(x) - radius_m, min(y) - radius_m, max(x) + radius_m, max(y) + radius_m))
 
 
 def gap_m(one: Corners, two: Corners) -> float:
