@@ -23,6 +23,7 @@ site:
   places: {IN: [station, in], OUT: [station, out], A: [storage, a1], B: [storage, b1],
            C: [storage, c1], P0: [parking, p0], P1: [parking, p1], P2: [parking, p2]}
 seed: 1
+step_s: 0.05
 robot: {speed_mps: 1.0}
 robots:
   FL_1: {at: P0}
