@@ -22,7 +22,8 @@ const TURN_COST_M = 4;  // a turn on the spot takes as long as so many metres
 function matches(name, glob) {
   const source = glob.replace(/\[(!?)([\w-]+)\]|\W/g, (part, not, set) => {
     if (set) return `[${not ? '^' : ''}${set}]`;
-    return { '*': '.*', '?': '.' }[part] ?? `\\${part}`;
+    if (part === '*') return '.*';
+    return part === '?' ? '.' : `\\${part}`;
   });
   try {
     return new RegExp(`^${source}$`).test(name);
