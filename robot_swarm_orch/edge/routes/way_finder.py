@@ -23,7 +23,7 @@ from robot_swarm_orch.types import FleetView, Odometry, Reason, Safety
 
 # What driving into a node costs while somebody stands in it, and while people have blocked it [s].
 _HELD_COST_S = 20.0
-_BLOCKED_COST_S = 600.0
+_BLOCKED_COST_S = 86_400.0  # more than any detour, however slow the robot
 # A robot that found no way to its goal looks again after this long [s].
 _NO_WAY_RETRY_S = 1.0
 # In a knot of robots some queue always moves: who has stood for so long looks ahead anew [s].
