@@ -28,7 +28,7 @@ class SingleLanes:
     def __init__(self, site: Site):
         """Read the site once."""
         self._guards = site.guards
-        self.nodes: FrozenSet[int] = frozenset(node for pair in site.bridges for node in pair)
+        self.nodes: FrozenSet[int] = site.bridge_ends
         self._part = _parts_of(site)
         self._up: Dict[int, Tuple[int, int]] = {}  # part -> the bridge towards the root
         self._depth: Dict[int, int] = {}

@@ -11,7 +11,7 @@ from typing import Dict, FrozenSet, Iterable, Mapping, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
+from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, rules_for
@@ -377,9 +377,9 @@ class Site:
         return passages_of(self.successors, frozenset(self.guards))
 
     @cached_property
-    def all_passages(self) -> Dict[Tuple[int, int], Tuple[Tuple[int, ...], ...]]:
-        """Return `passages` with their alternatives, such as the other lifts of a lobby."""
-        return all_passages_of(self.successors, frozenset(self.guards))
+    def bridge_ends(self) -> FrozenSet[int]:
+        """Return the nodes at either end of a bridge."""
+        return frozenset(node for pair in self.bridges for node in pair)
 
     def free_zone_at(self, node: int) -> Optional[FreeZone]:
         """Return the free zone that a node is a spot of, None for any other node."""

@@ -9,6 +9,7 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.doorways import all_passages_of
 from robot_swarm_orch.types import Order, OrderKind
 
 AROUND = ((3.0, 0.0), (0.0, 3.0), (0.0, -3.0))
@@ -62,9 +63,9 @@ def travel(site, trips, stuck=(), within_s=120.0, **robot):
 def test_each_lift_of_a_lobby_is_a_passage():
     site = tower(AROUND)
     ends = site.node_named('lobby0'), site.node_named('lobby1')
-    assert [site.guards[way[0]].name for way in site.all_passages[ends]] == [
-        'lift0', 'lift1', 'lift2']
-    assert site.passages[ends] == site.all_passages[ends][0]
+    ways = all_passages_of(site.successors, frozenset(site.guards))[ends]
+    assert [site.guards[way[0]].name for way in ways] == ['lift0', 'lift1', 'lift2']
+    assert site.passages[ends] == ways[0]
 
 
 @pytest.mark.parametrize('cabins', [pytest.param(AROUND, marks=pytest.mark.slow), IN_A_ROW])

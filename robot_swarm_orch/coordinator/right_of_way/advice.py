@@ -45,7 +45,6 @@ class Advisor:
         """
         self._site, self._neighbours = site, neighbours
         self._cost_s, self._admit, self._barred_to = cost_s, admit, barred_to
-        self._bridge_ends = frozenset(node for pair in site.bridges for node in pair)
         self._searches, self._until_s = searches, {}
         self._plans, self._closed_to = [], closed_to
         self.to = {}
@@ -125,7 +124,7 @@ class Advisor:
         """Return whether a robot that has a goal, or one that it waits for, stands at a bridge."""
         others = [standers[other].node for other in waits_for.get(stander.number, ())
                   if other in standers]
-        return stander.goal >= 0 and not self._bridge_ends.isdisjoint((stander.node, *others))
+        return stander.goal >= 0 and not self._site.bridge_ends.isdisjoint((stander.node, *others))
 
     def _begin(self, moves, now_s, pusher):
         plan = _Plan(moves, now_s + ADVICE_S)

@@ -91,7 +91,6 @@ class DeadlockResolution:
         """Start without plans; cost_s(goal, node) estimates a travel time."""
         self._graph, self._keeper, self._requests = graph, situation.keeper, requests
         self._situation, self._watch, self._cost_s = situation, watch, cost_s
-        self._bridge_ends = frozenset(node for pair in graph.site.bridges for node in pair)
         self._running: List[RunningPlan] = []
         self._short: Optional[_Search] = None
         self._long: Optional[_Search] = None
@@ -209,7 +208,8 @@ class DeadlockResolution:
         busy = frozenset(other for plan in others for other in plan.robots)
         if now_s < effort.retry_s or robot in busy:
             return False
-        horizon = _HORIZON if self._requests[robot].end in self._bridge_ends else _OPEN_HORIZON
+        is_at_bridge = self._requests[robot].end in self._graph.site.bridge_ends
+        horizon = _HORIZON if is_at_bridge else _OPEN_HORIZON
         problem = self._situation.problem(
             now_s, robot, horizon << min(self._watch.attempts(robot), 20),
             [node for plan in others for node in plan.nodes], busy,
