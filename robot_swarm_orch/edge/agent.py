@@ -127,8 +127,9 @@ class RobotAgent:
                 f'through cmd_vel, and {type(driver).__name__} does not use that')
         if not self._may_meet_lifts(site):
             raise ConfigError(
-                f'{robot_id} cannot use lifts, like all VDA 5050 vehicles and drivers that do not '
-                'use cmd_vel: keep it on its level, with areas that are `only` for other robots')
+                f'{robot_id} cannot use lifts, since its driver does not use cmd_vel: keep it on '
+                'its level, with areas that are `only` for other robots; or, for a VDA 5050 '
+                'vehicle, give each level an entry in `maps` in the vehicles file')
         if self._why_unable(site):
             raise ConfigError(f'{robot_id} cannot use this site: {self._why_unable(site)}')
         self._follower = self.driver if driver is None else Follower(config, self.reckoner)
@@ -193,7 +194,7 @@ class RobotAgent:
 
     def _may_meet_lifts(self, site: Site) -> bool:
         """Return whether the robot can ride in lifts, or is not to get into any."""
-        return self.uses_cmd_vel or all(
+        return self.guide is None or self.uses_cmd_vel or self.guide.can_ride(site) or all(
             device.cabin <= site.barred_to(self.robot) for device in site.devices)
 
     @property
@@ -255,6 +256,9 @@ class RobotAgent:
         base = self._hold(inputs, body)
         if self.guide is not None:
             self.guide.preview(() if base is None else self.track.nodes)
+            if self.site.rides:
+                self.guide.see_open(self.clock.open_nodes.intersection(
+                    self.book.held if inputs.now_s < self.clock.until_s else ()))
         if self._rules is not None and base is not None and self.where.zone() is None:
             apply_rules(self._rules, base, self.track)
         if self.where.zone() is not None and base is not None and self._is_back:

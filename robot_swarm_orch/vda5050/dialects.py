@@ -49,6 +49,7 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'order_interval': ('minOrderInterval', 'minOrderInterval', 'minimumOrderInterval'),
     'actions': ('agvActions', 'agvActions', 'mobileRobotActions'),
     'top_speed': ('speedMax', 'speedMax', 'maximumSpeed'),
+    'braking': ('decelerationMax', 'decelerationMax', 'maximumDeceleration'),
     'geometry': ('agvGeometry', 'agvGeometry', 'mobileRobotGeometry'),
     'envelope': ('polygonPoints', 'polygonPoints', 'vertices'),
 }

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Parses a vehicle's factsheet: message limits, supported actions and size."""
+"""Parses a vehicle's factsheet: message limits, supported actions, size, speed and braking."""
 
 from dataclasses import dataclass
 from functools import cached_property
@@ -36,6 +36,7 @@ class Factsheet:
     speed_mps: float = inf
     outline: Outline = ()
     instant_actions: Optional[FrozenSet[str]] = None  # None: it lists no action at all
+    brake_mps2: float = inf
 
     @cached_property
     def tools(self) -> Tuple[str, ...]:
@@ -77,7 +78,8 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect) -> Factsheet:
         instant_actions=frozenset(instant) if scopes else None,
         parameters=frozenset(orders) if orders else None,
         radius_m=max((hypot(*corner) for corner in outline), default=0.0), outline=outline,
-        speed_mps=_most(physical, words['top_speed']))
+        speed_mps=_most(physical, words['top_speed']),
+        brake_mps2=_most(physical, words['braking']))
 
 
 def _outline(told: Mapping[str, Json], words: Dialect, physical: Mapping[str, Json]) -> Outline:

@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 import json
-from math import isfinite, remainder, tau
+from math import atan2, isfinite, remainder, tau
 from typing import Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
@@ -47,9 +47,10 @@ class MessageWriter:
     """Writes to one vehicle; each topic counts its own messages."""
 
     def __init__(self, address: Address, names: Names, map_id: str,
-                 always_sends_speed: bool = False, maps: Optional[VehicleMaps] = None):
+                 always_sends_speed: bool = False, maps: Optional[VehicleMaps] = None,
+                 global_orientation: bool = False):
         """Begin with message 0 of each topic; without `maps`, `map_id` has the site's frame."""
-        self._maps = maps
+        self._maps, self._global_orientation = maps, global_orientation
         self._always_sends_speed = always_sends_speed
         self._address, self._names, self._map_id = address, names, map_id
         self._written: Dict[str, int] = {}
@@ -122,15 +123,25 @@ class MessageWriter:
             told[words['start_node']] = self._names.stop(before)
             told[words['end_node']] = self._names.node(stop.node)
         if stop.orientation_rad is not None:
-            told['orientation'] = stop.orientation_rad
+            kind, told['orientation'] = self._orientation(before, stop, stop.orientation_rad)
             # Lock sets assume that a vehicle turns at nodes only.
             turning = words['rotation_allowed'] or 'reachOrientationBeforeEntering'
             told.update({name: value for name, value in (
-                ('orientationType', 'TANGENTIAL'), (turning, not words['rotation_allowed']))
+                ('orientationType', kind), (turning, not words['rotation_allowed']))
                 if sheet.takes(f'order.edges.{name}')})
         if isfinite(stop.speed_mps) and self.sends_speed(sheet):
             told[words['maximum_speed']] = round(stop.speed_mps, 3)
         return told
+
+    def _orientation(self, before: Stop, stop: Stop, offset_rad: float) -> Tuple[str, float]:
+        """Return the type and the angle of an edge's orientation."""
+        if not self._global_orientation:
+            return 'TANGENTIAL', offset_rad
+        dx_m, dy_m = self._names.site.xy[stop.node] - self._names.site.xy[before.node]
+        is_turn = before.node == stop.node
+        yaw_rad = (stop.yaw_rad or 0.0) if is_turn else atan2(dy_m, dx_m) + offset_rad
+        _, pose = self.on_map(stop.node, Pose(0.0, 0.0, yaw_rad))
+        return 'GLOBAL', remainder(pose.yaw_rad, tau)
 
     def _letter(self, topic: str, told: Document, utc: datetime) -> MqttMessage:
         number = self._written.get(topic, 0)

@@ -53,6 +53,8 @@ class VehicleOptions:
     always_send_headings: bool = param(
         False, 'send theta and orientation on sites without headings too, whatever the factsheet '
         'lists')
+    global_orientation: bool = param(
+        False, "send an edge's orientation as an angle on the vehicle's map, not to the edge")
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

@@ -61,7 +61,6 @@ _FORMS = {
     'load': ('maxLoadMass', 'maximumLoadMass'),
     'slowest': ('speedMin', 'minimumSpeed'),
     'acceleration': ('accelerationMax', 'maximumAcceleration'),
-    'braking': ('decelerationMax', 'maximumDeceleration'),
     'lowest': ('heightMin', 'minimumHeight'),
     'highest': ('heightMax', 'maximumHeight'),
     'state_interval': ('minStateInterval', 'minimumStateInterval'),
@@ -99,7 +98,7 @@ def factsheet(robot: Any) -> Document:
             'navigationTypes': ['VIRTUAL_LINE_GUIDED']},
         'physicalParameters': {
             words['top_speed']: config.speed_mps, own['slowest']: 0.01,
-            own['acceleration']: config.acceleration_mps2, own['braking']: config.brake_mps2,
+            own['acceleration']: config.acceleration_mps2, words['braking']: config.brake_mps2,
             own['lowest']: robot.type.height_m, own['highest']: robot.type.height_m,
             'length': length_m, 'width': width_m},
         'protocolLimits': {

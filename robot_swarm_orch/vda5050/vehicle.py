@@ -24,7 +24,7 @@ docs/how_to/vda5050.md.
 from dataclasses import replace
 from datetime import datetime
 from math import hypot, inf, pi
-from typing import Iterator, List, Optional, Tuple
+from typing import FrozenSet, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
@@ -44,6 +44,7 @@ from robot_swarm_orch.vda5050.load_actions import LoadActions
 from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
 from robot_swarm_orch.vda5050.navigation.headings import (
     ORIENTATION, oriented, unsupported, with_heading)
+from robot_swarm_orch.vda5050.navigation.lift_rides import Arrival, arrival_of, until_ride
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.pause import Pause, PAUSE_PREFIX
@@ -99,9 +100,10 @@ class Vehicle:
         self.is_stopped = False   # set by the host: an emergency stop latches the agent
         self.broker_trouble = ''  # set by the host: what is wrong with its own connection
         self._acts = InstantActions(self._act_id, options.repeat_s)
-        self._site, self._config = site, config
+        self._site, self._config, self._maps = site, config, maps
         self._names = Names(site)
-        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed, maps)
+        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed, maps,
+                                     options.global_orientation)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
         self._is_astray = False  # it is off the way that it was given
@@ -110,6 +112,8 @@ class Vehicle:
         self._slow_lane = ''     # the next lane, if its speed limit cannot be sent
         self._node = -1          # where the mind has it
         self._route: Nodes = ()  # as the agent plans it, from the node passed last
+        self._open_nodes: FrozenSet[int] = frozenset()  # reserved doorways and cabins, if open
+        self._arrived_at, self._arrived_s = -1, inf  # the cabin node that it is to be put on
         self._fitted: Tuple[Site, Outline, bool] = (site, (), False)  # the last polygon check
         self._refusals, self._again_s = 0, -inf
         self._missing_s: Optional[float] = None  # since when states lack its order or action
@@ -262,6 +266,16 @@ class Vehicle:
         """Take in the planned route, of which the part behind the base is the horizon."""
         self._route = route
 
+    def can_ride(self, site: Site) -> bool:
+        """Return whether the vehicle has a map of each level to which a lift may take it."""
+        barred = site.barred_to(self.robot)
+        return all(self._maps.has_level_of(site, node)
+                   for device in site.devices for node in device.cabin - barred)
+
+    def see_open(self, nodes: FrozenSet[int]) -> None:
+        """Take in the reserved nodes whose door or lift is open, by a lease that still holds."""
+        self._open_nodes = nodes
+
     def progress(self, body: Odometry, base: Base) -> Progress:
         """Return how far the robot is along the base, and whether it stands at a node."""
         return base.progress(body, self._config.arrive_m)
@@ -308,7 +322,7 @@ class Vehicle:
         """Return the stop at the end of a lane."""
         site = self._site
         always = self.options.always_send_headings or site.polygon_of(self.robot) is not None
-        stop = Stop(b, self.options.deviation_m, min(site.speed_mps(a, b), self._config.speed_mps))
+        stop = Stop(b, self.options.deviation_m, min(site.speed_mps(a, b), self._top_speed_mps))
         if not (site.driving or always):
             return stop
         rules, is_goal = site.driving_of(self.robot), self._route[-1:] == (b,)
@@ -321,7 +335,8 @@ class Vehicle:
         """Return the route behind the last released node, which is its node number `index`."""
         if self._route[index:index + 1] != (end,):
             return ()
-        return self._route[index + 1:index + 1 + self.options.horizon_edges]
+        planned = self._route[index:index + 1 + self.options.horizon_edges]
+        return (until_ride(self._site, planned) if self._site.rides else planned)[1:]
 
     def _horizon(self, message: Tuple[Stop, ...], index: int) -> Tuple[Stop, ...]:
         """Return as much horizon as the vehicle takes behind the released stops of a message."""
@@ -358,7 +373,7 @@ class Vehicle:
         if released.is_over:
             start = self._start(body)
             self._sets_out = not self.handling.is_running
-            may = self._sets_out and self._takes_new_order
+            may = self._sets_out and self._takes_new_order and not self._has_just_arrived(base)
         else:
             start, may = released.stops[-1], released.may_grow and not self._has_lost_order
         if not may or ears.now_s - released.sent_s < ears.sheet.order_interval_s:
@@ -373,6 +388,12 @@ class Vehicle:
             released.begin(self._new_id(), (start, *stops), horizon)
         else:
             released.extend(stops, horizon)
+
+    def _has_just_arrived(self, base: Base) -> bool:
+        """Return whether it stands at the first lane's end, which the agent sees a tick later."""
+        place, edge = self.ears.place, base.edges[0]
+        return (place is not None and self.ears.motion.speed_mps < STILL_MPS and edge.along_m(
+            place.pose.x_m, place.pose.y_m) >= edge.length_m - self._config.arrive_m)
 
     @property
     def _takes_new_order(self) -> bool:
@@ -397,7 +418,8 @@ class Vehicle:
         config, state = self._config, self.ears.state
         stops: List[Stop] = []
         count = self.options.streets_ahead + (state is not None and state.wants_base)
-        needed_m = stop_distance_m(config.speed_mps, _ROUND_TRIP_S, config.brake_mps2)
+        needed_m = stop_distance_m(self._top_speed_mps, _ROUND_TRIP_S,
+                                   min(config.brake_mps2, self.ears.sheet.brake_mps2))
         room_m = -base.edges[0].along_m(body.pose.x_m, body.pose.y_m)
         for edge in base.edges:
             if len(stops) >= count and room_m >= needed_m and not self._is_doorway(stops[-1]):
@@ -413,6 +435,11 @@ class Vehicle:
         return tuple(stops)
 
     @property
+    def _top_speed_mps(self) -> float:
+        """Return the lower of the configured speed and that of the factsheet."""
+        return min(self._config.speed_mps, self.ears.sheet.speed_mps)
+
+    @property
     def _unlimited_mps(self) -> float:
         """Return how fast a vehicle may drive that cannot be sent speed limits; else 0."""
         sheet = self.ears.sheet
@@ -420,7 +447,8 @@ class Vehicle:
 
     def _is_doorway(self, stop: Stop) -> bool:
         """Return whether a door could not shut if the vehicle lost the broker and stood here."""
-        return stop.node in self._site.guards
+        guards = self._site.guards
+        return stop.node in guards and stop.node not in guards[stop.node].cabin
 
     def _start(self, body: Odometry, actions: Tuple[Action, ...] = ()) -> Stop:
         """
@@ -436,7 +464,8 @@ class Vehicle:
                         at=(body.pose.x_m, body.pose.y_m))
         else:
             stop = Stop(self._node, off_m + self.options.deviation_m, actions=actions)
-        if self.options.always_send_headings:
+        # Some vehicles compare angles without wrapping them, and reject -pi when they are at pi.
+        if self.options.always_send_headings and self._refusals % 4 < 2:
             return replace(stop, yaw_rad=body.pose.yaw_rad, tolerance_rad=pi)
         return stop
 
@@ -462,11 +491,34 @@ class Vehicle:
     def put(self, node: int, yaw_rad: float) -> None:
         """Tell the vehicle that it stands at a node, for a person who sees it there."""
         x_m, y_m = map(float, self._site.xy[node])
-        map_id, pose = self._scribe.on_map(node, Pose(x_m, y_m, yaw_rad))
-        kind = self.address.dialect['init_position']
-        self._acts.send_once(kind, self.ears.now_s, (
-            ('x', pose.x_m), ('y', pose.y_m), ('theta', pose.yaw_rad), ('mapId', map_id),
-            ('lastNodeId', self._names.node(node))))
+        self._acts.send_once(self.address.dialect['init_position'], self.ears.now_s,
+                             self._position(node, Pose(x_m, y_m, yaw_rad)))
+
+    def _position(self, node: int, on_site: Pose) -> Tuple[Tuple[str, object], ...]:
+        """Return the parameters of the action that sets the vehicle's position."""
+        map_id, pose = self._scribe.on_map(node, on_site)
+        return (('x', pose.x_m), ('y', pose.y_m), ('theta', pose.yaw_rad), ('mapId', map_id),
+                ('lastNodeId', self._names.node(node)))
+
+    def _arrival(self) -> Optional[Arrival]:
+        """Return where a lift has taken the vehicle, if that is idle and does not know yet."""
+        ears = self.ears
+        if not (self._open_nodes and self.released.is_over and ears.is_heard and ears.has_position
+                and ears.state is not None and ears.state.is_idle and not self.is_by_hand
+                and ears.place is not None and ears.place.map_id in self._maps.by_id):
+            return None
+        return arrival_of(self._site, ears.place.pose, self._open_nodes)
+
+    def _change_level(self, now_s: float) -> None:
+        """Set the vehicle's map and position after a lift ride, until it reports them."""
+        kind, arrival = self.address.dialect['init_position'], self._arrival()
+        node = -1 if arrival is None else arrival.node
+        if node != self._arrived_at:
+            self._acts.drop(kind)
+            self._arrived_at, self._arrived_s = node, inf if arrival is None else now_s
+        if arrival is not None and self.ears.sheet.takes_instantly(kind):
+            self._acts.want(kind, now_s, self._position(*arrival),
+                            max(ANEW_S, min(_PAUSE_MAX_S, 0.5 * (now_s - self._arrived_s))))
 
     def tell(self, now_s: float, utc: datetime) -> List[MqttMessage]:
         """Return what the vehicle is to be told now, repeats included."""
@@ -483,6 +535,7 @@ class Vehicle:
                 released.order_id, released.update_id, released.first, released.say(now_s),
                 ears.sheet, utc, released.horizon))
         self._want_acts(now_s)
+        self._change_level(now_s)
         acts = self._acts.due(now_s)
         if self._must_ask(now_s):
             self._asked_s = now_s
@@ -555,6 +608,7 @@ class Vehicle:
         period_s = wait_s = options.state_period_s
         expects_news = (not self.pause.is_settled or self.handling.is_missing
                         or self.released.is_waiting and not self.released.is_shown
+                        or 0.0 < now_s - self._arrived_s < _OBEYS_S
                         or 0.0 < self._acts.unheeded_s('stopCharging', now_s) < _OBEYS_S)
         if self._rests and not expects_news:
             wait_s = options.silent_s - _LAST_CALL_S
@@ -616,6 +670,11 @@ class Vehicle:
         late_s = now_s - released.begun_s
         if not released.is_shown and not released.refusal and late_s > _OBEYS_S:
             yield Condition(1, f'has not accepted its order for {late_s:.0f} s', 'disobeys')
+        if now_s - self._arrived_s > _OBEYS_S:
+            kind = self.address.dialect['init_position']
+            yield Condition(2, f'is in a lift on the level {self._site.levels[self._arrived_at]}, '
+                            f'but has not changed its map by {kind}: set its position on its '
+                            'panel', 'disobeys')
         if self._slow_lane:
             yield Condition(2, f'may not enter the slow lane to {self._slow_lane}: its factsheet '
                             f'does not list {self.address.dialect["maximum_speed"]}', 'speed')

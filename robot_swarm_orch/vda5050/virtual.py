@@ -18,11 +18,12 @@ from typing import Dict, List, Optional, Tuple
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.plugins import PayloadDriver
-from robot_swarm_orch.types import LoadAction, Motion, Odometry
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.types import LoadAction, Motion, Odometry, Pose
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.dialects import Address
-from robot_swarm_orch.vda5050.json_fields import objects
+from robot_swarm_orch.vda5050.json_fields import number, objects
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import ACTIONS, VehicleOptions
 from robot_swarm_orch.vda5050.orders import OrderRefused, Waypoint
@@ -80,6 +81,7 @@ class VirtualVehicle(VdaRobot):
         self._follower = Follower(config, self._reckoner)
         self._unsaid: List[Tuple[float, Waypoint]] = []  # passed, not told yet
         self._is_backwards = False
+        self.moved_to: Optional[Pose] = None  # where its host is to put the body
         self._states = 0
         self._was_pressed = False
         self._fatal: Optional[Document] = None  # its entry in `complaints`
@@ -127,7 +129,17 @@ class VirtualVehicle(VdaRobot):
         return super().cancel(told, order_id)
 
     def put(self, where: Document) -> bool:
-        """Take a master's word for where the vehicle is, which it knows better."""
+        """Take a position on another map, as after a lift ride; on its own map it knows better."""
+        map_id = where.get('mapId', self.map_id)
+        if map_id == self.map_id:
+            return True
+        try:
+            self.moved_to = Pose(*(number(where, name) for name in ('x', 'y', 'theta')))
+        except WireError:
+            return False
+        self.map_id = str(map_id)
+        if self.body is not None:
+            self.body = replace(self.body, pose=self.moved_to)
         return True
 
     @property

@@ -67,16 +67,16 @@ class Script:
 class LibraryRig(Rig):
     """An agent whose vehicle is the library's."""
 
-    def __init__(self, script, serial):
-        self.script, self.sent = script, []
+    def __init__(self, script, serial, site=None, options=OPTIONS):
+        self.script, self.sent, self.options = script, [], options
         self.address = Address('uagv', '2.0', 'RobotCompany', serial)
-        super().__init__(line_site(), CONFIG, 0)
+        super().__init__(site or line_site(), CONFIG, 0)
         self.broker = MqttClient(MasterConfig(broker_port=script.port), [self.vehicle.topics])
 
     def boot(self):
         """Start the master control, anew after the first time."""
         self.seed += 1
-        self.vehicle = Vehicle(self.robot, self.address, self.site, CONFIG, OPTIONS)
+        self.vehicle = Vehicle(self.robot, self.address, self.site, CONFIG, self.options)
         self.agent = RobotAgent(self.robot, self.site, CONFIG, self.seed, self.journal,
                                 self.planner, self.peers, driver=self.vehicle)
 

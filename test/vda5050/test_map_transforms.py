@@ -78,3 +78,10 @@ def test_the_command_prints_the_fit_or_why_there_is_none(tmp_path, capsys, pairs
 def test_a_limit_on_edges_limits_the_nodes_of_an_order(array):
     sheet = factsheet_of({'protocolLimits': {'maxArrayLens': {array: 2}}}, Dialect('2.1'))
     assert sheet.nodes == 3
+
+
+def test_the_virtual_vehicle_takes_a_position_on_another_map_only_if_that_is_complete():
+    vehicle = VdaRig(corner_site()).robot_side
+    assert not vehicle.put({'mapId': 'upper', 'x': 1.0}) and vehicle.map_id == 'corner'
+    assert vehicle.put({'mapId': 'upper', 'x': 1.0, 'y': 2.0, 'theta': 0.5})
+    assert (vehicle.map_id, vehicle.moved_to) == ('upper', Pose(1.0, 2.0, 0.5))

@@ -14,7 +14,11 @@ from pathlib import Path
 
 from edge_rig import corner_site
 import pytest
+from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Outcome
+from robot_swarm_orch.vda5050.navigation.map_settings import read_maps
+from robot_swarm_orch.vda5050.options import VehicleOptions
+from test_order_headings import SITE
 from vda_rig import VdaRig
 
 jsonschema = pytest.importorskip('jsonschema_rs', reason='jsonschema-rs is not installed')
@@ -62,3 +66,22 @@ def test_messages_are_valid_by_the_official_schemas(letters, kind):
     for message in said:
         assert not [f'{error.instance_path}: {error.message}'
                     for error in validator.iter_errors(message)], message
+
+
+@pytest.mark.parametrize('is_global', [False, True])
+@pytest.mark.parametrize('version', ['2.0', '2.1', '3.0'])
+def test_orders_with_headings_and_a_horizon_are_valid(version, is_global):
+    validator = schema(version, 'order')
+    rig = VdaRig(load_site(SITE), 2, version, VehicleOptions(
+        always_send_headings=True, global_orientation=is_global,
+        maps=read_maps([{'transform': {'x': 8, 'y': 0, 'degrees': 180}}])))
+    rig.keeper.enrol('other', (0,))  # so the goal stays in the horizon
+    rig.run(1.0)
+    rig.send(CommandKind.GO, 0)
+    assert rig.run(5.0, lambda: rig.told('order')) < 5.0
+    order = rig.told('order')[0]
+    goal = order['nodes'][-1]
+    assert not goal['released'] and {'theta', 'allowedDeviationTheta'} <= set(goal['nodePosition'])
+    assert order['edges'][0]['orientationType'] == ('GLOBAL' if is_global else 'TANGENTIAL')
+    assert not [f'{error.instance_path}: {error.message}'
+                for error in validator.iter_errors(order)], order

@@ -11,13 +11,14 @@ tick, to stand too.
 
 from dataclasses import replace
 from math import inf
-from typing import Optional
+from typing import FrozenSet, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.plugins import MotionDriver, TURNING_MPS
 from robot_swarm_orch.edge.safety import clamp, limit_yaw
 from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Motion, Nodes, Odometry, Pose, Safety, STANDSTILL
 
 _NO_WAY = Base(-1, (), None, 0.0)
@@ -43,6 +44,17 @@ class DriverLimits:
         preview = getattr(self._driver, 'preview', None)
         if preview is not None:
             preview(route)
+
+    def can_ride(self, site: Site) -> bool:
+        """Return whether a driver that does not use cmd_vel says that it can use the lifts."""
+        can_ride = getattr(self._driver, 'can_ride', None)
+        return can_ride is not None and bool(can_ride(site))
+
+    def see_open(self, nodes: FrozenSet[int]) -> None:
+        """Show the reserved nodes that are open to a driver that has a method `see_open`."""
+        see_open = getattr(self._driver, 'see_open', None)
+        if see_open is not None:
+            see_open(nodes)
 
     def wish(self, body: Optional[Odometry], base: Optional[Base]) -> Motion:
         """Return the fastest that a driver could want now, for the limiter to judge."""

@@ -9,6 +9,7 @@ They stand where robots are placed first on the site: on parking places, then at
 """
 
 import argparse
+from dataclasses import replace
 from datetime import datetime, timezone
 import sys
 import time
@@ -91,6 +92,9 @@ class VirtualFleet:
             self._by_topic[topic].hear(topic, payload)
         for vehicle, body in self.pairs:
             vehicle.faults.is_offline = not self._broker.is_there
+            if vehicle.moved_to is not None:
+                body.odometry = replace(body.odometry, pose=vehicle.moved_to)
+                vehicle.moved_to = None
             body.move(vehicle.drive(body.odometry, now_s), self._config.tick_s)
             for letter in vehicle.tell(now_s, utc):
                 self._broker.send(letter)

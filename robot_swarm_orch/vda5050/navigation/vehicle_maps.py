@@ -48,6 +48,10 @@ class VehicleMaps:
         check(new.map_id not in self.by_id, 'each level needs a map_id of its own')
         self.by_id[new.map_id] = self._by_level[new.level] = new
 
+    def has_level_of(self, site: Site, node: int) -> bool:
+        """Return whether there is a map of just the level that a node is on."""
+        return node in site.levels and site.levels[node] in self._by_level
+
     def at(self, site: Site, node: int) -> VehicleMap:
         """Return the map that a node is on; ConfigError if there is none of its level."""
         level = '' if '' in self._by_level else site.levels.get(node, '')

@@ -3,6 +3,7 @@
 //
 // Virtual vehicles of vda-5050-lib that a test controls: node scripted_vehicles.js BROKER_URL
 // Each line of the input is [command, serial number, argument].
+const { writeSync } = require('fs');
 const { createInterface } = require('readline');
 const { AgvController, VirtualAgvAdapter } = require('vda-5050-lib');
 
@@ -28,6 +29,15 @@ const commands = {
     const initialPosition = { ...old.currentState.agvPosition, lastNodeId: '' };
     await old.stop();
     await commands.start(serial, { initialPosition });
+  },
+  // Prints each pose that the vehicle takes: [serial number, x, y, theta].
+  trace(serial) {
+    const controller = vehicles.get(serial);
+    const update = controller.updateAgvPositionVelocity.bind(controller);
+    controller.updateAgvPositionVelocity = (at, ...rest) => {
+      if (at) writeSync(1, `${JSON.stringify([serial, at.x, at.y, at.theta])}\n`);
+      update(at, ...rest);
+    };
   },
   safety: (serial, status) => vehicles.get(serial).updateSafetyStatus(
     { eStop: 'NONE', fieldViolation: false, ...status }),
