@@ -11,7 +11,7 @@ stands, and brakes inside what it already holds.
 """
 
 from dataclasses import replace
-from math import hypot, nan, pi
+from math import hypot, nan
 from random import Random
 from typing import Optional, Tuple
 
@@ -22,9 +22,6 @@ from robot_swarm_orch.edge.cluster_binding import ClusterBinding
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
-from robot_swarm_orch.edge.control.orientation import (
-    apply_rules, PlaceHeading, PrescribedDirection, why_unable)
-from robot_swarm_orch.edge.control.polygon_direction import PolygonDirection
 from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -44,6 +41,7 @@ from robot_swarm_orch.edge.routes.advice import ADVICE_S
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
 from robot_swarm_orch.edge.site_versions import VersionCache
+from robot_swarm_orch.edge.steering import Steering
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
 from robot_swarm_orch.edge.track.nearest_node import locate  # noqa: F401: released
 from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of  # noqa: F401: released
@@ -109,11 +107,10 @@ class RobotAgent:
                 'footprint_radius_m instead')
         self._true_yaw_rad = 0.0  # of the front, whichever end leads
         self.limiter = self._polygons or Limiter(config)
-        self.gear = (DrivingDirection(config, self.reckoner, self.limiter)
-                     if config.backwards_mps > 0.0
-                     and driver is None and not site.free_zones else None)
+        gear = (DrivingDirection(config, self.reckoner, self.limiter)
+                if config.backwards_mps > 0.0 and driver is None and not site.free_zones else None)
         self.following = MovingBlock(config, self.book, peers, config.follow_closely
-                                     and driver is None and self.gear is None
+                                     and driver is None and gear is None
                                      and not site.driving_of(robot_id).restricts_motion)
         self.charts: Optional[VersionCache] = None  # given by the host, where the site may change
         self._avoidance = avoidance
@@ -130,11 +127,12 @@ class RobotAgent:
                 f'{robot_id} cannot use lifts, since its driver does not use cmd_vel: keep it on '
                 'its level, with areas that are `only` for other robots; or, for a VDA 5050 '
                 'vehicle, give each level an entry in `maps` in the vehicles file')
-        if self._why_unable(site):
-            raise ConfigError(f'{robot_id} cannot use this site: {self._why_unable(site)}')
-        self._follower = self.driver if driver is None else Follower(config, self.reckoner)
-        self._heading = PlaceHeading(self.uses_cmd_vel)
-        self._adopt_rules(site)
+        self._steering = Steering(robot_id, config, self.where, self.reckoner, self.limiter, gear,
+                                  self.uses_cmd_vel)
+        if why_unable := self._steering.why_unable(site):
+            raise ConfigError(f'{robot_id} cannot use this site: {why_unable}')
+        self._steering.adopt(site)
+        self._follower = None if driver is None else Follower(config, self.reckoner)
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)
         self.latch = StopLatch(journal.load().latch)
@@ -166,31 +164,10 @@ class RobotAgent:
         """Return whether the velocities in the outputs are for the base, or tell of it only."""
         return self.guide is None or self.guide.uses_cmd_vel
 
-    def _why_unable(self, site: Site) -> str:
-        """Return why the robot cannot keep to a site's lane orientations; '' if it can."""
-        return why_unable(site.driving_of(self.robot), self.config) if self.uses_cmd_vel else ''
-
-    def _adopt_rules(self, site: Site) -> None:
-        """Drive by a site's headings, lane orientations and no-turn nodes."""
-        rules = site.driving_of(self.robot)
-        self._rules = rules if rules.restricts_motion or rules.headings else None
-        if self.uses_cmd_vel and site.polygon_of(self.robot) is not None:
-            self.gear = PolygonDirection(self.config, self.reckoner, self._polygons, rules,
-                                         self._is_back)
-        elif self.uses_cmd_vel and (rules.restricts_motion
-                                    or isinstance(self.gear, PrescribedDirection)):
-            self.gear = PrescribedDirection(self.config, self.reckoner, self.limiter, rules,
-                                            self._is_back)
-            self.where.stop_at_corners()
-
     @property
-    def _is_back(self) -> bool:
-        return self.gear is not None and self.gear.is_back
-
-    @property
-    def _ready_at(self) -> int:
-        """Return the node at which the robot stands, in the heading of its place; else -1."""
-        return self.where.standing_at if self._rules is None else self._heading.aligned_at
+    def gear(self) -> Optional[DrivingDirection]:
+        """Return what chooses the leading end; None if that is always the front."""
+        return self._steering.gear
 
     def _may_meet_lifts(self, site: Site) -> bool:
         """Return whether the robot can ride in lifts, or is not to get into any."""
@@ -222,7 +199,7 @@ class RobotAgent:
                     and self.where.standing_at not in self.book.vows.bound
                     and not inputs.is_hushed)
         docking.step(inputs.now_s, self.site,
-                     self.where.standing_at if docking.is_engaged else self._ready_at,
+                     self.where.standing_at if docking.is_engaged else self._steering.ready_at,
                      self._leaves(), may_move)
         return docking.say(inputs.now_s, outputs)
 
@@ -239,7 +216,7 @@ class RobotAgent:
         """Take one control step, with whichever end of the robot leads."""
         if self._polygons is not None and inputs.odometry is not None:
             self._true_yaw_rad = inputs.odometry.pose.yaw_rad
-        if self.gear is None:
+        if self._steering.gear is None:
             return self._step(inputs)
         return self.gear.say(self._step(self.gear.see(inputs)))
 
@@ -248,60 +225,50 @@ class RobotAgent:
         body = self._sense(inputs)
         if self.charts is not None:
             self._follow_site(inputs.odometry)
-        if self._rules is not None:
-            self._check_heading(body)
+        if self._steering.rules is not None:
+            self._steering.check_heading(body, self._situation.working or (
+                self.docking is not None and self.docking.is_engaged))
         acks = self._hear(inputs)
         acks += self._work(inputs)
         self._find_way(inputs, body)
         base = self._hold(inputs, body)
         if self.guide is not None:
-            self.guide.preview(() if base is None else self.track.nodes)
-            if self.site.rides:
-                self.guide.see_open(self.clock.open_nodes.intersection(
-                    self.book.held if inputs.now_s < self.clock.until_s else ()))
-        if self._rules is not None and base is not None and self.where.zone() is None:
-            apply_rules(self._rules, base, self.track)
-        if self.where.zone() is not None and base is not None and self._is_back:
-            self.gear.lead_with_front()
-            self._motion = STANDSTILL
-        elif self.where.zone() is not None and base is not None:
-            self._motion = self._cross(inputs, body, base)
-            self.stand()
-        elif self.guide is not None and not self._takes_over(inputs, body, base):
-            safety = self._judge(inputs, body, base, self.guide.wish(body, base))
-            self._motion = (STANDSTILL if inputs.is_hushed or self.is_by_hand
-                            else self.guide.drive(body, base, safety))
-        else:
-            self.stand()
-            wanted = self._follow(inputs, body, base)
-            safety = self._judge(inputs, body, base, wanted)
-            self._motion = clamp(wanted, safety)
+            self._inform_driver(inputs.now_s, base)
+        self._motion = self._move(inputs, body, base)
         if self._polygons is not None:
             self._motion = self._polygons.limit_turn(self._motion)
         self.reckoner.sent(inputs.control_s, self._motion)
         return self._tell(inputs, body, acks)
 
-    def _check_heading(self, body):
-        """Note whether the robot stands in the heading of its place."""
-        if body is None:
-            self._heading.aligned_at = -1
-        else:
-            self._heading.update(self._rules, self.where.standing_at,
-                                 body.pose.yaw_rad + pi * self._is_back,
-                                 body.motion.yaw_rate_radps, self._situation.working
-                                 or self.docking is not None and self.docking.is_engaged)
+    def _inform_driver(self, now_s, base):
+        """Show a driver the route ahead, and the open doors of the lifts that the robot holds."""
+        self.guide.preview(() if base is None else self.track.nodes)
+        if self.site.rides:
+            self.guide.see_open(self.clock.open_nodes.intersection(
+                self.book.held if now_s < self.clock.until_s else ()))
 
-    def _takes_over(self, inputs, body, base) -> bool:
-        """Return whether our follower replaces a driver: to reverse, or to turn at a place."""
-        if base is None or not self.uses_cmd_vel or inputs.is_hushed or self.is_by_hand:
-            return False
-        return self._turns_to_heading(base) or self.gear is not None and (
-            self.gear.must_change(body, base, self.track, inputs.scan) or self.gear.is_back)
-
-    def _turns_to_heading(self, base) -> bool:
-        """Return whether the robot stands at the end of its route, and not yet in its heading."""
-        return (base.final_yaw_rad is not None and base.ahead is None
-                and self._ready_at != self.where.standing_at)
+    def _move(self, inputs, body, base) -> Motion:
+        """Return the motion: in a free zone, by a driver, or by our own follower."""
+        steering, track = self._steering, self.where.track
+        if base is not None and self.where.zone() is not None:
+            if steering.is_back:
+                steering.gear.lead_with_front()
+                return STANDSTILL
+            motion = self._cross(inputs, body, base)
+            self.stand()
+            return motion
+        if base is not None:
+            steering.shape(base, track)
+        if self.guide is not None:
+            is_silent = inputs.is_hushed or self.is_by_hand
+            if is_silent or base is None or not steering.takes_over(body, base, track,
+                                                                    inputs.scan):
+                safety = self._judge(inputs, body, base, self.guide.wish(body, base))
+                return STANDSTILL if is_silent else self.guide.drive(body, base, safety)
+            self.guide.stand()
+        wanted = STANDSTILL if base is None else steering.follow(
+            self._follower or self.driver, body, base, track, inputs.scan)
+        return clamp(wanted, self._judge(inputs, body, base, wanted))
 
     def _sense(self, inputs) -> Optional[Odometry]:
         """Return the pose and speed now, and note where on the track the robot is."""
@@ -329,13 +296,13 @@ class RobotAgent:
         if floor is not None:
             floor.company.know(chart.site)
             floor = floor_of(self.robot, chart.site, self.config, floor.company, self._avoidance)
-        self._adopt_rules(chart.site)
+        self._steering.adopt(chart.site)
         self.where.go_over(chart.site, floor)
 
     def _may_go_over(self, site, seen):
         """Return whether the robot fits another version of the site, and is on what that has."""
         return (seen is not None and not why_too_large(self.config, site, self.robot)
-                and not self._why_unable(site)
+                and not self._steering.why_unable(site)
                 and self._may_meet_lifts(site) and self.where.is_also_on(site, seen))
 
     def _choose_mode(self, inputs, seen):
@@ -382,7 +349,7 @@ class RobotAgent:
         for command in inputs.commands:
             if self._obeys(command, inputs):
                 acks += (self.runner.hear(
-                    command, inputs.now_s, self._ready_at, inputs.load is not None),)
+                    command, inputs.now_s, self._steering.ready_at, inputs.load is not None),)
                 self._stays = self._stays and self.runner.goal < 0  # the leader's word comes later
         # Who takes over lets the robot brake first.
         self._by_hand = (inputs.manual or self._taken) and (
@@ -456,7 +423,7 @@ class RobotAgent:
 
     def _work(self, inputs) -> Tuple[Ack, ...]:
         """Carry the open command on; return its acknowledgement if it ended."""
-        ack = self.runner.step(inputs.now_s, self._ready_at, inputs.load)
+        ack = self.runner.step(inputs.now_s, self._steering.ready_at, inputs.load)
         return (ack,) if ack is not None else ()
 
     def _find_way(self, inputs, body):
@@ -468,18 +435,10 @@ class RobotAgent:
                 self.way.advice.forget()  # it has arrived for work, and must stay for that
             self.way.lead(inputs.now_s, body, where.track, where.committed, where.standing_at,
                           book.held, self.runner.goal, self.safety, book.heir_of)
-            if self._rules is not None and self._rules.closed:
-                self._avoid_closed_lanes(where.track, where.committed)
+            self._steering.avoid_closed_lanes(where.track)
             if self.way.no_way and self.where.standing_at >= 0 and not (
                     inputs.scan is None or self.safety.stopped):  # as by a laser that is silent
                 self._look_round(inputs, body)
-
-    def _avoid_closed_lanes(self, track, committed):
-        """End the track before a lane that the robot cannot drive, whoever advised it."""
-        for index in range(committed, len(track.nodes) - 1):
-            if not self._rules.is_open(*track.nodes[index:index + 2]):
-                track.nodes = track.nodes[:index + 1]
-                return
 
     def _look_round(self, inputs, body):
         """Look whether the way is clear again that something barred."""
@@ -498,23 +457,6 @@ class RobotAgent:
         return self._holding.hold(
             inputs.now_s, where.track, seen, body, abs(self._motion.speed_mps),
             () if stands_long else self.way.obstacles.behind or None)
-
-    def _follow(self, inputs, body, base) -> Motion:
-        """Return the motion that follows the base."""
-        if base is None:
-            return STANDSTILL
-        limit_mps = self.limiter.config.speed_mps
-        if self.gear is not None:
-            if self.gear.must_change(body, base, self.track, inputs.scan):
-                return STANDSTILL
-            limit_mps = min(limit_mps, self.gear.speed_mps)
-        if self.site.speeds:
-            limit_mps = min(limit_mps, base.speed_mps(body.pose.x_m, body.pose.y_m,
-                                                      self.config.brake_mps2))
-        if base.final_yaw_rad is not None:  # the follower knows only the end that leads
-            base.final_yaw_rad = (base.final_yaw_rad + pi * self._is_back
-                                  if self._turns_to_heading(base) else None)
-        return (self.driver if self.guide is None else self._follower).drive(body, base, limit_mps)
 
     def _cross(self, inputs, body, base) -> Motion:
         """Return the motion in a free zone; the limiter's word comes first, avoidance last."""
@@ -541,8 +483,9 @@ class RobotAgent:
             s.inside = s.inside and not self.docking.is_outside
         s.control_s, s.now_s = inputs.control_s, inputs.now_s
         s.body, s.base, s.scan, s.wanted = body, base, inputs.scan, wanted
-        reverses = self._is_back and isinstance(self.gear, PrescribedDirection)
-        s.sight = None if reverses and not self.config.camera_required else inputs.sight
+        s.sight = inputs.sight
+        if s.sight is not None and self._steering.must_reverse and not self.config.camera_required:
+            s.sight = None  # the camera faces the other way
         self.people.look(inputs.now_s, inputs.sight, self.site)
         s.people = self.people.places(inputs.now_s, self.site)
         if body is not None:
@@ -636,7 +579,7 @@ class RobotAgent:
         outside = self._outside or (self.book.mode == Mode.AUTOMATIC and not self.where.is_inside)
         errors = errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
                            self.latch.trouble or self.runner.trouble)
-        if isinstance(self.gear, PrescribedDirection) and self.gear.is_misaligned:
+        if self._steering.is_misaligned:
             errors += ('misaligned',)
         return errors if self.docking is None else errors + self.docking.errors()
 
