@@ -32,15 +32,16 @@ if TYPE_CHECKING:
 __all__ = [
     'Ack', 'Alarm', 'ALARM', 'AlarmEnd', 'Amendment', 'AuditNote', 'BARS', 'Blockage',
     'Cancellation', 'Clearance', 'Command', 'CommandKind', 'content_digest', 'COUNTER_BITS',
-    'COUNTER_MASK', 'Counters', 'DeviceRequest', 'DeviceState', 'Drain', 'EmergencyStop',
-    'Enrolment', 'first_seq', 'FleetView', 'FloorNews', 'FULL_STREET', 'Grant', 'GrantStatus',
-    'GroupAct', 'GroupAmendment', 'GroupCancellation', 'GroupVerb', 'Image', 'incarnation_of',
-    'LastPlace', 'Lease', 'Leg', 'LoadAction', 'LoadReading', 'LoadRequest', 'LoadStatus',
-    'LogLine', 'Mode', 'Motion', 'NO_PAYLOAD', 'NO_PLACE', 'Nodes', 'Odometry', 'OPEN', 'Order',
-    'OrderEvent', 'OrderKind', 'OrderState', 'OrderStatus', 'Outcome', 'Parameters', 'Pause',
-    'Peer', 'Pose', 'quick', 'QUIET', 'Reason', 'Report', 'Safety', 'Scan', 'Settlement', 'SHUT',
-    'Sight', 'Sighting', 'SiteChange', 'SlotWord', 'STANDSTILL', 'Stranding', 'Takeover',
-    'Together', 'Unloading', 'Vow', 'WAY_NODES_MAX', 'WAY_START_MAX_S', 'Ways']
+    'COUNTER_MASK', 'Counters', 'DeviceRequest', 'DeviceState', 'DOCK_FAILED', 'Drain',
+    'EmergencyStop', 'Enrolment', 'first_seq', 'FleetView', 'FloorNews', 'FULL_STREET', 'Grant',
+    'GrantStatus', 'GroupAct', 'GroupAmendment', 'GroupCancellation', 'GroupVerb', 'Image',
+    'incarnation_of', 'LastPlace', 'Lease', 'Leg', 'LoadAction', 'LoadReading', 'LoadRequest',
+    'LoadStatus', 'LogLine', 'Mode', 'Motion', 'NO_PAYLOAD', 'NO_PLACE', 'Nodes', 'Odometry',
+    'OPEN', 'Order', 'OrderEvent', 'OrderKind', 'OrderState', 'OrderStatus', 'Outcome',
+    'Parameters', 'Pause', 'Peer', 'Pose', 'quick', 'QUIET', 'Reason', 'Report', 'Safety', 'Scan',
+    'Settlement', 'SHUT', 'Sight', 'Sighting', 'SiteChange', 'SlotWord', 'STANDSTILL',
+    'Stranding', 'Takeover', 'Together', 'UNDOCK', 'UNDOCK_FAILED', 'Unloading', 'Vow',
+    'WAY_NODES_MAX', 'WAY_START_MAX_S', 'Ways']
 
 COUNTER_BITS = 32
 COUNTER_MASK = (1 << COUNTER_BITS) - 1
