@@ -17,8 +17,10 @@ LOCAL = 'local'
 # Keeps a local cluster on this machine. Ray reads the first when it is imported, and then uses
 # loopback. Even with usage statistics off, it asks the metadata services of three clouds where it
 # runs, and has no switch for that: a proxy without a host fails those requests before they leave.
+# Ray's workers run at nice 15 by default, where they miss every deadline on a busy machine.
 _LOCAL_ENVIRONMENT = {'RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER': '0', 'RAY_USAGE_STATS_ENABLED': '0',
-                      'http_proxy': 'http://', 'no_proxy': 'localhost,127.0.0.1'}
+                      'http_proxy': 'http://', 'no_proxy': 'localhost,127.0.0.1',
+                      'RAY_worker_niceness': '0'}
 
 _Job = TypeVar('_Job')
 _Result = TypeVar('_Result')
