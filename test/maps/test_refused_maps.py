@@ -71,11 +71,13 @@ def test_the_benchmarks_on_maps_draw_what_they_refuse(bench, capsys):
 def test_a_graph_and_a_layout_are_refused_like_a_site_file(tmp_path, capsys):
     corners = [point(0, 0.0, 0.0), point(1, 4.0, 0.3), point(2, 8.0, 0.0), line(10, 0, 2),
                line(11, 2, 1), line(12, 1, 0)]
-    said = refused(capsys, 'map', 'check', graph(tmp_path, corners))
+    assert cli.main(['map', 'check', str(graph(tmp_path, corners))]) == 0
+    assert 'nearly touch: 0 - 2 through 1' in capsys.readouterr().out
+    said = refused(capsys, 'map', 'check', graph(tmp_path, corners), '--no-repair')
     assert '0 - 2 through 1' in said and red_dots('graph.geojson.wrong.png') > 20
     drawn = layout()
     drawn['nodes'][2]['nodePosition'] = {'x': 9, 'y': 0.6}
-    said = refused(capsys, 'map', 'show', lif(tmp_path, drawn))
+    said = refused(capsys, 'map', 'show', lif(tmp_path, drawn), '--no-repair')
     assert 'n1 - n3 through n2' in said and red_dots('layout.lif.wrong.png') > 20
 
 
