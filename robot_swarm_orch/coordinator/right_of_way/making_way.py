@@ -74,7 +74,7 @@ class MakingWay:
         self.resolution.search(now_s)
         before, self._routes = self._routes, self.resolution.routes()
         if is_due:
-            self._take_back(now_s)
+            self._release_partial_lanes(now_s)
         self._advice += [
             (robot, node) for robot, (node, route) in sorted(self._routes.items())
             if is_due or robot not in before or before[robot][1][-1] != route[-1]]
@@ -111,10 +111,10 @@ class MakingWay:
         self.advisor.advise(now_s, standers, waits_for, self._claims.holder)
         self._advice = sorted(self.advisor.to.items())
 
-    def _take_back(self, now_s: float) -> None:
+    def _release_partial_lanes(self, now_s: float) -> None:
         """Tell robots with nodes that they cannot use to stay put, so that they release those."""
         for robot in self._requests:
-            node = self._situation.holds_in_vain(now_s, robot)
+            node = self._situation.waits_with_partial_lane(now_s, robot)
             if node is not None:
                 self._routes[robot] = node, (node,)
 

@@ -24,7 +24,7 @@ _SILENT_S = 3.0
 _STILL_S = 0.3
 """A robot that has not moved for this long is at rest [s]."""
 
-_IN_VAIN_S = 3.0
+_PARTIAL_LANE_S = 3.0
 """A robot that waits on a node for this long has no use for the other nodes that it holds [s]."""
 
 _TRAFFIC = (Reason.NONE, Reason.AUTHORITY, Reason.PEER, Reason.LEASE)
@@ -55,7 +55,7 @@ class Situation:
             return node
         return node if node in guards and guards[node].cabin.issuperset(report.held) else None
 
-    def holds_in_vain(self, now_s: float, robot: int) -> Optional[int]:
+    def waits_with_partial_lane(self, now_s: float, robot: int) -> Optional[int]:
         """
         Return the node of a robot that has long waited there with a part of its next lane.
 
@@ -63,7 +63,7 @@ class Situation:
         """
         request = self._requests[robot]
         report = request.report
-        if (len(report.held) < 2 or now_s - request.active_s < _IN_VAIN_S
+        if (len(report.held) < 2 or now_s - request.active_s < _PARTIAL_LANE_S
                 or report.safety != Reason.AUTHORITY or request.obstacle is None or report.heir_of
                 or not self._graph.site.guards.keys().isdisjoint(report.held)
                 or self._graph.site.free_zone_at(report.held[0]) is not None):
