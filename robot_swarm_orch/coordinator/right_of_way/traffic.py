@@ -69,7 +69,7 @@ from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
-from robot_swarm_orch.types import incarnation_of
+from robot_swarm_orch.types import incarnation_of, Reason
 
 _QUEUE_S = 0.1
 """Allowance for queues between two processes on a busy machine [s]."""
@@ -217,8 +217,19 @@ class Traffic:
 
     def _is_short(self, wish):
         """Return whether a robot wants more than it has, and will soon need it."""
-        return wish.count < len(wish.report.wanted) and wish.ahead_m < (
-            self.lookahead_m + wish.report.follows * self._following_m)
+        report = wish.report
+        return wish.count < len(report.wanted) and (
+            wish.ahead_m < self.lookahead_m + report.follows * self._following_m
+            or report.safety == Reason.AUTHORITY and self._rests_short_of_its_base(wish))
+
+    def _rests_short_of_its_base(self, wish):
+        """
+        Return whether a robot waits for authority although its base seems to go on.
+
+        Then the last node that it holds is only locked beside a lane, and is not on its route.
+        """
+        return (not wish.count and wish.moved_s < wish.heard_s
+                and self._site.guards.keys().isdisjoint(wish.report.held))
 
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""

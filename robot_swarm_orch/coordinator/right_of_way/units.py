@@ -35,12 +35,23 @@ class Units:
     def start(self, report):
         """Return the held node from which the wanted nodes go on: as a rule the last one."""
         end = report.held[-1]
-        if self._has_edge(end, report.wanted):
+        if (end, report.wanted[0]) in self.edges:
             return end
+        for node in reversed(report.held):
+            if self._begins_lane(node, report.wanted):
+                return node
         for node in reversed(report.held):
             if self._has_edge(node, report.wanted):
                 return node
         return end
+
+    def _begins_lane(self, node, wanted):
+        """Return whether the wanted nodes begin with what one lane from a node locks."""
+        for index, after in enumerate(wanted[:self._beside_max + 1]):
+            edge = self.edges.get((node, after))
+            if edge is not None and all(beside in edge[1] for beside in wanted[:index]):
+                return True
+        return False
 
     def _has_edge(self, node, wanted):
         edge = (node, wanted[0])
@@ -59,7 +70,8 @@ class Units:
         for index in range(start, len(wanted)):
             node = wanted[index]
             edge = self.edges.get((end, node))
-            if edge is None or self._has_extras and self._is_extra(end, wanted, index):
+            if edge is None or (self._has_extras and node != goal
+                                and self._is_extra(end, wanted, index)):
                 continue
             length_m += edge[0]
             end = node
@@ -70,6 +82,9 @@ class Units:
             inside += node in self._escape
             if first and inside > _CROSSING:
                 break
+        if first is None and length_m and self._has_extras and goal in wanted[start:]:
+            # The route leads over a node that an earlier lane locks, so that is not listed again.
+            return wanted.index(goal) + 1, goal, length_m
         return first
 
     def _is_extra(self, end, wanted, index):
