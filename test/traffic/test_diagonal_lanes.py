@@ -49,7 +49,28 @@ def test_the_next_move_of_a_plan_is_granted_alone_whatever_follows():
 def test_a_request_that_reaches_the_goal_is_granted_where_no_robot_may_wait(monkeypatch):
     monkeypatch.setattr(UNITS, 'junction', [True] * SITE.node_count)
     for route in routes(5):
-        assert UNITS.unit(route[0], request(route), 0, route[-1]) is not None, route
+        wanted, count, end = request(route), 0, route[0]
+        while count < len(wanted):
+            unit = UNITS.unit(end, wanted, count, route[-1])
+            assert unit is not None, route
+            count, held = unit[0], {route[0], *wanted[:unit[0]]}
+            end = next((a for a, b in zip(route, route[1:])
+                        if not held.issuperset(SITE.lock_set(a, b))), route[-1])
+
+
+def test_a_robot_does_not_stop_in_a_door_whose_lane_locks_its_goal():
+    result = run_scenario(load_scenario({
+        'site': {'nodes': {'a': [0, 0], 'door': [0, 2.5], 'fork': [0, 5], 'left': [-2.5, 5],
+                           'up': [0, 7.5], 'goal': [1.6, 3.9]},
+                 'edges': [['a', 'door'], ['door', 'fork'], ['fork', 'left'], ['fork', 'up'],
+                           ['fork', 'goal']],
+                 'devices': {'door': {'nodes': ['door']}},
+                 'places': {'goal': ['station', 'goal']}},
+        'robots': {'r1': {'at': 'a'}}, 'step_s': 0.05, 'duration_s': 20,
+        'orders': [{'kind': 'go', 'drop': 'goal'}]}))
+    door, fork, goal = map(result.scenario.site.node_named, ('door', 'fork', 'goal'))
+    assert goal in result.scenario.site.lock_set(door, fork)
+    assert result.passed, result.summary()
 
 
 def test_a_node_that_is_held_beside_the_route_is_not_taken_for_its_end():

@@ -67,6 +67,7 @@ class Units:
         there only where the robot has to go, or where it is far to the other side.
         """
         length_m, inside, first, is_out = 0.0, 0, None, end not in self._escape
+        begin = end
         for index in range(start, len(wanted)):
             node = wanted[index]
             edge = self.edges.get((end, node))
@@ -82,10 +83,28 @@ class Units:
             inside += node in self._escape
             if first and inside > _CROSSING:
                 break
-        if first is None and length_m and self._has_extras and goal in wanted[start:]:
-            # The route leads over a node that an earlier lane locks, so that is not listed again.
-            return wanted.index(goal) + 1, goal, length_m
+        if first is None and length_m and self._has_extras:
+            stop = self._stop_for(goal, begin, wanted, start)
+            return (stop, goal, length_m) if stop else None
         return first
+
+    def _stop_for(self, goal, begin, wanted, start):
+        """
+        Return how many of the wanted nodes take a robot to its goal, 0 if they don't.
+
+        This finds routes over a node that an earlier lane locks, which is not listed again.
+        """
+        least = wanted.index(goal) + 1 if goal in wanted[start:] else len(wanted)
+        for stop in range(least, len(wanted) + 1):
+            left, later, reached = {*wanted[:stop], goal}, frozenset(wanted[stop:]), [begin]
+            for node in reached:  # grows while it is traversed
+                onward = [after for after in left if (node, after) in self.edges
+                          and later.isdisjoint(self.edges[node, after][1])]
+                if goal in onward:
+                    return stop
+                left.difference_update(onward)
+                reached += onward
+        return 0
 
     def _is_extra(self, end, wanted, index):
         """Return whether a wanted node is only locked on the way to one of the nodes behind it."""
