@@ -4,7 +4,7 @@
 
 from itertools import permutations
 
-from hypothesis import given, settings, strategies as st
+from hypothesis import example, given, settings, strategies as st
 import pytest
 from robot_swarm_orch.coordinator.replication.presence import LISTEN_S, PERIOD_S, Presence
 from robot_swarm_orch.errors import ConfigError, WireError
@@ -54,6 +54,7 @@ def live(parties, until_s, delays=None, from_s=0.0):
 
 @settings(max_examples=100, deadline=None)
 @given(st.floats(0.0, 3.0), st.lists(st.floats(0.0, 0.4), min_size=1), st.booleans())
+@example(0.36, [0.4] * 6, True)  # the first prompt message comes late
 def test_of_two_processes_under_one_id_exactly_one_ends(later_s, delays, is_swapped):
     boots = (7, 9) if is_swapped else (9, 7)
     parties = [Party('a', 'c1', boots[0], 0.0), Party('a', 'c1', boots[1], later_s)]

@@ -25,7 +25,8 @@ LISTEN_S = 0.6
 # older to itself, so two that both stayed for a while look again with a wider measure.
 _TIE_S = 0.05
 _WIDE_TIE_S = 1.0
-_BOTH_STAYED_S = 2.0
+# The narrow measure ends so long before the wide one begins that whoever gave way by it is gone.
+_NARROW_UNTIL_S, _BOTH_STAYED_S = 1.0, 3.0
 # Who gives way tells its presence for so much longer, so that the other one notices it too [s].
 _FAREWELL_S = 1.0
 # Who was not heard for so long is gone [s].
@@ -153,9 +154,10 @@ class Presence:
 
     def _gives_way(self, now_s, other, older_by_s, loses_ties):
         """Return whether this one gives way to another that is older by some seconds."""
-        met_s = self._met_s.setdefault(other, now_s)
-        tie_s = _TIE_S if now_s - met_s < _BOTH_STAYED_S else _WIDE_TIE_S
-        return loses_ties if abs(older_by_s) <= tie_s else older_by_s > 0.0
+        known_s = now_s - self._met_s.setdefault(other, now_s)
+        if abs(older_by_s) > (_TIE_S if known_s < _NARROW_UNTIL_S else _WIDE_TIE_S):
+            return older_by_s > 0.0
+        return loses_ties and not _NARROW_UNTIL_S <= known_s < _BOTH_STAYED_S
 
     def _note(self, now_s, text):
         self._trouble, self._trouble_s = text, now_s
