@@ -125,6 +125,27 @@ def test_no_charger_is_given_twice_or_while_somebody_stands_there_and_the_lowest
                if low[other] > trip), 'one that cannot reach a free charger waits for its nearest'
 
 
+def test_robots_keep_what_traffic_has_cost_on_the_way_to_a_charger():
+    site, robot, state = hall(), RobotConfig(), FleetState()
+    node = site.places[site.stations[0]].node
+    state.keeper.lay_site(site.hash, site.node_count)
+    state.keeper.enrol('r0', node)
+    state.robots['r0'] = RobotRecord(parking=site.chargers[0])
+    reports = {}
+    parts = SimpleNamespace(site=site, config=CONFIG, robot=robot, reach=Reachability(site),
+                            travel=travel_times(site, robot))
+    forecast = Forecast(parts, state, SimpleNamespace(report_of=reports.get),
+                        BatteryMonitor(state, site, robot, 0.0))
+    kept = []
+    for now_s, (battery, at) in enumerate([
+            (0.55, node), (0.45, node), (0.45, site.places[site.chargers[0]].node)]):
+        reports[0] = Report('r0', 1, 1, Mode.AUTOMATIC, site.hash, (at,), (),
+                            Pose(*site.xy[at], 0.0), battery=battery)
+        forecast.update(float(now_s), frozenset(), frozenset())
+        kept.append(forecast.queueing('r0'))
+    assert kept == pytest.approx([0.0, 0.1, 0.09], abs=0.005)
+
+
 def test_a_charger_that_is_kept_for_one_on_its_way_is_not_free():
     site = hall()
     away = [site.places[name].node for name in site.storage[:2]]

@@ -34,7 +34,7 @@ class ChargingPlan:
     to_charge: the charger of each robot that is sent there now. busy: robots that charge or are on
     their way, and get no order. leaving: robots that make room, each with the robot that gets the
     charger, or ''. waiting: robots that need a charger and have none. is_urgent: whether one of
-    these is in danger of running empty.
+    these is in danger of running empty. spare: free chargers that nobody needs.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -42,6 +42,7 @@ class ChargingPlan:
     leaving: Dict[str, str] = field(default_factory=dict)
     waiting: List[str] = field(default_factory=list)
     is_urgent: bool = False
+    spare: List[str] = field(default_factory=list)
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:
@@ -135,6 +136,9 @@ class _Round:
             elif not self._send(name, self._jammed):  # so that traffic control makes way for it
                 self._plan.waiting.append(name)
         self._make_room_for_orders(wanted)
+        if not wanted and not self._plan.waiting:
+            self._plan.spare = [name for name in self._free
+                                if name not in self._forecast.health.failed]
         return self._plan
 
     def _hold(self, robot: str) -> bool:

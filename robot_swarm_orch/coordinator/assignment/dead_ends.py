@@ -32,6 +32,17 @@ _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
 
+def places_left(order: OrderRecord) -> List[str]:
+    """Return the places that the current leg of an order still has to visit, in turn."""
+    which = ('drop',) if order.state in _PICKED else ('pick', 'drop')
+    return list(filter(None, map(order.place, which)))
+
+
+def is_advancing(order: OrderRecord, now_ms: int, routes: RouteCosts) -> bool:
+    """Return whether an order has taken a step recently enough to hold back others."""
+    return now_ms - order.changed_ms < 1e3 * _STUCK_TRIPS * routes.longest_s
+
+
 class DeadEndLimits:
     """The orders under way to each dead end."""
 
@@ -46,9 +57,7 @@ class DeadEndLimits:
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
-        places = ('drop',) if order.state in _PICKED else ('pick', 'drop')
-        return tuple({self._at[name]: None for name in map(order.place, places)
-                      if name in self._at})
+        return tuple({self._at[name]: None for name in places_left(order) if name in self._at})
 
     def count(self, now_ms: int, engaged: Iterable[OrderRecord],
               urgency_s: Callable[[OrderRecord], float]) -> None:
@@ -56,8 +65,7 @@ class DeadEndLimits:
         self._under_way.clear()
         self._floors_s.clear()
         for order in engaged:
-            if self.of(order) and (
-                    now_ms - order.changed_ms < 1e3 * _STUCK_TRIPS * self._routes.longest_s):
+            if self.of(order) and is_advancing(order, now_ms, self._routes):
                 self.add(order, urgency_s(order))
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:

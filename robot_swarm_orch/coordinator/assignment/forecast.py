@@ -27,6 +27,7 @@ UNMEASURED = 3.0
 _CHARGE_SPEED = 4.0  # until it is measured, charging is assumed so much faster than draining
 _SWAP_S = 15.0       # time that a change of robots at a charger takes, besides their trips
 _QUEUE_PERIOD_S = 1.0
+_FADING = 0.9        # share of the worst overrun that is still expected after one more trip
 _TRIAL = 0.05        # what a robot loses on a charger until it is known to have failed
 
 
@@ -48,6 +49,8 @@ class Forecast:
         self._now_s = self._queue_s = 0.0
         self._queue_due_s = -inf
         self._clearing_s: Dict[str, float] = {}
+        self._expected: Dict[str, float] = {}  # robot -> its charge on arrival at its charger
+        self._overrun = 0.0
         self._lane_m = max(self._site.edge_length_m(start, end) for start in self._site.points
                            for end in self._site.successors[start]) if self._site.rides else inf
 
@@ -60,6 +63,24 @@ class Forecast:
             low = [name for name, record in self._state.robots.items()
                    if not record.lost and self.battery(name) < self._config.charge_below]
             self._queue_s = sum(map(self.turn_s, low)) / len(self.health.usable(self.chargers))
+            self._learn_overrun()
+
+    def _learn_overrun(self) -> None:
+        """
+        Note how much more than their routes cost robots have used on the way to a charger.
+
+        On a crowded site, waiting and making way can take many times as much as the route.
+        """
+        expected = {}
+        for name, record in self._state.robots.items():
+            goal, node = self.node_at.get(record.parking, -1), self.node(name)
+            if goal >= 0 and node not in (goal, -1) and not record.lost:
+                expected[name] = self._expected.get(name) or (
+                    self.battery(name) - self.to_charger(name))
+                self._overrun = max(self._overrun, expected[name] - self.battery(name))
+            elif name in self._expected:
+                self._overrun *= _FADING
+        self._expected = expected
 
     # One robot
 
@@ -123,7 +144,7 @@ class Forecast:
         chargers = ([self.node_at[name] for name in self.health.usable(self.chargers, robot)]
                     if self.health.failed else self._all_nodes)
         way_s = sum(self._way_s(robot, start, [goal]) for start, goal in zip(nodes, by_way_of))
-        way_s += self._way_s(robot, nodes[-1], chargers) + self._to_node_s(robot)
+        way_s += self._way_s(robot, nodes[-1], chargers) + self.to_node_s(robot)
         use = self.consumption(robot)
         return way_s * use.route + STOP_S * len(by_way_of) * use.drive
 
@@ -145,7 +166,7 @@ class Forecast:
                 return way_s
         return 0.0
 
-    def _to_node_s(self, robot: str) -> float:
+    def to_node_s(self, robot: str) -> float:
         """Return how far a robot is from the last node that it has reserved."""
         report = self.report(robot)
         assert report is not None
@@ -214,10 +235,10 @@ class Forecast:
 
     def queueing(self, robot: str) -> float:
         """
-        Return what a robot should keep for waiting at the chargers.
+        Return what a robot should keep for traffic on its way to the chargers, and for waiting.
 
         It is bounded so that a charged robot can work; in a longer queue robots take short turns.
         """
         config = self._config
         most = 0.5 * (config.charge_below + config.charge_enough) - config.battery_reserve
-        return min(self._queue_s * self.consumption(robot).rest, 0.75 * most)
+        return min(self._queue_s * self.consumption(robot).rest + self._overrun, 0.75 * most)

@@ -19,7 +19,7 @@ _THERE = 0.15
 
 
 def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), gone=frozenset(),
-                   latest=()):
+                   latest=(), chargers=()):
     """
     Return (robot, name of a free parking place) of robots that have idled for a while.
 
@@ -29,28 +29,31 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
 
     idle: Candidates, robots that could drive. records: RobotRecords by name. parts: parts.Parts.
     now_ms: log time. leaving: names of robots that make room at once. gone: nodes that go.
-    latest: OrderRecords that ended, the newest last, by which demand is foreseen.
+    latest: OrderRecords that ended, the newest last, by which demand is foreseen. chargers: names
+    of those at which a robot may park if there is no parking place for it.
     """
     site = parts.site
     due_ms = now_ms - int(parts.config.park_after_s * 1000.0)
-    leaving = [(robot.name, robot.node) for robot in idle
-               if robot.name in leaving or robot.node in gone
-               or not _has_place(site, records[robot.name])
-               and (records[robot.name].idle_ms <= due_ms or site.is_in_area(robot.node)
-                    or robot.node in site.escape)
-               and not _is_out_of_the_way(site, robot.node)][:AT_ONCE]
-    if not leaving:
+    moving = [(robot.name, robot.node) for robot in idle
+              if robot.name in leaving or robot.node in gone
+              or not _has_place(site, records[robot.name])
+              and (records[robot.name].idle_ms <= due_ms or site.is_in_area(robot.node)
+                   or robot.node in site.escape)
+              and not _is_out_of_the_way(site, robot.node)][:AT_ONCE]
+    if not moving:
         return []
     taken = {record.parking for record in records.values()}
-    free = [place for place in parts.parking
+    free = [place for place in (*parts.parking, *map(site.places.get, chargers))
             if place.name not in taken and keeper.is_free(place.node)]
     goals = foreseen(latest, idle, records, site, parts.travel) if latest else {}
     chosen = []
-    for name, node in leaving:
+    for name, node in moving:
         barred = site.barred_to(name)
         able = [place for place in free if parts.reach.leads(node, place.node)
                 and place.node not in barred
                 and not (site.is_in_area(place.node) and site.is_in_area(node))]
+        able = [place for place in able if place.kind == PlaceKind.PARKING] or (
+            [] if name in leaving else able)
         if not able:
             if node in gone:
                 chosen += _off(name, node, site, keeper, gone)

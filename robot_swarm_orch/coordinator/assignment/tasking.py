@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.assignment.preemption import takeovers
 from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS
+from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.domain.charging import NO_CURRENT
@@ -38,6 +39,8 @@ _BARE_S = 60.0
 _TAKERS = 32
 # The most urgent lanes for which robots charge more than usual.
 _DEMANDING = 8
+# Allocations in one decision: robots whose orders are held back are offered others.
+_OFFERS = 3
 # Waiting orders whose cost is estimated anew in one decision, and how often that is checked [s].
 _REGROUPED, _ADAPT_S = 200, 1.0
 
@@ -64,6 +67,8 @@ class Tasking:
         self._forecast = Forecast(parts, state, reports, batteries)
         self.charging = EnergyManager(parts, state, self._forecast, command,
                                       lambda now_s, name: why_not_begin(now_s, name) is None)
+        self._schedule = TripSchedule(parts, state, self._forecast, self._gets_on,
+                                      self._urgency_s, self._could_do)
         self._reassignment = Reassignment(parts, state, reports, self._way_s)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
@@ -71,6 +76,7 @@ class Tasking:
         self._drop_places = DropPlaces(parts, state, self._node_of)
         self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
                                         parts.travel.routes, parts.robot.speed_mps)
+        self._stations = frozenset(parts.site.stations)
         self._held = set()  # waiting orders whose drop place can't be used
         self._bids = BidBook(term, parts.config.bid_period_s)
         self._call = None
@@ -138,6 +144,10 @@ class Tasking:
         return [self._candidate(now_s, name) for name in self._state.keeper.names
                 if name not in excluded and self._why_not_idle(now_s, name) is None]
 
+    def _gets_on(self, now_s, name):
+        """Return whether a robot follows commands, or is between two of them."""
+        return self._why_not_begin(now_s, name) in (None, bars.JUST_ENDED)
+
     def _why_not_idle(self, now_s, name):
         """Return what keeps a robot from starting on something new now (Bar), or None."""
         return self._state.why_not_idle(name) or self._why_not_begin(now_s, name)
@@ -166,7 +176,8 @@ class Tasking:
         why_not = '' if now_s is None else self._drop_places.why_not(order)
         if why_not:
             return replace(status, reason=NO_PLACE + why_not)
-        why_not = '' if now_s is None else self._why_crowded(order, self._state.time_ms)
+        why_not = '' if now_s is None else (self._why_crowded(order, self._state.time_ms)
+                                            or self._schedule.reasons.get(order.order_id))
         if why_not:
             return replace(status, reason=why_not)
         told = self._who_could(order, now_s)
@@ -265,6 +276,7 @@ class Tasking:
         lanes = frozenset(parts.floor.barred(now_s, parts.site)).union(state.keeper.shut_edges)
         parts.reach.close(nodes, lanes, self._robots_at())
         self._forecast.update(now_s, nodes, lanes)
+        self._schedule.begin(now_s, now_ms)
         self._drop_places.out_of_order = dict(out_of_order)
         for order_id in self._later.due():
             if order_id in state.waiting:
@@ -333,8 +345,11 @@ class Tasking:
             robot.name in plan.leaving or state.robots[robot.name].open is None and (
                 robot.name not in plan.busy or robot.name in plan.waiting))]
         latest = state.ended.newest() if parts.config.park_near_demand else ()
-        return dict(places_to_park(idle, state.robots, parts, state.keeper, now_ms,
-                                   frozenset(plan.leaving), state.versions.leaves, latest))
+        places = places_to_park(idle, state.robots, parts, state.keeper, now_ms,
+                                frozenset(plan.leaving), state.versions.leaves, latest, plan.spare)
+        return {name: place for name, place in places if name in plan.leaving
+                or state.versions.leaves
+                or not self._schedule.should_stay(name, parts.site.node_named(place))}
 
     def _allocate(self, now_s, now_ms, idle, busy):
         """
@@ -348,24 +363,16 @@ class Tasking:
         able = [robot for robot in free if robot.name not in busy]
         again, decided = self._drop_places.look_again(self._in_turn(self._held), now_ms)
         held = self._held.difference(order.order_id for order in again)
-        dead_ends = self._dead_ends
-        dead_ends.count(now_ms, map(self._state.live.get, self._state.engaged),
-                        lambda order: self._urgency_s(order, now_ms))
-        queues = self._backlog.look(now_ms, parts.ros_time(), held,
-                                    dead_ends.floor_s if dead_ends.is_any_full else None)
+        self._dead_ends.count(now_ms, map(self._state.live.get, self._state.engaged),
+                              lambda order: self._urgency_s(order, now_ms))
+        queues = self._queues(now_ms, held)
         self._call = self._call or self._bids.call(
             now_s, self._free_soon(able), queues.urgent_goals())
-        robot_of = {order_id: (name, why) for name, order_id, why in allocate(
-            self._strategy, free, queues, parts.travel, self._time_box(), parts.reach)}
-        round_, given, whys = Round(now_ms), {}, {}
-        for order in self._in_turn(robot_of):
-            if not self._why_crowded(order, now_ms) and self._drop_places.begin(order, round_):
-                dead_ends.add(order, self._urgency_s(order, now_ms))
-                name, whys[order.order_id] = robot_of[order.order_id]
-                given[name] = order
+        round_, asked = Round(now_ms), set(held)
+        given, whys = self._offer(now_s, now_ms, free, queues, asked, round_)
         if parts.config.preempt_priority_gap:
             left = [robot.name for robot in able if robot.name not in given]
-            decided += self._take_over(now_s, given, whys, {*robot_of, *held}, left, round_)
+            decided += self._take_over(now_s, given, whys, asked, left, round_)
         decided += round_.decided
         for name, order in given.items():
             decided += self._begin(name, order, 'the order names this robot' if order.only_robot
@@ -377,6 +384,54 @@ class Tasking:
         self._targets = self._charge_targets(
             queues, given, [robot for robot in idle if robot.name not in given])
         return given.keys(), decided
+
+    def _queues(self, now_ms, without):
+        """Return the waiting orders that may begin (Queues), but for some ids."""
+        dead_ends = self._dead_ends
+        return self._backlog.look(now_ms, self._parts.ros_time(), without,
+                                  dead_ends.floor_s if dead_ends.is_any_full else None)
+
+    def _offer(self, now_s, now_ms, robots, queues, asked, round_):
+        """
+        Return (order by robot that gets one, why by order id).
+
+        asked: ids of orders that are not offered; those that were are added to it.
+        """
+        parts, has_time, given, whys = self._parts, self._time_box(), {}, {}
+        for _ in range(_OFFERS):
+            robot_of = {order_id: (name, why) for name, order_id, why in allocate(
+                self._strategy, robots, queues, parts.travel, has_time, parts.reach)}
+            asked.update(robot_of)
+            is_held_back = False
+            for order in self._cheapest_first(robot_of, now_ms):
+                name, why = robot_of[order.order_id]
+                if self._why_crowded(order, now_ms) or self._schedule.holds_back(name, order):
+                    is_held_back = True
+                elif self._drop_places.begin(order, round_):
+                    self._dead_ends.add(order, self._urgency_s(order, now_ms))
+                    self._schedule.add(name, order)
+                    given[name], whys[order.order_id] = order, why
+            if not is_held_back:
+                break
+            robots = [robot for robot in robots if robot.name not in given]
+            queues = self._queues(now_ms, asked)
+        return given, whys
+
+    def _cheapest_first(self, robot_of, now_ms):
+        """
+        Return the OrderRecords of an allocation, in the order in which they may hold back others.
+
+        Of those to one drop place that may become taken, the first that came is first.
+        """
+        orders, costs_s, latest_s = self._in_turn(robot_of), {}, {}
+        for order in orders:
+            cost_s = self._to_goal_s(self._node_of(robot_of[order.order_id][0]),
+                                     self._lane_of(order)) - self._urgency_s(order, now_ms)
+            drop = order.place('drop')
+            if drop not in self._stations:
+                cost_s = latest_s[drop] = max(cost_s, latest_s.get(drop, -inf))
+            costs_s[order.order_id] = cost_s
+        return sorted(orders, key=lambda order: costs_s[order.order_id])
 
     def _charge_targets(self, queues, given, idle):
         """Return the charge that idle robots need for the most urgent orders that are left."""
@@ -430,6 +485,12 @@ class Tasking:
         if not self._can_go(node, lane):
             return None
         return way_s if robot.may(lane) and robot.lasts(way_s, lane) else None
+
+    def _could_do(self, now_s, name, order, way_s):
+        """Return whether a busy robot could do an order after a way of some route cost [s]."""
+        robot, lane = self._candidate(now_s, name), self._lane_of(order)
+        return (name not in self._state.pauses.drained and robot.may(lane)
+                and robot.lasts(way_s, lane))
 
     def _can_go(self, node, lane):
         """Return whether a robot at a node can get to where a lane's orders begin."""

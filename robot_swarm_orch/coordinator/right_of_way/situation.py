@@ -42,6 +42,8 @@ class Situation:
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
         self._obstacles = obstacles
+        self._unwelcome = graph.site.escape.union(
+            graph.site.places[name].node for name in graph.site.stations)
         self._urgent_below = 0.5 * (config.battery_reserve + config.charge_below)
 
     def rests_at(self, robot: int) -> Optional[int]:
@@ -135,7 +137,7 @@ class Situation:
                   } if graph.site.only else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
                        self.closed_lanes(now_s), taken, horizon, estimate_s,
-                       graph.site.escape.union(one.goal for one in self._requests.values()),
+                       self._unwelcome.union(one.goal for one in self._requests.values()),
                        {robot: self._restrictions.closed_to(robot) for robot in positions
                         } if graph.site.driving else {})
 

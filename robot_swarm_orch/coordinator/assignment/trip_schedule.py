@@ -1,0 +1,189 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Predicts when robots pass the single lanes, so that an order starts only when its way is clear.
+
+A robot that meets another one head-on has to wait on the lanes or back out, and both lose time.
+So its order stays unassigned for as long as such a meeting is predicted, or while a busy robot
+would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
+control handles the meetings that happen all the same.
+
+An order gives way only to orders that are about as urgent or more, and that still advance. There
+are finitely many of those, so none waits for ever.
+"""
+
+from math import inf
+from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
+
+from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing, places_left
+from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.legs import leg_count
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.types import OrderKind
+
+_Passage = Dict[Tuple[int, int], Tuple[float, float]]
+"""When a robot enters and leaves each lane of one single lane, in driving order [s from now]."""
+
+_STOP_S = 4.0
+"""Assumed time at a place; a stop that has already taken longer is assumed to last as long [s]."""
+
+_MARGIN_S = 4.0
+"""Robots that miss each other by less are taken to meet, or to arrive at the same time [s]."""
+
+_ORDERS_MAX = 32
+"""With more orders under way nothing is predicted, which bounds the time of a decision."""
+
+_DRIVING = frozenset((saga.State.TO_PICK, saga.State.TO_DROP, saga.State.GOING,
+                      saga.State.TO_WORK, saga.State.TO_SET_DOWN))
+
+
+class _Trip(NamedTuple):
+    """A way along some stops; first_s: arrival at the first, end_s: departure from the last."""
+
+    stops: Sequence[int]
+    passages: List[_Passage]
+    first_s: float
+    end_s: float
+
+    @property
+    def has_long_passage(self) -> bool:
+        """Return whether the trip has more than dead ends of one lane, which are soon left."""
+        return any(len(passage) > 1 for passage in self.passages)
+
+    def meets(self, other: '_Trip') -> bool:
+        """Return whether the two trips are in a single lane at once, in opposite directions."""
+        for own in self.passages:
+            for theirs in other.passages:
+                shared = [lane for lane in own if lane[::-1] in theirs]
+                if shared and (own[shared[0]][0] < theirs[shared[0][::-1]][1] + _MARGIN_S
+                               and theirs[shared[-1][::-1]][0] < own[shared[-1]][1] + _MARGIN_S):
+                    return True
+        return False
+
+
+class TripSchedule:
+    """The trips of the orders under way; `reasons` says why orders were held back, by their id."""
+
+    def __init__(self, parts: Context, state: FleetState, forecast: Forecast,
+                 is_ready: Callable[[float, str], bool],
+                 urgency_s: Callable[[OrderRecord, int], float],
+                 could_do: Callable[[float, str, OrderRecord, float], bool]):
+        """
+        Start without trips.
+
+        is_ready(now_s, robot): whether it would drive. urgency_s(order, now_ms): see
+        `backlog.bonus_s`. could_do(now_s, robot, order, way_s): whether it is able to, after a way
+        of that route cost.
+        """
+        self._parts, self._state, self._forecast = parts, state, forecast
+        self._lanes = parts.units.single_lanes
+        self._is_ready, self._urgency_s, self._could_do = is_ready, urgency_s, could_do
+        self._now_s, self._now_ms = 0.0, 0
+        self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
+        self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
+        self.reasons: Dict[str, str] = {}
+
+    def begin(self, now_s: float, now_ms: int) -> None:
+        """Begin a decision."""
+        self._now_s, self._now_ms, self._known = now_s, now_ms, None
+        self._next, self.reasons = {}, {}
+
+    def holds_back(self, robot: str, order: OrderRecord) -> bool:
+        """Return whether an order should wait rather than start now with an idle robot."""
+        own = None if order.only_robot else self._trip_for(robot, order)
+        if own is None or not own.has_long_passage:
+            return False
+        floor_s = self._urgency_s(order, self._now_ms) - self._parts.travel.routes.longest_s
+        for name, (other, trip) in self._under_way().items():
+            if self._comes_sooner(name, order, own):
+                self.reasons[order.order_id] = (
+                    f'{name} will get there sooner than an idle robot, after order '
+                    f'{other.order_id}')
+            elif self._urgency_s(other, self._now_ms) >= floor_s and own.meets(trip):
+                self.reasons[order.order_id] = (
+                    f'{robot} would meet {name} head-on in a single lane; order {other.order_id} '
+                    'goes first')
+            else:
+                continue
+            return True
+        return False
+
+    def add(self, robot: str, order: OrderRecord) -> None:
+        """Note an order that starts in this decision."""
+        trip = self._trip_for(robot, order)
+        if trip is not None and trip.has_long_passage:
+            self._under_way()[robot] = order, trip
+
+    def should_stay(self, robot: str, goal: int) -> bool:
+        """Return whether an idle robot is in nobody's way, but would be on its trip to a goal."""
+        node = self._forecast.node(robot)
+        if self._lanes.dead_ends.get(node, (-1,))[-1] != node:
+            return False
+        own = self._trip(robot, node, 0.0, [goal], leaves=False)
+        if own is None or not own.has_long_passage:
+            return False
+        trips = [trip for _, trip in self._under_way().values()]
+        return all(node not in trip.stops for trip in trips) and any(map(own.meets, trips))
+
+    def _under_way(self) -> Dict[str, Tuple[OrderRecord, _Trip]]:
+        """Return the order and the trip of each robot that is expected to get on."""
+        if self._known is None:
+            self._known, state = {}, self._state
+            engaged = sorted(state.engaged) if len(state.engaged) <= _ORDERS_MAX else []
+            for order in map(state.live.__getitem__, engaged):
+                if (is_advancing(order, self._now_ms, self._parts.travel.routes)
+                        and self._is_ready(self._now_s, order.robot)
+                        and (trip := self._trip_for(order.robot, order)) is not None):
+                    self._known[order.robot] = order, trip
+        return self._known
+
+    def _comes_sooner(self, robot: str, order: OrderRecord, rival: _Trip) -> bool:
+        """Return whether a busy robot could start an order no later; if so, leave it to that."""
+        (current, trip), forecast = self._under_way()[robot], self._forecast
+        if (current.leg + 1 < leg_count(current)
+                or current.leg_kind not in (OrderKind.MOVE, OrderKind.GO)):
+            return False
+        last, use = self._next.get(robot, trip), forecast.consumption(robot)
+        following = self._trip(robot, last.stops[-1], last.end_s, rival.stops)
+        if (following is None or following.first_s >= rival.first_s + _MARGIN_S
+                or forecast.battery(robot) - last.end_s * use.drive
+                < self._parts.config.charge_below
+                or not self._could_do(self._now_s, robot, order, following.first_s / use.pace)):
+            return False
+        self._next[robot] = following
+        return True
+
+    def _trip_for(self, robot: str, order: OrderRecord) -> Optional[_Trip]:
+        """Return the trip of a robot for the rest of an order's leg."""
+        node, places = self._forecast.node(robot), self._parts.site.places
+        if node < 0 or len(self._state.engaged) > _ORDERS_MAX:
+            return None
+        start_s = self._forecast.to_node_s(robot) * self._forecast.consumption(robot).pace
+        if order.robot and order.state not in _DRIVING:
+            start_s += max(0.0, 1e-3 * (self._now_ms - order.changed_ms) - _STOP_S)
+        return self._trip(robot, node, start_s, [places[name].node for name in places_left(order)])
+
+    def _trip(self, robot: str, node: int, start_s: float, stops: Sequence[int],
+              leaves: bool = True) -> Optional[_Trip]:
+        """Return a trip, None if unknown; leaves: whether it drives out of a final dead end."""
+        if not stops:
+            return None
+        routes, pace = self._forecast.routes(robot), self._forecast.consumption(robot).pace
+        way_out = self._lanes.dead_ends.get(stops[-1], ())[:1] if leaves else ()
+        passages: List[_Passage] = []
+        arrivals_s = [start_s]
+        for goal in (*stops, *way_out):
+            table = routes.within_budget(goal)
+            if table is None or table.item(node) == inf:
+                return None
+            end_s = arrivals_s[-1] + _STOP_S * (len(arrivals_s) > 1) + pace * table.item(node)
+            for lane in self._lanes.between(node, goal):
+                times_s = [arrivals_s[-1] if one == node else end_s - pace * table.item(one)
+                           for one in lane]
+                passages.append(dict(zip(zip(lane, lane[1:]), zip(times_s, times_s[1:]))))
+            node = goal
+            arrivals_s.append(end_s)
+        return _Trip(stops, passages, arrivals_s[1], arrivals_s[len(stops)] + _STOP_S)
