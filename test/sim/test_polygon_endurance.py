@@ -18,18 +18,22 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 import yaml
 
-_EXAMPLE = Path(__file__).parents[2] / 'examples' / 'scenarios' / 'narrow_aisles.yaml'
-_BUSY_S = 150.0  # orders and faults begin within this time; then all orders must end
+_EXAMPLE = Path(__file__).parents[2] / 'examples' / 'scenarios' / 'forklift_warehouse.yaml'
+_BUSY_S = 200.0  # orders and faults begin within this time; then all orders must end
 
 
 def _episode(seed):
     rng, example = Random(seed), yaml.safe_load(_EXAMPLE.read_text())
     robots, orders, events = list(example['robots']), [], []
-    for at_s in (0, 0, *range(0, int(_BUSY_S), 30)):
-        pick, drop = rng.choice([('IN', 'OUT'), ('OUT', 'IN')])
-        if len(orders) < 3:  # a storage place has one load to give
-            pick = 'ABC'[len(orders)]
-        orders.append({'at_s': at_s, 'kind': 'move', 'pick': pick, 'drop': drop})
+    places = example['site']['places']
+    stations = [name for name in places if places[name][0] == 'station']
+    for rack in (name for name in places if places[name][0] == 'storage'):
+        at_s = rng.randrange(int(_BUSY_S / 3))
+        orders += [  # a storage place has one load to give, and then room for one
+            {'order_id': f'from_{rack}', 'at_s': at_s, 'kind': 'move', 'pick': rack,
+             'drop': rng.choice(stations)},
+            {'order_id': f'to_{rack}', 'at_s': rng.randint(at_s, int(_BUSY_S)), 'kind': 'move',
+             'pick': rng.choice(stations), 'drop': rack, 'after': [f'from_{rack}']}]
     lanes = [f'{a}-{b}' for a, b, *_ in example['site']['edges']]
     faults = [('kill', robots), ('kill', ['leader']), ('disconnect', robots), ('block', lanes),
               ('pause', ['fleet', *robots]), ('message_loss', [0.3])]
@@ -39,7 +43,7 @@ def _episode(seed):
         events.append({'at_s': round(at_s, 1), 'for_s': round(for_s, 1),
                        action: rng.choice(targets)})
         at_s += for_s + rng.uniform(2.0, 8.0)
-    return {**example, 'seed': seed, 'duration_s': 900, 'orders': orders, 'events': events,
+    return {**example, 'seed': seed, 'duration_s': 1500, 'orders': orders, 'events': events,
             'world': {'pose_noise_m': 0.01}}
 
 

@@ -137,8 +137,8 @@ class _Round:
                 self._plan.waiting.append(name)
         self._make_room_for_orders(wanted)
         if not wanted and not self._plan.waiting:
-            self._plan.spare = [name for name in self._free
-                                if name not in self._forecast.health.failed]
+            failed = self._forecast.health.failed
+            self._plan.spare = [name for name in self._free if name not in failed]
         return self._plan
 
     def _hold(self, robot: str) -> bool:
