@@ -49,6 +49,23 @@ def plans(monkeypatch):
     return begun
 
 
+def test_a_robot_that_waits_for_its_conveyor_is_not_moved_away():
+    site = {**CORRIDOR, 'devices': {'belt': {'kind': 'conveyor', 'place': 'east', 'opens_s': 6}}}
+    orders = [{'kind': 'move', 'pick': 'east', 'drop': 'west', 'robot': name}
+              for name in ('r1', 'r2')]
+    result = run(site, {'r1': {'at': 'n5'}, 'r2': {'at': 'bay'}}, orders, 150)
+    assert result.passed, result.summary()
+
+
+def test_a_robot_at_a_broken_conveyor_makes_way():
+    site = {**CORRIDOR, 'devices': {'belt': {'kind': 'conveyor', 'place': 'east'}}}
+    result = run(site, {'r1': {'at': 'n5'}, 'r2': {'at': 'bay'}},
+                 [{'order_id': 'load', 'kind': 'move', 'pick': 'east', 'drop': 'west',
+                   'robot': 'r1'}, go('r2', 'east', at_s=2)],
+                 events=[{'at_s': 1, 'fail': 'belt'}], expect=[{'order': 'load', 'state': 'any'}])
+    assert result.passed, result.summary()
+
+
 @pytest.mark.parametrize('more', [
     {}, {'r2': {'speed_mps': 0.3, 'yaw_rate_radps': 0.3}},
     {'r1': {'vda5050': True}, 'r2': {'vda5050': True}}], ids=['default', 'slow', 'vda5050'])

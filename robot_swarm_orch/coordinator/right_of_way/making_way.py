@@ -150,7 +150,7 @@ class MakingWay:
                 and not self.advisor.is_involved(robot) and not self.resolution.involves(robot)
                 and self._restrictions.may_be_pushed(robot)
                 and report.safety in (Reason.NONE, Reason.AUTHORITY)
-                and (report.goal >= 0 or not report.order_id)
+                and not request.is_at_work
                 and (not request.count or not report.wanted)
                 and any(self._units.is_at(report.pose, node) for node in report.held))
 

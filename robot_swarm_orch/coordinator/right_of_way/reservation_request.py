@@ -40,11 +40,12 @@ class ReservationRequest:
     it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
     they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
     that lead to a node whose heir it is. active_s: when it was last seen to drive or turn.
+    is_at_work: whether it works at a place or is about to, so that it is not to be moved.
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told', 'awaits', 'active_s', '_yaw_rad')
+                 'told', 'awaits', 'active_s', 'is_at_work', '_yaw_rad')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -54,6 +55,7 @@ class ReservationRequest:
         self.active_s = self._yaw_rad = 0.0
         self.priority = self.count = 0
         self.front = self.end = self.goal = self.aim = -1
+        self.is_at_work = False
         self.unit: Any = None
         self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
         self.obstacle: Optional[Obstacle] = None
@@ -70,9 +72,10 @@ class ReservationRequest:
         """Return the kind of the robot's obstacle, '' if it has none."""
         return '' if self.obstacle is None else self.obstacle.kind
 
-    def hear(self, now_s: float, report: Report, priority: int) -> None:
+    def hear(self, now_s: float, report: Report, priority: int, awaits_work: bool = False) -> None:
         """Note the newest report of the robot's present incarnation."""
         self.report, self.heard_s, self.priority = report, now_s, priority
+        self.is_at_work = report.goal < 0 and (awaits_work or bool(report.order_id))
         if abs(report.speed_mps) >= STILL_MPS:
             self.moved_s = self.active_s = now_s
             self._yaw_rad = report.pose.yaw_rad

@@ -84,8 +84,7 @@ class Situation:
             return False
         report = request.report
         return ((report.safety in _TRAFFIC or now_s - request.moved_s < _STILL_S)
-                and (report.goal >= 0 or not report.order_id)
-                and self._restrictions.may_be_pushed(robot))
+                and not request.is_at_work and self._restrictions.may_be_pushed(robot))
 
     def waits_for_device(self, robot: int) -> bool:
         """Return whether a robot waits for a door or a lift, or is on its way through one."""

@@ -138,12 +138,16 @@ class Traffic:
         self._rings.is_new, self._since_s = other._rings.is_new, other._since_s
         self._by_hand.take_over(other._by_hand)
 
-    def hear(self, now_s, number, report, priority=0):
-        """Note the newest AUTOMATIC report of a robot's present incarnation."""
+    def hear(self, now_s, number, report, priority=0, awaits_work=False):
+        """
+        Note the newest AUTOMATIC report of a robot's present incarnation.
+
+        awaits_work: whether it has arrived for a pick, drop or action that is yet to be commanded.
+        """
         wish = self._wishes.get(number)
         if wish is None:
             wish = self._wishes[number] = ReservationRequest(number)
-        wish.hear(now_s, report, priority)
+        wish.hear(now_s, report, priority, awaits_work)
         self._making_way.observe(now_s, wish)
         if number in self._by_hand.nodes and any(
                 self._survey.is_at(report.pose, node) for node in report.held):
