@@ -367,7 +367,8 @@ class World:
                          1.0, REST_SHARE)
         left = self.battery - share * dt / (3600.0 * self.options.drive_hours * self._capacities)
         if np.count_nonzero(self._at_chargers):
-            left[self._at_chargers & (share < 1.0)] += dt / (3600.0 * self.options.charge_hours)
+            charges = self._at_chargers & (share < 1.0)  # the charger also powers the robot
+            left[charges] = self.battery[charges] + dt / (3600.0 * self.options.charge_hours)
         self.battery = np.minimum(np.maximum(left, 0.0), 1.0)
 
     def charge(self, robot: int, seconds: float) -> bool:

@@ -53,6 +53,11 @@ def test_a_dead_charger_is_reported_avoided_and_used_again_after_its_repair():
     assert run.fleet.replicas['c1'].doors()[1] == []
 
 
+def test_a_slow_charger_fills_a_small_battery():
+    passes(hall(c='b1'), {'r001': {'at': 'c', 'battery': 0.25}}, world={}, step_s=0.05,
+           expect=[{'robot': 'r001', 'battery_above': 0.26, 'by_s': 40}])
+
+
 def test_the_next_leader_knows_of_a_dead_charger():
     run, _ = passes(
         hall(ca='b1', cb='b3'), {'r001': {'at': 'ca', 'battery': 0.29}}, coordinators=3,
