@@ -29,6 +29,7 @@ BEHIND_OTHERS = '; behind '
 """What stands between those words and how many waiting orders are more urgent."""
 
 COMES_AFTER, NOT_YET = 'comes after order ', 'does not begin before '
+HELD_BACK = 'is held back: '
 """How the reason of an order begins that waits for another one to be done, or for its time."""
 
 PLACES_MAX, LEGS_MAX, CHOICES_MAX = 1000, 32, 16

@@ -24,8 +24,8 @@ CAUSES = {
     'closed': ('the route to {} is closed or paused', 'reopen the route when it is safe'),
     'obstacle': ('an obstacle is in front of {}', 'remove the obstacle'),
     'no_room': ('there is no room to pass',
-                'drive one robot aside manually or cancel its order; `swarm map check FILE '
-                '--robots N` says where to add a passing bay'),
+                'the fleet resolves this itself if `swarm map check FILE --robots N` accepts the '
+                'site; otherwise drive one robot aside manually, and add a passing bay'),
     'unknown': ('the cause is unknown', 'check the robots on site'),
 }
 """Cause -> (explanation, remedy), with `{}` for the culprit. The most specific come first."""

@@ -4,8 +4,8 @@
 
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import (
-    AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HOLDS, NO_PLACE,
-    NO_ROBOT, NOT_YET)
+    AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HELD_BACK, HOLDS,
+    NO_PLACE, NO_ROBOT, NOT_YET)
 from robot_swarm_orch.insight.blockages import cutting_off, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import alarm_of
@@ -127,6 +127,8 @@ def _waiting(picture, status):
                      f'{picture.command("why", other)}')
     if status.reason.startswith(NOT_YET):
         return Cause('not_yet', name, f'is waiting: it {status.reason}')
+    if status.reason.startswith(HELD_BACK):
+        return Cause('waits', name, status.reason)
     if status.reason.startswith(NO_PLACE):
         return Cause('no_place', name, status.reason, '', _place_remedy(picture, status.reason),
                      _place_meant(picture, status.reason))

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What `swarm map check` says of a site that may be driven: facts, and hints for traffic."""
 
+from collections import Counter
 from typing import List, NamedTuple, Tuple
 
 from robot_swarm_orch.routing.progress_guarantee import check_progress
@@ -30,6 +31,7 @@ def facts(site: Site) -> List[str]:
     """Return lines that say how large the site is and what is on it."""
     one_way, two_way = _streets(site)
     x0, y0, x1, y1 = site.bounds
+    lanes_at = Counter(node for pair in _pairs(site) for node in pair)
     kinds = ', '.join(f'{len(site.names_of(kind))} {kind.name.lower()}' for kind in PlaceKind)
     return [
         f'{site.name}: {x1 - x0:.0f} x {y1 - y0:.0f} m, {site.real_count} nodes, {one_way} '
@@ -37,7 +39,7 @@ def facts(site: Site) -> List[str]:
         f'places: {kinds}',
         f'{site.node_count - site.real_count} conflict nodes where lanes come closer than '
         f'{site.clearance_m:.2f} m, {site.zone_count} zones, '
-        f'{sum(map(site.is_junction, range(site.real_count)))} junctions, {len(site.stubs)} dead '
+        f'{sum(count > 2 for count in lanes_at.values())} junctions, {len(site.stubs)} dead '
         'ends', *_curves(site)]
 
 
@@ -64,8 +66,10 @@ def hints(site: Site, remedy: str = '') -> List[str]:
         found.append(f'{len(only)} edges are the only connection between two parts of the map '
                      f'(such as {one} - {two}): robots take turns there, so a second lane or '
                      'passing bays raise the throughput')
-    for kind, why in ((PlaceKind.STORAGE, 'no load can be picked up'),
-                      (PlaceKind.STATION, 'no load can be delivered'),
+    for kind, why in ((PlaceKind.STORAGE, 'loads can only move between stations' if site.stations
+                       else 'no load can be picked up'),
+                      (PlaceKind.STATION, 'loads can only move between storage places'
+                       if site.storage else 'no load can be delivered'),
                       (PlaceKind.PARKING, 'idle robots will block others')):
         if not site.names_of(kind):
             found.append(f'there is no {kind.name.lower()} place: {why}{remedy}')

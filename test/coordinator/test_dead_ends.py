@@ -31,7 +31,13 @@ def run(duration_s, lanes=3, second=(), **more):
 def test_a_held_order_says_which_order_goes_first():
     _, second = run(5)
     assert second.state == 'ACCEPTED'
-    assert 'east is in a dead end' in second.why and 'order first goes first' in second.why
+    assert second.why.startswith('order second is held back: east is in a dead end')
+    assert 'order first goes first' in second.why
+
+
+def test_a_held_order_that_no_robot_can_do_says_so():
+    _, second = run(5, second={'tools': ['fork']})
+    assert 'fork' in second.why and 'dead end' not in second.why
 
 
 def test_the_robot_that_is_in_the_dead_end_takes_the_next_order():

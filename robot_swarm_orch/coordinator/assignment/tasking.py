@@ -31,6 +31,7 @@ from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.domain.charging import NO_CURRENT
+from robot_swarm_orch.domain.orders import HELD_BACK
 from robot_swarm_orch.types import NO_PLACE, OrderKind
 
 # A robot that lacked a payload device gets no load for this long [s]; then it is tried again.
@@ -178,8 +179,8 @@ class Tasking:
             return replace(status, reason=NO_PLACE + why_not)
         why_not = '' if now_s is None else (self._why_crowded(order, self._state.time_ms)
                                             or self._schedule.reasons.get(order.order_id))
-        if why_not:
-            return replace(status, reason=why_not)
+        if why_not and not self._who_could(order, None):
+            return replace(status, reason=HELD_BACK + why_not)
         told = self._who_could(order, now_s)
         if now_s is not None and order.order_id in self._backlog:
             told += bars.behind(*self._backlog.ahead_of(

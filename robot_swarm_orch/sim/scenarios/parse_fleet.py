@@ -134,6 +134,9 @@ def _robot(name: str, section: Section, node: int, site: Site,
     if too_large:
         raise section.error(f'{name} is {too_large}')
     is_vda5050 = section.flag('vda5050')
+    if is_vda5050 and any(site.barred_to(name).isdisjoint(ride) for ride in site.rides):
+        raise section.error('scenarios cannot simulate VDA 5050 vehicles in lifts: remove '
+                            '`vda5050`, or put the lifts in an area that is `only` for others')
     with section.locating():
         check_fleet(config, options.coordinator)
         if is_vda5050:
