@@ -75,7 +75,8 @@ class RoadmapPosition:
         if speed < STILL_MPS and (not self.is_inside or self._is_off_its_end(track, x, y)):
             track = self.find_place(track, seen, goal)
         if self._guide is not None:
-            self.committed = max(self.committed, track.keep_to(self._guide.committed))
+            driven = track.keep_to(self._guide.committed)  # which may shorten the track
+            self.committed = min(max(self.committed, driven), len(track.nodes) - 1)
         if self.is_inside and self.committed == 0 and speed < STILL_MPS:
             self.standing_at = track.nodes[0]
             if self.floor is not None and self.floor.enter(track, self._book.held):
