@@ -28,6 +28,11 @@ from robot_swarm_orch.types import Nodes
 
 _ADVICE_MAX = 5
 
+_CROWDED = 2 / 3
+"""With robots on more than this share of the nodes, each trip to a charger moves most of them."""
+_CROWDED_WARNING = ('; but the site is so full that making way may use more than the chargers '
+                    'supply: use fewer robots, or add parking places')
+
 
 @dataclass(frozen=True)
 class Verdict:
@@ -80,8 +85,9 @@ def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     lanes = _single_lanes(site, nodes, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots
     if lanes is not None and free >= lanes[0].needs:
+        is_crowded = bool(site.chargers) and robots > _CROWDED * len(nodes)
         return Verdict(True, f'{free} nodes stay free, and robots need at most {lanes[0].needs} '
-                             'to pass each other')
+                             'to pass each other' + _CROWDED_WARNING * is_crowded)
     sidings = find_sidings(site, nodes, moves, robots)
     if len(sidings) > robots:
         return Verdict(True, 'there is a siding off the lanes for every robot, and a spare one')

@@ -189,6 +189,15 @@ def test_a_planted_bug_is_caught(name, monkeypatch):
         check()
 
 
+@pytest.mark.parametrize('robots, warns', [(4, False), (5, True)])
+def test_a_nearly_full_site_with_chargers_gets_a_warning(robots, warns):
+    ring = {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'd': [4, 2], 'e': [2, 2], 'f': [0, 2]}
+    site = load_site({'nodes': ring, 'edges': [list(pair) for pair in zip('abcdef', 'bcdefa')],
+                      'places': {'plug': ['charger', 'c']}})
+    verdict = progress_guarantee.check_progress(site, robots)
+    assert verdict.holds and ('use fewer robots' in verdict.reason) == warns
+
+
 def test_parking_places_where_the_advice_says_make_the_guarantee_hold():
     """The lane from c to d locks x, so places beyond it would not help."""
     drawing = {'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0], 'd': [12, 0], 'e': [16, 0],
