@@ -8,8 +8,9 @@ So its order stays unassigned for as long as such a meeting is predicted, or whi
 would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
 control handles the meetings that happen all the same.
 
-An order gives way only to orders that are about as urgent or more, and that still advance. There
-are finitely many of those, so none waits for ever.
+Only orders that still advance hold back others. A meeting counts only with one that is about as
+urgent or more, and there are finitely many of those. Waiting for a busy robot does not depend on
+urgency, since it is not expected to delay the order.
 """
 
 from math import inf
