@@ -8,6 +8,7 @@ durable queue. An MQTT broker holds nothing for those who are away, so a listene
 """
 
 import asyncio
+from contextlib import suppress
 import getpass
 import json
 import os
@@ -301,8 +302,10 @@ class Amqp(Broker):
         """End it, and what it leaves behind as a daemon."""
         super().close()
         for process in psutil.process_iter(['name']):
-            if process.info['name'] == 'epmd' and self._own.items() <= process.environ().items():
-                process.kill()
+            if process.info['name'] == 'epmd':
+                with suppress(psutil.Error):  # it has just ended, or belongs to another user
+                    if self._own.items() <= process.environ().items():
+                        process.kill()
 
 
 BROKERS = {'nats': Nats, 'mqtt': Mqtt, 'amqp': Amqp}
