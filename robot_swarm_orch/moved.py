@@ -63,8 +63,9 @@ _MODULES = {
         'asking=device_polling changing=site_changes commanding=robot_commands '
         'group_acts=order_group_commands panels=fire_panels parts=context',
     ('coordinator', 'coordinator.assignment'):
-        'allocation backlog bid_book charging drop_places energy handing_over least_cost market '
-        'parking preemption strategies tasking',
+        'allocation backlog bid_book drop_places handing_over least_cost market parking '
+        'preemption strategies tasking',
+    ('coordinator', 'coordinator.assignment.batteries'): 'charging energy',
     ('coordinator', 'coordinator.event_log'):
         'chronicle chronicle_file chronicle_writer notes replay wording',
     ('coordinator', 'coordinator.replication'): 'disk_watch group presence restore snapshots',
@@ -74,6 +75,7 @@ _MODULES = {
         'bars commands ended=ended_orders events fleet_state frozen keeper legs operating '
         'order_acts order_book pauses records saga saga_diagram slots',
     ('coordinator.assignment', 'coordinator.assignment'): 'later=scheduled_orders',
+    ('coordinator.assignment', 'coordinator.assignment.batteries'): 'charging energy',
     ('coordinator.event_log', 'coordinator.event_log'):
         'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
     ('coordinator.right_of_way', 'coordinator.right_of_way'):

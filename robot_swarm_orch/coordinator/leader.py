@@ -14,7 +14,7 @@ Orders that come in are facts, not decisions: they are proposed at once.
 from dataclasses import replace
 from math import inf
 
-from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking

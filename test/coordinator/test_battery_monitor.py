@@ -7,8 +7,9 @@ from random import Random
 
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.coordinator.assignment.charger_health import ChargerHealth
-from robot_swarm_orch.coordinator.assignment.consumption import configured, ConsumptionMeter
+from robot_swarm_orch.coordinator.assignment.batteries.charger_health import ChargerHealth
+from robot_swarm_orch.coordinator.assignment.batteries.consumption import (
+    configured, ConsumptionMeter)
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.replication.presence import marked_boot_id, Presence
 from robot_swarm_orch.routing.planning import drive_time_s, Planner

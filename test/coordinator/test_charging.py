@@ -10,10 +10,10 @@ from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes
-from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonitor
-from robot_swarm_orch.coordinator.assignment.charging import low_below, plan_charging
-from robot_swarm_orch.coordinator.assignment.energy import Energy
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.assignment.batteries.charging import low_below, plan_charging
+from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OpenCommand, RobotRecord
 from robot_swarm_orch.errors import ConfigError

@@ -5,7 +5,7 @@
 from math import nan
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.coordinator.assignment.energy import Energy
+from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.site import load_site
 
 

@@ -83,7 +83,7 @@ def run(job):
     fleet.overhear = overhear
     if kind == KINDS[2]:
         park = tasking.places_to_park
-        tasking.places_to_park = lambda *known: park(*known[:-1], stream.next_ones())
+        tasking.places_to_park = lambda *known: park(*known[:7], stream.next_ones(), *known[8:])
     at_work = 0
     for _ in range(int(4 * QUARTER_S)):
         fleet.run(1.0)

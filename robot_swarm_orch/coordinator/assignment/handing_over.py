@@ -11,7 +11,7 @@ it (`saga.Event.HAND_OVER`).
 
 from typing import Callable, List, Set
 
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord

@@ -21,7 +21,7 @@ from heapq import heappop, heappush
 from math import inf
 from typing import Callable, Dict, List, Sequence, Tuple
 
-from robot_swarm_orch.coordinator.assignment.energy import DETOUR, WORK_S
+from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR, WORK_S
 from robot_swarm_orch.coordinator.assignment.route_costs import along_s, longest, RouteCosts
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState

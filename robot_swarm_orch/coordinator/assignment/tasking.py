@@ -9,19 +9,20 @@ were to be given out: they are held back until it can.
 """
 
 from dataclasses import replace
-from itertools import islice, takewhile
+from itertools import islice
 from math import inf
 
 from robot_swarm_orch.coordinator.assignment.allocation import allocate, Candidate
-from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
+from robot_swarm_orch.coordinator.assignment.backlog import Backlog
+from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
+from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
+from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
-from robot_swarm_orch.coordinator.assignment.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
-from robot_swarm_orch.coordinator.assignment.energy import Energy
-from robot_swarm_orch.coordinator.assignment.energy_manager import EnergyManager
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
+from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
 from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
@@ -29,10 +30,9 @@ from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOr
 from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, events, saga
-from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.domain.charging import NO_CURRENT
 from robot_swarm_orch.domain.orders import HELD_BACK
-from robot_swarm_orch.types import NO_PLACE, OrderKind
+from robot_swarm_orch.types import NO_PLACE
 
 # A robot that lacked a payload device gets no load for this long [s]; then it is tried again.
 _BARE_S = 60.0
@@ -59,7 +59,7 @@ class Tasking:
         BatteryMonitor.
         """
         self._parts, self._state, self._reports = parts, state, reports
-        self._command, self._why_not_begin = command, why_not_begin
+        self._why_not_begin = why_not_begin
         self._term = term
         self._strategy = ALLOCATORS[parts.config.allocator]
         self._energy = Energy(parts.site, parts.robot, parts.config.battery_reserve,
@@ -77,6 +77,7 @@ class Tasking:
         self._drop_places = DropPlaces(parts, state, self._node_of)
         self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
                                         parts.travel.routes, parts.robot.speed_mps)
+        self._starts = OrderStarts(parts.site, self._energy, self._dead_ends, command)
         self._stations = frozenset(parts.site.stations)
         self._held = set()  # waiting orders whose drop place can't be used
         self._bids = BidBook(term, parts.config.bid_period_s)
@@ -84,8 +85,8 @@ class Tasking:
         self._charging = frozenset()  # robots that got no order since they charge
         self._bare_until_s = {}  # robot without a payload device -> when it is tried again
         self._later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
-                                      parts.ros_time, self._nodes_of)
-        self._backlog = Backlog(self._lane_of)
+                                      parts.ros_time, self._starts.nodes_of)
+        self._backlog = Backlog(self._starts.lane_of)
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
@@ -194,7 +195,8 @@ class Tasking:
         """Return for which dead end a waiting order is held back, '' if for none."""
         if not self._dead_ends.is_any_full:
             return ''
-        return self._dead_ends.why_not(order, self._lane_of(order), self._urgency_s(order, now_ms))
+        return self._dead_ends.why_not(order, self._starts.lane_of(order),
+                                       self._urgency_s(order, now_ms))
 
     def _who_could(self, order, now_s) -> str:
         """
@@ -202,7 +204,7 @@ class Tasking:
 
         now_s: None: only say if no robot that is enrolled ever can, else return ''.
         """
-        lane, keeper, never = self._lane_of(order), self._state.keeper, []
+        lane, keeper, never = self._starts.lane_of(order), self._state.keeper, []
         if now_s is None and not (
                 lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
             return ''
@@ -328,7 +330,7 @@ class Tasking:
             decided.append(released)
             if name:
                 given.add(name)
-                decided += self._begin(name, order, released.reason, order.target)
+                decided += self._starts.begin(name, order, released.reason, order.target)
         return given, decided
 
     def _has_other_work(self, now_s, name, idle):
@@ -376,8 +378,8 @@ class Tasking:
             decided += self._take_over(now_s, given, whys, asked, left, round_)
         decided += round_.decided
         for name, order in given.items():
-            decided += self._begin(name, order, 'the order names this robot' if order.only_robot
-                                   else whys[order.order_id], round_.drops.get(order.order_id, ''))
+            why = 'the order names this robot' if order.only_robot else whys[order.order_id]
+            decided += self._starts.begin(name, order, why, round_.drops.get(order.order_id, ''))
         # Their places can be used again, so no time runs against them while they wait for a robot.
         told = round_.waiting.union(order.order_id for order in given.values())
         decided += [events.OrderHeld(order.order_id, '') for order in again
@@ -427,7 +429,7 @@ class Tasking:
         orders, costs_s, latest_s = self._in_turn(robot_of), {}, {}
         for order in orders:
             cost_s = self._to_goal_s(self._node_of(robot_of[order.order_id][0]),
-                                     self._lane_of(order)) - self._urgency_s(order, now_ms)
+                                     self._starts.lane_of(order)) - self._urgency_s(order, now_ms)
             drop = order.place('drop')
             if drop not in self._stations:
                 cost_s = latest_s[drop] = max(cost_s, latest_s.get(drop, -inf))
@@ -479,7 +481,7 @@ class Tasking:
 
     def _way_s(self, now_s, name, order):
         """Return how far a robot is from an order's first place [s], None if it can't do it."""
-        node, lane = self._node_of(name), self._lane_of(order)
+        node, lane = self._node_of(name), self._starts.lane_of(order)
         if node is None or self._why_not_begin(now_s, name) is not None:
             return None
         robot, way_s = self._candidate(now_s, name), self._to_goal_s(node, lane)
@@ -489,7 +491,7 @@ class Tasking:
 
     def _could_do(self, now_s, name, order, way_s):
         """Return whether a busy robot could do an order after a way of some route cost [s]."""
-        robot, lane = self._candidate(now_s, name), self._lane_of(order)
+        robot, lane = self._candidate(now_s, name), self._starts.lane_of(order)
         return (name not in self._state.pauses.drained and robot.may(lane)
                 and robot.lasts(way_s, lane))
 
@@ -526,42 +528,10 @@ class Tasking:
             order.robot for order in map(state.live.get, state.engaged)
             if order.state == saga.State.DROPPING))
 
-    def _begin(self, name, order, why, drop):
-        """Return the events that give an order to a robot and send it on its way."""
-        kind, which = saga.STEPS[saga.next_state(
-            saga.State.WAITING, saga.assigned_event(order.leg_kind))]
-        place = drop if which == 'drop' and drop else order.place(which)
-        begun = [events.TaskAssigned(order.order_id, name, why, drop)]
-        return begun + [self._command(name, kind, place, order.order_id)] if place else begun
-
     def _time_box(self):
         """Return what says whether there is time left to improve an allocation that begins now."""
         clock, end_s = self._parts.clock, self._parts.clock() + self._parts.config.allocation_box_s
         return lambda: clock() < end_s
-
-    def _lane_of(self, order):
-        """Return the Lane of an OrderRecord."""
-        first = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
-        legs = legs_of(order)[order.leg:]
-        # A battery has to last until the robot charges, and no longer.
-        once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
-        nodes = self._nodes_along(once)
-        goal = self._parts.site.places[first].node if first else -1
-        return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
-                    order.load_mass_kg, order.tools, order.only_robot,
-                    self._energy.tail_s((goal, *nodes[1:])) if once else -inf,
-                    self._parts.site.kinds_at(goal, *self._nodes_along(legs)),
-                    self._energy.tail_s((goal, *self._nodes_along(once[:1])[1:]))
-                    if len(once) > 1 else inf,
-                    () if order.only_robot else self._dead_ends.of(order))
-
-    def _nodes_of(self, order):
-        """Return the nodes to which the legs left of an OrderRecord lead, in turn."""
-        return self._nodes_along(legs_of(order)[order.leg:])
-
-    def _nodes_along(self, legs):
-        places = self._parts.site.places
-        return [places[name].node for leg in legs for name in (leg.pick, leg.drop) if name]
 
 
 def _charging(robot):

@@ -16,8 +16,8 @@ urgency, since it is not expected to delay the order.
 from math import inf
 from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing, places_left
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState

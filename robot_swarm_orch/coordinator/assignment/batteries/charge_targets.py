@@ -11,7 +11,7 @@ from typing import Callable, Dict, Sequence
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 
 _SPARE = 0.02
 _TRIED = 12  # robots for each order, the fullest first

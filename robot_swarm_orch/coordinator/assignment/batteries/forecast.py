@@ -10,9 +10,9 @@ robot may not enter.
 from math import dist, inf, isnan, nan
 from typing import Dict, FrozenSet, List, Optional, Sequence
 
-from robot_swarm_orch.coordinator.assignment.battery_monitor import BatteryMonitor
-from robot_swarm_orch.coordinator.assignment.consumption import Consumption
-from robot_swarm_orch.coordinator.assignment.energy import STOP_S
+from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.assignment.batteries.consumption import Consumption
+from robot_swarm_orch.coordinator.assignment.batteries.energy import STOP_S
 from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.reports import ReportBook

@@ -11,8 +11,8 @@ from math import inf
 from typing import Dict, List
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.coordinator.assignment.charger_health import ChargerHealth
-from robot_swarm_orch.coordinator.assignment.consumption import (
+from robot_swarm_orch.coordinator.assignment.batteries.charger_health import ChargerHealth
+from robot_swarm_orch.coordinator.assignment.batteries.consumption import (
     configured, Consumption, ConsumptionMeter)
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState

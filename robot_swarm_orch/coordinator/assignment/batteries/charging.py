@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Dict, List, Mapping, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import OrderKind
 

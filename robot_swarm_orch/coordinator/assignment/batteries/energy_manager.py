@@ -13,9 +13,10 @@ from math import inf
 from typing import Callable, Collection, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.coordinator.assignment.charging import AT_ONCE, ChargingPlan, plan_charging
+from robot_swarm_orch.coordinator.assignment.batteries.charging import (
+    AT_ONCE, ChargingPlan, plan_charging)
+from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast, UNMEASURED
 from robot_swarm_orch.coordinator.assignment.evacuation import Floor, name_at, way_to_refuge
-from robot_swarm_orch.coordinator.assignment.forecast import Forecast, UNMEASURED
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState

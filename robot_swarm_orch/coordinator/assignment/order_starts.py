@@ -1,0 +1,58 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a waiting order asks of a robot, and the events that start it."""
+
+from itertools import takewhile
+from math import inf
+from typing import Callable, Iterable, List
+
+from robot_swarm_orch.coordinator.assignment.backlog import Lane
+from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
+from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
+from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.legs import legs_of
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Leg, OrderKind
+
+
+class OrderStarts:
+    """Translates orders for the allocator, and its choices into events."""
+
+    def __init__(self, site: Site, energy: Energy, dead_ends: DeadEndLimits,
+                 command: Callable[[str, int, str, str], events.CommandSent]):
+        """Take command(robot, kind, place, order_id), which makes the event of a command."""
+        self._site, self._energy, self._dead_ends = site, energy, dead_ends
+        self._command = command
+
+    def begin(self, name: str, order: OrderRecord, why: str, drop: str) -> List[object]:
+        """Return the events that give an order to a robot and send it on its way."""
+        kind, which = saga.STEPS[saga.next_state(
+            saga.State.WAITING, saga.assigned_event(order.leg_kind))]
+        place = drop if which == 'drop' and drop else order.place(which)
+        begun: List[object] = [events.TaskAssigned(order.order_id, name, why, drop)]
+        return begun + [self._command(name, kind, place, order.order_id)] if place else begun
+
+    def lane_of(self, order: OrderRecord) -> Lane:
+        """Return the Lane of an order."""
+        first = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
+        legs = legs_of(order)[order.leg:]
+        # A battery has to last until the robot charges, and no longer.
+        once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
+        nodes = self._nodes_along(once)
+        goal = self._site.places[first].node if first else -1
+        return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
+                    order.load_mass_kg, order.tools, order.only_robot,
+                    self._energy.tail_s((goal, *nodes[1:])) if once else -inf,
+                    self._site.kinds_at(goal, *self._nodes_along(legs)),
+                    self._energy.tail_s((goal, *self._nodes_along(once[:1])[1:]))
+                    if len(once) > 1 else inf,
+                    () if order.only_robot else self._dead_ends.of(order))
+
+    def nodes_of(self, order: OrderRecord) -> List[int]:
+        """Return the nodes to which the remaining legs of an order lead, in turn."""
+        return self._nodes_along(legs_of(order)[order.leg:])
+
+    def _nodes_along(self, legs: Iterable[Leg]) -> List[int]:
+        places = self._site.places
+        return [places[name].node for leg in legs for name in (leg.pick, leg.drop) if name]
