@@ -9,6 +9,7 @@ of their kind. What comes out is read again: a file in which that does not end w
 anchors, is written out whole instead (`writing.py`).
 """
 
+from difflib import SequenceMatcher
 from typing import Dict, Iterable, Iterator, List, Mapping, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.site import loading
@@ -112,12 +113,15 @@ def _root(text: str, root: yaml.MappingNode, known: Document, wanted: Document,
 def _value(text: str, node: yaml.Node, old: Json, new: Json,
            renamed: Dict[str, str]) -> Iterator[_Splice]:
     """Return what changes in a value that becomes another one."""
-    if isinstance(node, yaml.MappingNode) and old and isinstance(new, dict):
+    if isinstance(node, yaml.MappingNode) and old and new and isinstance(new, dict):
         if len(old) != len(node.value):
             raise _Unclear  # `<<` brings more
         yield from _items(text, node, old, new, renamed)
     elif isinstance(node, yaml.SequenceNode) and old and _is_table(old) and _is_table(new):
         yield from _rows(text, node, old, new, renamed)
+    elif (isinstance(node, yaml.SequenceNode) and not node.flow_style and new
+          and isinstance(new, list)):
+        yield from _entries(text, node, old, new)
     elif isinstance(new, (dict, list)) and len(plain(new)) > _FLAT:
         lines = ([f'{plain(name)}: {plain(item)}' for name, item in new.items()]
                  if isinstance(new, dict) else [f'- {plain(item)}' for item in new])
@@ -172,6 +176,28 @@ def _rows(text: str, node: yaml.SequenceNode, old: List[list], new: List[list],
         plain(row) for rows in left.values() for row in rows])
 
 
+def _entries(text: str, node: yaml.SequenceNode, old: List[Json],
+             new: List[Json]) -> Iterator[_Splice]:
+    """Return what changes in a list with an item on each line, whose order matters."""
+    items, wanted = node.value, list(map(plain, new))
+    lines = [_lines_of(text, item, item) for item in items]
+    front = text[lines[0].start:items[0].start_mark.index]
+    if front.strip() != '-':
+        raise _Unclear
+    matcher = SequenceMatcher(None, list(map(plain, old)), wanted, autojunk=False)
+    for tag, start, end, new_start, new_end in matcher.get_opcodes():
+        if tag == 'equal':
+            continue
+        for item, value in zip(items[start:end], wanted[new_start:new_end]):
+            yield _Splice(item.start_mark.index, _end(item), value)
+        yield from lines[start + new_end - new_start:end]
+        added = wanted[new_start + end - start:new_end]
+        if added:
+            at = lines[end - 1].end if end else lines[0].start
+            yield _Splice(at, at, ('' if text[at - 1] == '\n' else '\n') + ''.join(
+                f'{front}{value}\n' for value in added))
+
+
 def _ends(row: list, before: Dict[str, str]) -> Json:
     """Return what makes a row the same one: the two nodes of a street, or where a rack is."""
     if row and isinstance(row[0], str):
@@ -195,6 +221,8 @@ def _less_and_more(text: str, node: yaml.Node, items: Pairs, kept: Pairs,
         at = _end(kept[-1][1]) if kept else node.start_mark.index + 1
         if added:
             yield _Splice(at, at, (', ' if kept else '') + ', '.join(added))
+        if kept and kept[-1][0] is not items[-1][0] and '#' not in text[at:_end(items[-1][1])]:
+            yield _Splice(at, _end(items[-1][1]), '')  # the comma that would be left over
         return
     for first, last in items:
         if id(first) not in stay:

@@ -4,10 +4,11 @@
 import { button, el } from '../dom.js';
 import { direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
+import { docksOf, setDock, setDockKey } from './docks.js';
 import { rounded } from './drawing.js';
 import { pointOf } from './laying.js';
 import {
-  headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
+  headingOf, isNoTurn, listOf, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
 
 /**
  * The card of what is chosen: its name, where it is, what it is for, and what can be done to it.
@@ -19,6 +20,15 @@ const KINDS = [['', 'none'], ['storage', 'storage'], ['station', 'station'], ['c
   ['parking', 'parking']];
 const ORIENTATIONS = [['', 'no rule'], ['forwards', 'forwards'], ['backwards', 'backwards'],
   ['left', 'sideways, left'], ['right', 'sideways, right'], ['closed', 'closed']];
+/** The numbers of a dock: key, label, default, and limits.
+ * @type {[string, string, string, Record<string, number>][]} */
+const DOCK_NUMBERS = [
+  ['distance_m', 'Distance [m]', '0', { min: -10, max: 10 }],
+  ['direction_deg', 'Direction [°]', 'automatic', { min: -360, max: 360 }],
+  ['margin_m', 'Margin [m]', '0', { min: 0, max: 2 }],
+  ['speed_mps', 'Speed [m/s]', '0.3', { min: 0.02, max: 1 }],
+  ['attempts', 'Attempts', '3', { min: 1, max: 20, step: 1 }],
+  ['timeout_s', 'Time limit [s]', '60', { min: 1, max: 3600 }]];
 
 /** A field whose value counts when it is left, or with Enter. @param {string} label @param {string | number} value
  * @param {(text: string) => void} act @param {Record<string, any>} [set] */
@@ -40,6 +50,13 @@ function choose(label, now, options, act) {
   return el('label', {}, label, el('select', {
     name: label, onchange: (/** @type {any} */ event) => act(event.target.value) },
   ...options.map(([value, text]) => el('option', { value, selected: value === now }, text))));
+}
+
+/** @param {string} label @param {boolean} checked @param {(checked: boolean) => void} act */
+function checkbox(label, checked, act) {
+  return el('label', { className: 'box' }, el('input', {
+    type: 'checkbox', name: label, checked, onchange: (/** @type {any} */ event) => act(event.target.checked) }),
+  ` ${label}`);
 }
 
 /** Fields for all robots, and again for each robot type. @param {Editor} editor
@@ -67,6 +84,28 @@ function headingFields(editor, place) {
     return known ? [el('div', { className: 'pair' }, yaw, number(
       `Tolerance [°]${suffix}`, tolerance, (within) => set(known.yaw_deg, within), { min: 1, max: 180 }))] : [yaw];
   });
+}
+
+/** An empty field stands for the default. @param {Editor} editor @param {string} place */
+function dockFields(editor, place) {
+  const dock = docksOf(editor.drawing).get(place);
+  const toggle = checkbox('Robots dock here', Boolean(dock),
+    (docks) => editor.change((paper) => setDock(paper, place, docks ? {} : undefined)));
+  if (!dock) return [toggle];
+  const set = (/** @type {string} */ key, /** @type {any} */ value) => editor.change(
+    (paper) => setDockKey(paper, place, key, value));
+  const numbers = DOCK_NUMBERS.map(([key, label, placeholder, limits]) => field(
+    label, dock[key] ?? '', (text) => set(key, text === '' ? undefined : Number(text)),
+    { type: 'number', step: 'any', placeholder, ...limits }));
+  const only = listOf(dock.only);
+  const types = [...new Set([...scopesOf(editor.drawing).slice(1), ...only])].map((type) => checkbox(
+    `Only for ${type}`, only.includes(type), (isFor) => {
+      const now = isFor ? [...only, type] : only.filter((other) => other !== type);
+      set('only', now.length ? now : undefined);
+    }));
+  return [toggle, el('div', { className: 'dock', role: 'group', 'aria-label': 'Dock' },
+    el('div', { className: 'pair' }, ...numbers),
+    field('Dock ID', dock.name ?? '', (text) => set('name', text || undefined), { placeholder: place }), ...types)];
 }
 
 /** @param {Editor} editor @param {import('./drawing.js').Street} street */
@@ -97,7 +136,8 @@ function nodeCard(editor, name) {
     field('Node name', name, call('nodes', name)),
     el('div', { className: 'pair' }, number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value))),
-    ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name)];
+    ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name),
+    ...(place?.[1].node ? dockFields(editor, place[0]) : [])];
 }
 
 /** @param {Editor} editor @param {string} name */

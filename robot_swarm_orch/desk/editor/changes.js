@@ -3,7 +3,7 @@
 
 import { reversed, shifted } from './curves.js';
 import { between, rounded } from './drawing.js';
-import { dropOrphanedRules, renameInRules } from './rules.js';
+import { dropOrphanedRules, keepOneWayRules, renameInRules } from './rules.js';
 
 /**
  * Changes of a drawing that keep it whole: names, and what refers to them.
@@ -141,6 +141,8 @@ export function direct(drawing, keys, way) {
     const { a, b, both, speed, curve } = street;
     if (way !== 'turn') drawing.put('streets', key, { a, b, both: way === 'both', speed, curve });
     else if (!both) drawing.put('streets', key, { a: b, b: a, both, speed, curve: curve && reversed(curve) });
+    if (way === 'oneway' && both) keepOneWayRules(drawing, a, b, false);
+    if (way === 'turn' && !both) keepOneWayRules(drawing, b, a, true);
   }
 }
 

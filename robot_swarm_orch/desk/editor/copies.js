@@ -3,9 +3,11 @@
 
 import { addNode, freeName, join } from './changes.js';
 import { shifted } from './curves.js';
+import { docksOf, setDock, setDockKey } from './docks.js';
 import { between, rounded } from './drawing.js';
 import { nodeNear, pointOf } from './laying.js';
 import { nothing } from './choosing.js';
+import { pasteRules, rulesOf } from './rules.js';
 
 /**
  * Copies of what is chosen, once or in a row; where a copy comes to lie on a node, it is joined to it.
@@ -14,7 +16,8 @@ import { nothing } from './choosing.js';
  * @typedef {import('./changes.js').Choice} Choice
  * @typedef {{nodes: [string, number, number][], streets: import('./drawing.js').Street[],
  *   places: [string, import('./drawing.js').Place][], racks: import('./drawing.js').Rack[],
- *   areas: [string, import('./drawing.js').Area][]}} Sheet  what was copied
+ *   areas: [string, import('./drawing.js').Area][], rules: import('./rules.js').Rules,
+ *   docks: Map<string, import('./docks.js').Dock>}} Sheet  what was copied
  */
 
 /** @param {Drawing} drawing @param {Choice} choice @returns {Sheet} */
@@ -30,7 +33,8 @@ export function copied(drawing, choice) {
     areas: [...choice.areas].flatMap((name) => {
       const area = drawing.areas.get(name);
       return area?.polygon ? [/** @type {[string, import('./drawing.js').Area]} */ ([name, area])] : [];
-    }) };
+    }),
+    rules: rulesOf(drawing), docks: docksOf(drawing) };
 }
 
 /** Names for copies of places: all get the same next number, the first in each name, so that an aisle stays one.
@@ -49,31 +53,46 @@ export function paste(drawing, sheet, dx, dy) {
   const made = nothing();
   /** @type {Map<string, string>} */
   const now = new Map();
+  const copies = { nodes: new Map(), places: new Map(), areas: new Map() };
+  const lanes = new Set();
   for (const [name, x, y] of sheet.nodes) {
     const under = nodeNear(drawing, [x + dx, y + dy]);
     now.set(name, under || addNode(drawing, x + dx, y + dy));
-    if (!under) made.nodes.add(now.get(name) ?? '');
+    if (under) continue;
+    made.nodes.add(now.get(name) ?? '');
+    copies.nodes.set(name, now.get(name));
   }
   for (const { a, b, both, speed, curve } of sheet.streets) {
     const [from, to] = [now.get(a) ?? '', now.get(b) ?? ''];
+    if (curve || !drawing.streets.has(between(from, to))) lanes.add(between(a, b));
     if (curve) made.streets.add(drawing.addStreet({ a: from, b: to, both, speed, curve: shifted(curve, dx, dy) }));
     if (curve || drawing.streets.has(between(from, to))) continue;
     join(drawing, from, to, both, speed);
     made.streets.add(between(from, to));
   }
   const names = nextNames(drawing, sheet.places.map(([name]) => name));
-  sheet.places.forEach(([, { kind, node }], index) => {
+  sheet.places.forEach(([place, { kind, node }], index) => {
     const at = now.get(node) ?? '';
-    if (!drawing.placeAt(at)) drawing.put('places', names[index], { kind, node: at });
+    if (drawing.placeAt(at)) return;
+    drawing.put('places', names[index], { kind, node: at });
+    copies.places.set(place, names[index]);
+    const dock = sheet.docks.get(place);
+    if (!dock) return;
+    setDock(drawing, names[index], dock);
+    // A dock's name identifies one physical dock, so the copy gets the default: the name of its place.
+    setDockKey(drawing, names[index], 'name', undefined);
   });
   for (const [x0, y0, x1, y1] of sheet.racks) {
     made.racks.add(drawing.addRack([rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]));
   }
-  for (const [, { polygon, robots_max: most }] of sheet.areas) {
+  for (const [area, { polygon, robots_max: most }] of sheet.areas) {
     const name = freeName(drawing.areas, 'area_');
     drawing.put('areas', name, {
       polygon: polygon?.map(([x, y]) => [rounded(x + dx), rounded(y + dy)]), ...(most && { robots_max: most }) });
     made.areas.add(name);
+    copies.areas.set(area, name);
   }
+  pasteRules(drawing, sheet.rules, copies,
+    (a, b) => (lanes.has(between(a, b)) ? [now.get(a) ?? '', now.get(b) ?? ''] : undefined));
   return made;
 }

@@ -4,6 +4,7 @@
 import { addNode, join } from './changes.js';
 import { halves, pointsOn } from './curves.js';
 import { between } from './drawing.js';
+import { splitRules } from './rules.js';
 
 /**
  * Lays streets on a drawing so that they hang together: where one meets a node or crosses a street, both
@@ -86,6 +87,7 @@ export function split(drawing, key, [x, y], piece = 0) {
   const [first, second] = curve ? halves(curve, piece) : [];
   drawing.addStreet({ a, b: name, both, speed, curve: first });
   drawing.addStreet({ a: name, b, both, speed, curve: second });
+  splitRules(drawing, a, b, name);
   return name;
 }
 

@@ -39,7 +39,22 @@ export class Panel {
     this.shown = '';
     /** Whose card is there; '': that of what is chosen. */
     this.tool = '';
-    for (const event of ['change', 'choose', 'judged']) editor.addEventListener(event, () => this.show());
+    /** Whether a field of the card is being left. Replacing the card then would lose the focus on its way. */
+    this.isLeaving = false;
+    const card = byId('card', HTMLElement);
+    card.addEventListener('change', () => {
+      if (card.contains(document.activeElement)) return;
+      this.isLeaving = true;
+      setTimeout(() => {
+        this.isLeaving = false;
+        this.show();
+        const active = document.activeElement;
+        if (active instanceof HTMLInputElement && card.contains(active) && !editor.tool) active.select();
+      });
+    }, true);
+    for (const event of ['change', 'choose']) editor.addEventListener(event, () => this.show());
+    // A validation result must not replace the card, in which the user may be typing.
+    editor.addEventListener('judged', () => this.showSteps());
     this.show();
   }
 
@@ -49,8 +64,8 @@ export class Panel {
       tool.setAttribute('aria-pressed', String(/** @type {HTMLElement} */ (tool).dataset.tool === editor.tool));
     }
     this.showSteps();
-    // What stands on a tool's card is the viewer's own: a verdict that comes must not take it away.
-    if (editor.tool && editor.tool === this.tool) return;
+    // A tool's card keeps what the user has typed into it.
+    if (this.isLeaving || (editor.tool && editor.tool === this.tool)) return;
     this.tool = editor.tool;
     const card = byId('card', HTMLElement);
     const active = document.activeElement;

@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { renameDocks } from './docks.js';
+
 /**
  * Headings, lane orientations and no-turn nodes of a drawing: the file's lists, read and changed in place.
  *
@@ -8,6 +10,7 @@
  *
  * @typedef {import('./drawing.js').Drawing} Drawing
  * @typedef {Record<string, any>} Entry
+ * @typedef {Record<string, Entry[]>} Rules
  */
 
 /** Where names stand: [list, key in its entries, part of the drawing]. */
@@ -15,10 +18,10 @@ const NAMES = /** @type {const} */ ([['headings', 'places', 'places'], ['orienta
   ['no_turn', 'nodes', 'nodes'], ['no_turn', 'areas', 'areas']]);
 
 /** @param {any} value @returns {string[]} */
-const listOf = (value) => [value ?? []].flat().map(String);
+export const listOf = (value) => [value ?? []].flat().map(String);
 
 /** @param {Drawing} drawing @param {string} list @returns {Entry[]} */
-const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []].flat().filter(Boolean);
+export const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []].flat().filter(Boolean);
 
 /** @param {Entry} entry @param {string} scope */
 const isFor = (entry, scope) => (scope ? listOf(entry.only).includes(scope) : !listOf(entry.only).length);
@@ -111,15 +114,54 @@ export function setOrientation(drawing, a, b, scope, drive) {
   const back = orientationOf(drawing, b, a, scope);
   replace(drawing, 'orientations', scope, (entry) => leads(entry, a, b) || leads(entry, b, a),
     (entry) => cut(entry, (from, to) => !([a, b].includes(from) && [a, b].includes(to))),
-    drive || back ? { along: [a, b], ...(drive && { drive }), ...(back && { back }) } : undefined);
+    drive ? { along: [a, b], drive, ...(back && { back }) } : back ? { along: [b, a], drive: back } : undefined);
 }
 
-/** Rename the entries of `docking`; '' deletes one. @param {Drawing} drawing @param {(place: string) => string} now */
-function renameDocks(drawing, now) {
-  const docks = Object.entries(drawing.parts.facts.get('docking') ?? {});
-  if (docks.every(([place]) => now(place) === place)) return;
-  const kept = docks.filter(([place]) => now(place)).map(([place, dock]) => [now(place), dock]);
-  drawing.put('facts', 'docking', kept.length ? Object.fromEntries(kept) : undefined);
+/** Set the orientations of a lane whose direction has changed: it keeps the rules of the directions that remain.
+ * @param {Drawing} drawing @param {string} a @param {string} b it is now one-way from a to b
+ * @param {boolean} isReversed it led from b to a before, and takes that rule along */
+export function keepOneWayRules(drawing, a, b, isReversed) {
+  for (const scope of scopesOf(drawing)) {
+    const back = orientationOf(drawing, b, a, scope);
+    if (!back) continue;
+    setOrientation(drawing, b, a, scope, '');
+    if (isReversed) setOrientation(drawing, a, b, scope, back);
+  }
+}
+
+/** Give a new node in the lane between a and b, and both halves, the rules of that lane.
+ * @param {Drawing} drawing @param {string} a @param {string} b @param {string} node */
+export function splitRules(drawing, a, b, node) {
+  const isLane = (/** @type {string} */ from, /** @type {string} */ to) => (
+    (from === a && to === b) || (from === b && to === a));
+  store(drawing, 'orientations', entriesOf(drawing, 'orientations').map((entry) => (
+    leads(entry, a, b) || leads(entry, b, a) ? { ...entry, along: listOf(entry.along).flatMap(
+      (name, at, chain) => (isLane(name, chain[at + 1]) ? [name, node] : [name])) } : entry)));
+  for (const scope of scopesOf(drawing)) {
+    if ([a, b].every((end) => isNoTurn(drawing, 'nodes', end, scope))) setNoTurn(drawing, 'nodes', node, scope, true);
+  }
+}
+
+/** The entries of all three lists. @param {Drawing} drawing @returns {Rules} */
+export function rulesOf(drawing) {
+  return Object.fromEntries(NAMES.map(([list]) => [list, entriesOf(drawing, list)]));
+}
+
+/** Give copies the rules of their originals.
+ * @param {Drawing} drawing @param {Rules} rules as they were when the originals were copied
+ * @param {Record<'nodes' | 'places' | 'areas', Map<string, string>>} names original -> new item
+ * @param {(a: string, b: string) => string[] | undefined} laneOf the ends of the new lane for an original one */
+export function pasteRules(drawing, rules, names, laneOf) {
+  for (const [list, key, part] of NAMES) {
+    const copies = rules[list].flatMap((entry) => {
+      const old = listOf(entry[key]);
+      const lists = key === 'along' ? old.slice(1).map((to, at) => laneOf(old[at], to) ?? [])
+        : [old.flatMap((name) => names[part].get(name) ?? [])];
+      const rest = list === 'no_turn' ? entry.only && { only: entry.only } : entry;
+      return lists.filter((one) => one.length).map((one) => Object.assign({ [key]: one }, rest, { [key]: one }));
+    });
+    store(drawing, list, [...entriesOf(drawing, list), ...copies]);
+  }
 }
 
 /** @param {Drawing} drawing @param {'nodes' | 'places' | 'areas'} part @param {string} old @param {string} name */

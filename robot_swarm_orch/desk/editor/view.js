@@ -4,6 +4,8 @@
 import { Floor } from '../floor.js';
 import { Ground } from '../ground.js';
 import { lineOf, pointOf } from './laying.js';
+import { marksOf } from './marks.js';
+import { drawMarks } from './symbols.js';
 
 /**
  * Draws the map of the editor: the hall as the desk shows it, and over it what is chosen, wrong or warm.
@@ -57,6 +59,8 @@ export class View {
     this.ground = new Ground(hand, /** @type {any} */ (null));
     this.colors = /** @type {Palette} */ ({});
     this.ratio = 1;
+    /** @type {import('./marks.js').Mark[]} */
+    this.marks = [];
     this.drawn = '';
   }
 
@@ -84,6 +88,7 @@ export class View {
     if (key !== this.drawn) {
       this.ground.floor = floorOf(drawing, hall);
       this.ground.draw(this.colors, ratio);
+      this.marks = marksOf(drawing);
       this.drawn = key;
     }
     pen.setTransform(1, 0, 0, 1, 0, 0);
@@ -97,6 +102,10 @@ export class View {
     if (hand.scale >= LIMITS_FROM) this.drawLimits(drawing);
     if (scene.heat) this.drawHeat(drawing, scene.heat);
     this.drawChosen(drawing, scene.choice);
+    pen.save();
+    pen.setTransform(ratio, 0, 0, ratio, 0, 0);
+    drawMarks(pen, this.marks, hand, this.colors);
+    pen.restore();
     this.drawWrong(drawing, scene.wrong);
     this.drawAim(scene);
   }
