@@ -9,6 +9,7 @@ Curves are written as the straight lanes that robots drive, and lifts as edges b
 from math import inf, pi, remainder
 from typing import Dict, List, Tuple
 
+from robot_swarm_orch.maps.importer import ImportOptions
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.util.documents import Document
@@ -51,11 +52,33 @@ def not_exported(site: Site, mapping: Document) -> List[str]:
             *(f'names and size of type {kind.name}' for kind in site.robot_kinds)]
 
 
+def reimport_note(site: Site) -> List[str]:
+    """Return the options that keep an import of the LIF file from moving nodes, if any."""
+    radius_m, error_m = site.untyped_radius_m or site.footprint_radius_m, site.pose_error_m
+    default = ImportOptions()
+    if (radius_m, error_m) == (default.footprint_radius, default.pose_error):
+        return []
+    return [f'LIF has no robot sizes: to import this file again, pass --footprint-radius '
+            f'{radius_m:g} --pose-error {error_m:g}']
+
+
+def _has_untyped_rules(site: Site) -> bool:
+    """Return whether robots may be without a type, and then drive as no type does."""
+    if not site.driving or any('*' in kind.names for kind in site.robot_kinds):
+        return False
+    untyped = site.driving['']
+    return _ANY_TYPE not in site.driving and not any(
+        (rules.offsets, rules.closed, rules.fixed_yaws, rules.headings)
+        == (untyped.offsets, untyped.closed, untyped.fixed_yaws, untyped.headings)
+        for name, rules in site.driving.items() if name)
+
+
 def _types(site: Site, *nodes: int) -> Tuple[str, ...]:
     admitted = site.kinds_at(*nodes)
     if admitted is not None:
         return tuple(sorted(admitted))
-    return tuple(kind.name for kind in site.robot_kinds) or (_ANY_TYPE,)
+    names = tuple(kind.name for kind in site.robot_kinds)
+    return names if names and not _has_untyped_rules(site) else (*names, _ANY_TYPE)
 
 
 def _users(site: Site, start: int, end: int) -> List[str]:
@@ -63,7 +86,7 @@ def _users(site: Site, start: int, end: int) -> List[str]:
 
 
 def _rules(site: Site, name: str) -> DrivingRules:
-    return site.driving_of_kind(name if site.robot_kinds else '')
+    return site.driving_of_kind(name if name in site.driving else '')
 
 
 def _theta(rules: DrivingRules, node: int) -> Document:

@@ -8,6 +8,7 @@ from typing import Iterable, List, Optional, Tuple, TYPE_CHECKING
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
+from robot_swarm_orch.maps.vehicle_picture import draw_vehicle_rules
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
 from robot_swarm_orch.site.curve_nodes import laid_out
@@ -25,16 +26,18 @@ _ARROWS_MAX = 4000  # beyond this many streets arrows are only a blot
 
 
 def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = '',
-                 walls: Optional[Walls] = None) -> None:
+                 walls: Optional[Walls] = None, site: Optional[Site] = None) -> None:
     """
     Draw a site's mapping, checked or not, into an image file; `wrong` names nodes to mark.
 
-    walls: the floor plan to draw behind. What is malformed is not drawn. Raises ImportError,
-    saying what to install.
+    walls: the floor plan to draw behind. site: the mapping as loaded, for its headings and docks.
+    What is malformed is not drawn. Raises ImportError, saying what to install.
     """
     plots = pyplot()
     figure, axes = plots.subplots(dpi=_DPI, layout='constrained')
     wide, high = draw_roadmap(axes, mapping, wrong, walls)
+    if site is not None:
+        draw_vehicle_rules(axes, site)
     scale = _SIDE_IN / max(wide, high)
     figure.set_size_inches(max(4.0, wide * scale), max(3.0, high * scale))
     axes.set_title(title or str(mapping.get('name', '')))

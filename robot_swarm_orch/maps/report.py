@@ -5,6 +5,7 @@
 from collections import Counter
 from typing import List, NamedTuple, Tuple
 
+from robot_swarm_orch.maps import vehicle_report
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import PlaceKind, Site
 
@@ -24,7 +25,11 @@ def progress(site: Site, robots: int) -> Progress:
     verdict = check_progress(site, robots)
     text = (f'progress guarantee: {"holds" if verdict.holds else "does NOT hold"} for {robots} '
             f'robot{"s" * (robots > 1)}: {verdict.reason}')
-    return Progress(robots, verdict.holds, text, verdict.advice, verdict.nodes)
+    generated = {name: curve for curve in site.curves for name in curve.nodes[1:-1]}
+    named = [word for line in verdict.advice for word in line.split() if word in generated]
+    note = [f'({named[0]} and similar nodes are generated along curves: change the curve '
+            f'{generated[named[0]].name}, or make it straight)'] if named else []
+    return Progress(robots, verdict.holds, text, (*verdict.advice, *note), verdict.nodes)
 
 
 def facts(site: Site) -> List[str]:
@@ -40,7 +45,7 @@ def facts(site: Site) -> List[str]:
         f'{site.node_count - site.real_count} conflict nodes where lanes come closer than '
         f'{site.clearance_m:.2f} m, {site.zone_count} zones, '
         f'{sum(count > 2 for count in lanes_at.values())} junctions, {len(site.stubs)} dead '
-        'ends', *_curves(site)]
+        'ends', *vehicle_report.facts(site), *_curves(site)]
 
 
 def _curves(site: Site) -> List[str]:
@@ -55,7 +60,7 @@ def _curves(site: Site) -> List[str]:
 
 def hints(site: Site, remedy: str = '') -> List[str]:
     """Return what would help traffic and orders; remedy: what gives places."""
-    found = []
+    found = vehicle_report.hints(site)
     one_way, two_way = _streets(site)
     if two_way - len(site.bridges) > one_way:  # a street that is the only way can't be one-way
         found.append('most lanes are two-way: each gets a derived direction that robots rarely '

@@ -9,6 +9,7 @@ import json
 from pathlib import Path
 import re
 import sys
+from textwrap import shorten
 
 from robot_swarm_orch.cli.arguments import a_count, a_positive
 from robot_swarm_orch.cli.commands import help_of
@@ -20,7 +21,7 @@ from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
 from robot_swarm_orch.maps.importer import FORMATS, ImportOptions, read_any, written
-from robot_swarm_orch.maps.lif_export import lif_document, not_exported
+from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimport_note
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
@@ -35,6 +36,7 @@ an importable map: a MovingAI grid (.map), a Nav2 occupancy grid (map.yaml), a
 nav2_route graph (.geojson), a LIF layout (.json), an Open-RMF building map
 (building.yaml) or an openTCS plant model (.xml). See
 docs/reference/site_format.md for the formats and checks."""
+_NOTE_MAX = 500
 _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
                'add otherwise; with --scenario, use its first N robots (default: no such check)')
 
@@ -178,20 +180,19 @@ def _check(options) -> int:
     print('progress guarantee: not checked; pass --robots N' if progress is None
           else '\n  '.join((progress.text, *progress.advice)))
     if options.picture:
-        _draw(found, options.picture, wrong=() if progress is None else progress.nodes)
+        _draw(found, site, options.picture, wrong=() if progress is None else progress.nodes)
     # With --scenario, released versions took --robots and exited 0 for every valid map.
     return int(progress is not None and not progress.holds and not options.scenario)
 
 
-def _draw(found, path, out=None, wrong=()):
-    draw_mapping(found.mapping, path, wrong, walls=found.walls)
+def _draw(found, site, path, out=None, wrong=()):
+    draw_mapping(found.mapping, path, wrong, walls=found.walls, site=site)
     print(f'image written to {path}', file=out)
 
 
 def _show(options) -> int:
     found = _found(options)
-    _checked(options, found)
-    _draw(found, options.out)
+    _draw(found, _checked(options, found), options.out)
     return 0
 
 
@@ -244,7 +245,7 @@ def _add_places(options, found, site) -> int:
 
 def _import(options) -> int:
     found = _found(options)
-    _checked(options, found)
+    site = _checked(options, found)
     text = written(found.mapping, options.file, found.remarks)
     if not options.out:
         sys.stdout.write(text)
@@ -252,12 +253,13 @@ def _import(options) -> int:
         with open(options.out, 'w', encoding='utf-8') as file:
             file.write(text)
     for remark in found.remarks:
-        print(f'note: {remark}', file=_beside(options))
+        short = shorten(remark, _NOTE_MAX, placeholder=' ... (the site file has the full list)')
+        print(f'note: {short}', file=_beside(options))
     if options.out:
         print(f'{options.out}: {len(found.mapping["nodes"])} nodes, {len(found.mapping["edges"])} '
               f'lanes, {len(found.mapping["places"])} places')
     if options.picture or options.out and found.walls is not None:
-        _draw(found, options.picture or f'{options.out}.png', _beside(options))
+        _draw(found, site, options.picture or f'{options.out}.png', _beside(options))
     return 0
 
 
@@ -271,7 +273,7 @@ def _export(options: argparse.Namespace) -> int:
     else:
         sys.stdout.write(text)
     missing = ', '.join(not_exported(site, found.mapping)) or 'nothing'
-    for remark in (*found.remarks, f'not exported: {missing}'):
+    for remark in (*found.remarks, f'not exported: {missing}', *reimport_note(site)):
         print(f'note: {remark}', file=_beside(options))
     return 0
 

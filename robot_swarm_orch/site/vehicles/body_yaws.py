@@ -225,6 +225,9 @@ class _Derivation:
                 self._names[node] for node in lane if node in self._no_turn)
         elif self._can_drive(lane, offset):
             self._open(lane, offset)
+        else:
+            self._closed[lane] += (f' (they face {_degrees(self._yaws[ends[0]])} at '
+                                   f'{self._names[ends[0]]} and may not turn there)')
 
     def _check_lifts(self) -> None:
         for a, b in self._rides:

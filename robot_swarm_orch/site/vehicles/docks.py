@@ -9,7 +9,7 @@ deadlock resolution need to know nothing of docking.
 """
 
 from dataclasses import replace
-from math import atan2, cos, nan, radians, sin
+from math import atan2, cos, degrees, nan, pi, radians, sin
 from typing import Dict, List, Mapping, Tuple, TYPE_CHECKING
 
 import numpy as np
@@ -18,7 +18,7 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M, segment_segment_m
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.dock import Dock
-from robot_swarm_orch.site.vehicles.driving_rules import angle_between
+from robot_swarm_orch.site.vehicles.driving_rules import angle_between, OFFSETS_RAD
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 from robot_swarm_orch.util.text_files import as_number
 
@@ -31,6 +31,7 @@ _NUMBERS = {'distance_m': (0.0, -10.0, 10.0), 'direction_deg': (0.0, -360.0, 360
             'attempts': (3.0, 1.0, 20.0), 'timeout_s': (60.0, 1.0, 3600.0)}
 _KEYS = ('name', 'only', *_NUMBERS)
 _SAMPLE_M = 0.05
+_STEERED_RAD = radians(15.0)  # docking corrects this much by steering
 
 
 def docks_of(drawn: Mapping['Json', 'Json'], site: Site) -> Dict[str, Dock]:
@@ -47,9 +48,13 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
     if place not in site.places:
         raise SiteError(f'docking names the unknown place {place!r}'
                         + did_you_mean(place, site.places))
-    if not isinstance(entry, Mapping) or not set(entry) <= set(_KEYS):
+    if not isinstance(entry, Mapping):
         raise SiteError(f'docking at {place} is {entry!r}: it must be a mapping such as '
                         f'{{distance_m: 0.5}}; valid keys: {", ".join(_KEYS)}')
+    wrong = [str(key) for key in entry if key not in _KEYS]
+    if wrong:
+        raise SiteError(f'docking at {place}: unknown key {wrong[0]}' + (
+            did_you_mean(wrong[0], _KEYS) or f'; valid keys: {", ".join(_KEYS)}'))
     node = site.places[place].node
     if site.free_zone_at(node) is not None:
         raise SiteError(f'docking at {place}: robots cannot dock in a free zone; move the place '
@@ -64,6 +69,8 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
     distance_m, yaw_rad = value['distance_m'], radians(value['direction_deg'])
     if distance_m and 'direction_deg' not in entry:
         yaw_rad = _default_direction_rad(site, place, only)
+    if distance_m:
+        _check_direction(site, place, only, yaw_rad)
     return Dock(place, as_name(entry.get('name', place)),
                 (float(site.xy[node][0]), float(site.xy[node][1])),
                 (round(distance_m * cos(yaw_rad), 6), round(distance_m * sin(yaw_rad), 6)),
@@ -79,8 +86,26 @@ def _number(place: str, entry: Mapping[str, 'Json'], key: str) -> float:
         number = nan
     if not least <= number <= most:
         raise SiteError(f'docking at {place}: {key} is {entry[key]!r}: it must be a number from '
-                        f'{least:g} to {most:g}, with a decimal point')
+                        f'{least:g} to {most:g}'
+                        + ', with a decimal point' * (',' in str(entry[key])))
     return number
+
+
+def _check_direction(site: Site, place: str, only: Tuple[str, ...], way_rad: float) -> None:
+    """Raise SiteError if a type that docks would have to turn at a no-turn node to do so."""
+    node = site.places[place].node
+    for kind, rules in site.driving.items():
+        if rules.may_turn(node) or only and kind not in only:
+            continue
+        yaw_rad = rules.fixed_yaws[node]
+        if all(angle_between(way_rad + offset, yaw_rad) > _STEERED_RAD
+               for offset in OFFSETS_RAD.values() if offset in (0.0, pi) or rules.sideways_mps):
+            who = f'robots of the type {kind}' if kind else 'robots'
+            raise SiteError(
+                f'docking at {place} goes in the direction {round(degrees(way_rad)) % 360} '
+                f'degrees, but {who} face {round(degrees(yaw_rad)) % 360} degrees there and may '
+                'not turn: correct direction_deg, allow turning, or use `only`',
+                {site.node_names[node]})
 
 
 def _default_direction_rad(site: Site, place: str, only: Tuple[str, ...]) -> float:

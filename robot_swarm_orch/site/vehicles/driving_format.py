@@ -76,14 +76,16 @@ class _Entry:
         if all(self.item.get(key) in (None, []) for key in keys):
             raise self.error(f'it needs {" or ".join(keys)}, as in {self._example}')
 
-    def names(self, key: str, known: Collection[str], what: str) -> List[str]:
-        """Return the names under a key, which may be a single one."""
+    def names(self, key: str, known: Collection[str], what: str,
+              layout: Optional[Layout] = None) -> List[str]:
+        """Return the names under a key, which may be a single one; layout: to explain errors."""
         value = self.item.get(key)
         names = [as_name(name) for name in (
             value if isinstance(value, (list, tuple)) else () if value is None else (value,))]
         unknown = [name for name in names if name not in known]
         if unknown:
-            raise self.error(f'unknown {what}: {some(unknown)}{did_you_mean(unknown[0], known)}')
+            raise self.error(f'unknown {what}: {some(unknown)}' + (
+                layout and _mix_up(unknown[0], layout) or did_you_mean(unknown[0], known)))
         return names
 
     def angle_rad(self, key: str, default: float, low: float, high: float) -> float:
@@ -92,7 +94,7 @@ class _Entry:
         degrees = _number(value)
         if not low <= degrees <= high:
             raise self.error(f'{key} is {value!r}: it must be a number from {low:g} to {high:g} '
-                             '[degrees], with a decimal point')
+                             '[degrees]' + ', with a decimal point' * (',' in str(value)))
         return radians(degrees)
 
     def offset_rad(self, key: str) -> Optional[float]:
@@ -102,6 +104,14 @@ class _Entry:
             raise self.error(f'{key} is {value!r}: use forwards, backwards, left or right '
                              f'(sideways, with that side leading), or {_CLOSED}')
         return OFFSETS_RAD.get(value)
+
+
+def _mix_up(name: str, layout: Layout) -> str:
+    """Return an explanation if a place is named for its node, or a node for its place."""
+    for place in layout.places.values():
+        if name in (place.name, layout.names[place.node]):
+            return f'; {place.name} is a place, and {layout.names[place.node]} is its node'
+    return ''
 
 
 def declared_in(drawing: Mapping[str, 'Json'], layout: Layout) -> Dict[str, Declared]:
@@ -148,13 +158,13 @@ def _headings(entry: _Entry, layout: Layout) -> Dict[int, Heading]:
     heading = Heading(entry.angle_rad('yaw_deg', nan, -360.0, 360.0),
                       entry.angle_rad('tolerance_deg', _TOLERANCE_DEG, 1.0, 180.0))
     return {layout.places[name].node: heading
-            for name in entry.names('places', layout.places, 'places outside free zones')}
+            for name in entry.names('places', layout.places, 'places outside free zones', layout)}
 
 
 def _offsets(entry: _Entry, layout: Layout,
              number: Mapping[str, int]) -> Dict[Lane, Optional[float]]:
     entry.require('drive', 'back')
-    chain = entry.names('along', number, 'nodes')
+    chain = entry.names('along', number, 'nodes', layout)
     if len(chain) < 2:
         raise entry.error('`along` needs at least two nodes, in the order in which `drive` goes')
     result: Dict[Lane, Optional[float]] = {}
@@ -183,5 +193,5 @@ def _lanes(entry: _Entry, names: List[str], layout: Layout,
 def _no_turn(entry: _Entry, layout: Layout, number: Mapping[str, int]) -> Set[int]:
     entry.require('nodes', 'areas')
     areas = {area.name: area.nodes for area in layout.areas}
-    return {number[name] for name in entry.names('nodes', number, 'nodes')}.union(
+    return {number[name] for name in entry.names('nodes', number, 'nodes', layout)}.union(
         *(areas[name] for name in entry.names('areas', areas, 'areas')))

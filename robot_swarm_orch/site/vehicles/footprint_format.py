@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 KEYS = frozenset(('footprint', 'loaded_footprint', 'yaw_error_rad'))
 _RADIUS_MAX_M = 5.0
+_CORNERS_MAX = 500
 
 
 def footprint_in(name: str, entry: Mapping[str, 'Json']) -> Optional[Footprint]:
@@ -40,12 +41,26 @@ def _polygon(what: str, value: 'Json') -> Polygon:
     """Return a list of corners, or Nav2's string of such a list, as a polygon."""
     try:
         corners = np.asarray(json.loads(value) if isinstance(value, str) else value, dtype=float)
-        is_valid = (corners.shape[1:] == (2,) and np.hypot(*corners.T).max() <= _RADIUS_MAX_M
+        is_valid = (corners.shape[1:] == (2,) and len(corners) <= _CORNERS_MAX
+                    and np.hypot(*corners.T).max() <= _RADIUS_MAX_M
                     and ConvexHull(corners).volume > 0.0)
     except (TypeError, ValueError, QhullError):
         is_valid = False
     if not is_valid:
-        raise SiteError(f'{what} is {value!r}: it must be three or more corners that enclose an '
-                        f'area, within {_RADIUS_MAX_M:g} m of the center of rotation, like '
-                        f'{rectangle(1.6, 0.8)}')
+        raise SiteError(f'{what} is {value!r:.200}: it must be 3 to {_CORNERS_MAX} corners that '
+                        f'enclose an area, within {_RADIUS_MAX_M:g} m of the center of rotation, '
+                        f'like {rectangle(1.6, 0.8)}')
+    if _crosses_itself(corners):
+        raise SiteError(f'{what} is {value!r:.200}: its sides cross each other: list the corners '
+                        'in order around the body, clockwise or counter-clockwise')
     return tuple((x, y) for x, y in corners.tolist())
+
+
+def _crosses_itself(corners: np.ndarray) -> bool:
+    starts = corners @ (1.0, 1j)
+    ends = np.roll(starts, -1)
+    sides = (ends - starts).conj()[:, None]
+    # [i, j]: the ends of side j lie on different sides of the line through side i.
+    apart = ((starts - starts[:, None]) * sides).imag * (
+        (ends - starts[:, None]) * sides).imag < -1e-12
+    return bool((apart & apart.T).any())
