@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Generates and compiles the messages and services. The package itself is an
+# Generates and compiles the messages, services and actions. The package is an
 # ament_python one: setup_interfaces.py runs this file as part of its build.
 cmake_minimum_required(VERSION 3.20)
 project(robot_swarm_orch)
@@ -17,7 +17,7 @@ endforeach()
 
 find_package(ament_cmake REQUIRED)
 find_package(rosidl_default_generators REQUIRED)
-set(dependencies builtin_interfaces geometry_msgs rcl_interfaces std_msgs)
+set(dependencies action_msgs builtin_interfaces geometry_msgs rcl_interfaces std_msgs)
 foreach(dependency ${dependencies})
   find_package(${dependency} REQUIRED)
 endforeach()
@@ -50,7 +50,7 @@ function(add_interface file)
 endfunction()
 
 file(GLOB files RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS
-  msg/*.msg srv/*.srv)
+  msg/*.msg srv/*.srv action/*.action)
 set(interfaces "")
 foreach(file ${files})
   add_interface(${file})

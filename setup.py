@@ -57,6 +57,7 @@ setup(
     license='Apache-2.0',
     entry_points={
         'console_scripts': [
+            f'action_node = {NAME}.nodes.action_node:main',
             f'coordinator_node = {NAME}.nodes.coordinator_node:main',
             f'device_node = {NAME}.nodes.device_node:main',
             f'edge_node = {NAME}.nodes.edge_node:main',

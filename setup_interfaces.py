@@ -55,9 +55,9 @@ class DistributionWithInterfaces(Distribution):
 
 
 class BuildInterfaces(Command):
-    """Generate and compile `msg/*.msg` and `srv/*.srv`, unless nothing changed."""
+    """Generate and compile the files in `msg/`, `srv/` and `action/`, unless nothing changed."""
 
-    description = 'generate and compile the messages and services with CMake'
+    description = 'generate and compile the messages, services and actions with CMake'
     user_options = []
 
     def initialize_options(self):
@@ -143,7 +143,8 @@ def inputs_digest():
     digest = hashlib.sha256()
     sources = [ROOT / 'CMakeLists.txt', ROOT / 'package.xml', Path(__file__),
                ROOT / 'bootstrap' / 'idl_cache.py']
-    sources += sorted(ROOT.glob('msg/*.msg')) + sorted(ROOT.glob('srv/*.srv'))
+    for kind in ('msg', 'srv', 'action'):
+        sources += sorted(ROOT.glob(f'{kind}/*.{kind}'))
     for source in sources:
         digest.update(f'{source.name} {source.stat().st_size}\n'.encode())
         digest.update(source.read_bytes())

@@ -5,7 +5,7 @@
 from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, DATA_DIR, data_dir_of, described, files_of, names_of, truth_of)
+    ACTION, common_of, DATA_DIR, data_dir_of, described, files_of, names_of, truth_of)
 
 ARGUMENTS = {
     'node_id': ('c1', 'id of this coordinator; must be in voters unless join:=true'),
@@ -15,6 +15,7 @@ ARGUMENTS = {
     'cluster_id': ('main',
                    'id of the Raft cluster and its log; choose a new one when restoring a backup'),
     'data_dir': DATA_DIR,
+    'action': ACTION,
 }
 
 

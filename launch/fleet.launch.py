@@ -9,7 +9,7 @@ fleets each machine runs `coordinator.launch.py` or `robot.launch.py`.
 
 from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, DATA_DIR, data_dir_of, described, files_of, gateway_of, GATEWAY_OPTION,
+    ACTION, common_of, DATA_DIR, data_dir_of, described, files_of, gateway_of, GATEWAY_OPTION,
     names_of, remappings_of, robots_of, TF)
 
 ARGUMENTS = {
@@ -25,6 +25,7 @@ ARGUMENTS = {
     'coordinator_params_file': ('', 'parameter file of the coordinators, see '
                                 'config/coordinator.yaml; empty: none'),
     'data_dir': DATA_DIR,
+    'action': ACTION,
     **GATEWAY_OPTION,
 }
 

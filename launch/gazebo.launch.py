@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A warehouse in Gazebo: `ros2 launch robot_swarm_orch gazebo.launch.py robots:=50`."""
 
-from robot_swarm_orch.nodes.launch_actions import described, number_of, truth_of
+from robot_swarm_orch.nodes.launch_actions import ACTION, described, number_of, truth_of
 from robot_swarm_orch.nodes.launch_warehouse import ARGUMENTS, gazebo_window, warehouse_of
 
 OWN = {
@@ -26,4 +26,4 @@ def window(given):
 
 def generate_launch_description():
     """Return the launch description."""
-    return described({**OWN, **ARGUMENTS}, plan, more=window)
+    return described({**OWN, **ARGUMENTS, 'action': ACTION}, plan, more=window)

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A simulated warehouse: `ros2 launch robot_swarm_orch warehouse.launch.py robots:=100`."""
 
-from robot_swarm_orch.nodes.launch_actions import described
+from robot_swarm_orch.nodes.launch_actions import ACTION, described
 from robot_swarm_orch.nodes.launch_warehouse import ARGUMENTS, warehouse_of
 
 
 def generate_launch_description():
     """Return the launch description."""
-    return described(ARGUMENTS, warehouse_of)
+    return described({**ARGUMENTS, 'action': ACTION}, warehouse_of)

@@ -24,7 +24,8 @@ ROS_PACKAGES = {
     'builtin_interfaces', 'geometry_msgs', 'std_msgs', 'nav_msgs', 'sensor_msgs',
     'diagnostic_msgs', 'lifecycle_msgs', 'visualization_msgs', 'vision_msgs', 'nav2_msgs',
     'tf2_ros', 'tf2_msgs', 'launch', 'launch_ros', 'launch_testing', 'ament_index_python',
-    'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv'}
+    'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv', f'{PACKAGE}.action', 'action_msgs',
+    'unique_identifier_msgs'}
 
 ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/')
 
@@ -46,6 +47,7 @@ ALLOWED = {
     'site_editor': {'maps', 'sim'},
     'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
               'perception', 'raft', 'routing', 'security', 'sim', 'telemetry', 'vda5050', 'viz'},
+    'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
     'cli': {'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight', 'maps',
@@ -71,6 +73,7 @@ SIBLINGS = {
     'gateway.webhooks': {'schemas'},
     'maps.open_rmf': {'graph'},
     'maps.opentcs': {'graph'},
+    'nodes.action': {'messages', 'process'},
     'nodes.client': {'messages', 'process'},
     'nodes.coordinator': {'messages', 'process'},
     'nodes.process': {'messages'},

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The page of messages and services, from msg/ and srv/."""
+"""The page of messages, services and actions, from msg/, srv/ and action/."""
 
 from itertools import takewhile
 from typing import Iterator, List
@@ -9,11 +9,12 @@ from docs.generate import ROOT
 from docs.generate.markdown import code, inline, table, wrapped
 
 INTRODUCTION = """
-The interfaces of `robot_swarm_orch.msg` and `robot_swarm_orch.srv`. [Topics](topics.md) shows
+The interfaces of `robot_swarm_orch.msg`, `.srv` and `.action`. [Topics](topics.md) shows
 where each is used. New fields are added at the end of a message, so releases interoperate: a field
-that an older node does not send reads as zero or empty. Service clients must be rebuilt when a
-service changes.
+that an older node does not send reads as zero or empty. Clients of a service or action must be
+rebuilt when it changes.
 """
+PARTS = {'srv': ('Request:', 'Response:'), 'action': ('Goal:', 'Result:', 'Feedback:')}
 
 
 def field_table(lines: List[str]) -> str:
@@ -41,7 +42,7 @@ def blocks() -> Iterator[str]:
     """Yield the page."""
     yield '# Messages and services'
     yield wrapped(INTRODUCTION)
-    for folder, title in (('msg', 'Messages'), ('srv', 'Services')):
+    for folder, title in (('msg', 'Messages'), ('srv', 'Services'), ('action', 'Actions')):
         yield f'## {title}'
         for path in sorted(ROOT.glob(f'{folder}/*.{folder}')):
             lines = path.read_text(encoding='utf-8').splitlines()
@@ -51,6 +52,6 @@ def blocks() -> Iterator[str]:
             if folder == 'msg':
                 yield field_table(lines[len(head):])
                 continue
-            divider = lines.index('---')
-            yield from ('Request:', field_table(lines[len(head):divider]) or 'No fields.',
-                        'Response:', field_table(lines[divider + 1:]))
+            parts = '\n'.join(['', *lines[len(head):]]).split('\n---')
+            for name, part in zip(PARTS[folder], parts):
+                yield from (name, field_table(part.splitlines()) or 'No fields.')

@@ -7,13 +7,15 @@ from copy import copy
 from importlib import import_module
 import inspect
 from types import ModuleType
-from typing import Dict, Iterator, List
+from typing import Dict, Iterator, List, Union
 
 from docs.generate.api_descriptions import DESCRIPTIONS
 from docs.generate.markdown import code, fenced, prose, wrapped
+from robot_swarm_orch import types
 
 PACKAGE = 'robot_swarm_orch'
 PUBLIC_MODULES = {
+    'api': 'The client: submits, follows and cancels orders, over HTTP or ROS.',
     'edge.plugins': 'The interfaces that motion and payload plugins implement.',
     'types': 'Immutable values exchanged by robots, coordinators and plugins, in SI units.',
     'config': 'Validated robot and coordinator settings.',
@@ -38,7 +40,7 @@ def summary(value: object) -> str:
     return ' '.join((inspect.getdoc(value) or '').partition('\n\n')[0].split())
 
 
-def signature(function: ast.FunctionDef) -> List[str]:
+def signature(function: Union[ast.FunctionDef, ast.AsyncFunctionDef]) -> List[str]:
     """Return the lines of a definition without its body, as written in the source."""
     bare = copy(function)
     bare.body = [ast.Pass()]
@@ -51,7 +53,8 @@ def outline(definition: ast.ClassDef, source: str, path: str,
     bases = ', '.join(map(ast.unparse, definition.bases))
     yield f'class {definition.name}{f"({bases})" if bases else ""}:'
     for node in definition.body:
-        if isinstance(node, ast.FunctionDef) and (node.name[0] != '_' or node.name == '__init__'):
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and (
+                node.name[0] != '_' or node.name == '__init__'):
             yield from (f'    {line}' for line in signature(node))
             first_line = (ast.get_docstring(node) or '').partition('\n')[0]
             yield f'        """{unused.pop(f"{path}.{node.name}", first_line)}"""'
@@ -72,7 +75,8 @@ def section(module: ModuleType, unused: Dict[str, str]) -> Iterator[str]:
         if not (inspect.isclass(value) or inspect.isfunction(value)) or home == 'builtins':
             constants.append(name)
         elif value.__module__ != module.__name__ and (
-                home in PUBLIC_MODULES or home.startswith('util.')):
+                home in PUBLIC_MODULES or home.startswith('util.')
+                or module.__name__ != types.__name__ and name in types.__all__):
             imported.append(name)
         else:
             defined.append(name)
@@ -84,7 +88,9 @@ def section(module: ModuleType, unused: Dict[str, str]) -> Iterator[str]:
         definition, = ast.parse(source).body
         path = f'{value.__module__}.{name}'.removeprefix(f'{PACKAGE}.')
         yield f'### {name}'
-        yield prose(unused.pop(path, summary(value)))
+        in_full = module.__name__ == f'{PACKAGE}.api' and not path.startswith('domain.')
+        text = ' '.join(value.__doc__.split()) if in_full else summary(value)
+        yield prose(unused.pop(path, text))
         lines = (outline(definition, source, path, unused) if isinstance(definition, ast.ClassDef)
                  else signature(definition))
         yield fenced('\n'.join(lines).removesuffix(':'), 'python')

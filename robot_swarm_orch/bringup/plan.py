@@ -130,6 +130,8 @@ class FleetPlan:
     simulation_time: bool = False  # whether a simulated fleet follows the simulator's clock
     speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible
     frames: bool = True  # whether simulated robots that share a process exchange frames
+    action: bool = False  # whether a process beside the coordinators serves the ROS action
+    action_parameters: Mapping[str, object] = field(default_factory=dict)
 
     def __post_init__(self):
         """Check what would only fail later, in some process."""
@@ -227,6 +229,8 @@ def processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:
         specs += (_process(plan, 'device', {}),)
     if plan.perception:
         specs += (_process(plan, 'perception', {'nice': KINDS['perception'].nice}),)
+    if plan.action and plan.coordinators_here:
+        specs += (action_process(plan),)
     check(len(specs) < PARTICIPANTS_MAX,
           f'{len(specs)} processes exceed the DDS ports of one host ({PARTICIPANTS_MAX}): host '
           'more robots per process')
@@ -239,11 +243,13 @@ def with_metrics(specs: Tuple[ProcessSpec, ...], first_port: int) -> Tuple[Proce
     """Return the processes with a Prometheus endpoint each, from a port on; as they are for 0."""
     if not first_port:
         return specs
-    check(1024 <= first_port <= 65536 - len(specs),
-          f'metrics_port {first_port} leaves no room for {len(specs)} processes: choose one of '
-          f'1024 to {65536 - len(specs)}')
-    return tuple(replace(spec, parameters={**spec.parameters, 'metrics_port': first_port + index})
-                 for index, spec in enumerate(specs))
+    scraped = [spec.name for spec in specs if spec.kind != 'action']  # see `action_process`
+    check(1024 <= first_port <= 65536 - len(scraped),
+          f'metrics_port {first_port} leaves no room for {len(scraped)} processes: choose one of '
+          f'1024 to {65536 - len(scraped)}')
+    ports = {name: port for port, name in enumerate(scraped, first_port)}
+    return tuple(replace(spec, parameters={**spec.parameters, 'metrics_port': ports[spec.name]})
+                 if spec.name in ports else spec for spec in specs)
 
 
 def scrape_targets(specs: Tuple[ProcessSpec, ...], address: str = '127.0.0.1') -> list:
@@ -336,6 +342,17 @@ def gateway_process(plan: FleetPlan) -> ProcessSpec:
         'nice': GATEWAY_NICE, **({'record_always': False} if plan.simulate else {})})
 
 
+def action_process(plan: FleetPlan) -> ProcessSpec:
+    """
+    Return the action server of this machine; it reads the parameter files of the coordinators.
+
+    It has no metrics port: the one in such a file is the coordinator's, and the next may be taken.
+    """
+    is_alone = plan.coordinators_here == plan.coordinators
+    return _process(plan, 'action', {'nice': KINDS['action'].nice}, {'metrics_port': 0},
+                    name='action' if is_alone else f'action_{plan.coordinators_here[0]}')
+
+
 def vda5050_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that drives bought robots by VDA 5050."""
     return _process(plan, 'vda5050', {'data_dir': str(Path(plan.data_dir) / 'robots')})
@@ -359,7 +376,8 @@ def _process(plan: FleetPlan, kind: str, own: Mapping[str, object],
     if frame_groups(plan) and kind in ('coordinator', 'edge', 'sim', 'gateway', 'viz'):
         common['frame_groups'] = frame_groups(plan)
     part = 'edge' if kind == 'vda5050_robot' else kind  # both are on robots
-    files = plan.robot_files if part == 'edge' else getattr(plan, f'{part}_files')
+    reads = {'edge': 'robot', 'action': 'coordinator'}.get(part, part)
+    files = getattr(plan, f'{reads}_files')
     return ProcessSpec(**{
         'name': kind, 'executable': f'{kind}_node', 'namespace': '/', 'parameter_files': files,
         'parameters': {**common, **own, **getattr(plan, f'{part}_parameters'), **fixed},

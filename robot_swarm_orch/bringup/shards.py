@@ -69,7 +69,7 @@ def _plan(path, site_id, given, data_dir):
         'site_id': str(site_id), 'domain': values['domain'], 'cluster_id': values['cluster_id'],
         'coordinators': tuple(map(str, values['coordinators'])),
         'data_dir': str(Path(data_dir) / str(site_id)), 'metrics_port': values['metrics_port'],
-        'robot_files': files, 'coordinator_files': files, 'sim_files': files}
+        'robot_files': files, 'coordinator_files': files, 'sim_files': files, 'action': True}
     try:
         if values['robots']:
             return simulated_fleet(site_file, values['robots'], seed=values['seed'],

@@ -64,6 +64,9 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
     'gateway': NodeKind(
         'gateway.yaml', 'gateway node, which serves the HTTP API; docs/how_to/integrate.md',
         (('gateway.settings:GatewayConfig', ''),), 2),
+    'action': NodeKind(
+        'action.yaml', 'action node, which serves the ROS action; docs/how_to/integrate.md',
+        (('nodes.action.settings:ActionParams', ''),), 2),
     'vda5050': NodeKind(
         'vda5050.yaml', 'node that controls VDA 5050 vehicles; docs/how_to/vda5050.md',
         (('vda5050.settings:MasterConfig', ''), ('config:RobotConfig', '')), environment=LEAN),

@@ -73,6 +73,7 @@ GATEWAY: Dict[str, Tuple[str, str]] = {
                           'authentication, local clients only'),
 }
 GATEWAY_OPTION = {'gateway': ('false', 'also start the HTTP gateway'), **GATEWAY}
+ACTION = ('true', 'also start a server of the ROS action /fleet/<site_id>/execute_order')
 # Which argument a node's parameter comes from. At its default it gives way to a parameter file.
 ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_sim_time',
                'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
@@ -270,7 +271,8 @@ def common_of(given: Dict[str, str]) -> dict:
     return {'site_file': file_of(given, 'site'), 'site_id': given['site_id'],
             'use_sim_time': truth_of(given, 'use_sim_time'), 'viz': truth_of(given, 'rviz'),
             'viz_files': files_of(given, 'params_file'), 'log_format': given['log_format'],
-            'metrics_port': count_of(given, 'metrics_port', 0), 'yielding': given['yielding']}
+            'metrics_port': count_of(given, 'metrics_port', 0), 'yielding': given['yielding'],
+            'action': 'action' in given and truth_of(given, 'action')}
 
 
 def gateway_of(given: Dict[str, str]) -> dict:

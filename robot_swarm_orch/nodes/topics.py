@@ -21,17 +21,17 @@ import sys
 from typing import Dict, Optional, Tuple
 
 __all__ = [
-    'ALARM', 'AUTHORITY', 'BATTERY_STATE', 'BEGIN', 'BID', 'BY_KEY', 'CALL_FOR_BIDS', 'CLOCK',
-    'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS', 'DEVICE_REQUEST', 'DEVICE_STATE',
-    'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'FIND_LOADS', 'FIND_ORDERS', 'FLEET', 'FLEET_STATUS',
-    'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME', 'GET_GROUP', 'GET_LOG', 'GET_ORDER', 'GET_REPORT',
-    'IMAGE', 'INITIAL_POSE', 'LEASE', 'LEVEL', 'LIST_ORDERS', 'LOAD_COMMAND', 'LOAD_STATE',
-    'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP', 'markdown_table', 'MARKERS', 'MODELS',
-    'NEW_ESTIMATE', 'ODOM', 'OF_ROBOT', 'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS', 'OURS', 'POSE',
-    'PRESENCE', 'Qos', 'RAFT', 'ROADMAP', 'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP',
-    'ROBOT_STOPS', 'SAFETY_STATE', 'SCAN', 'SIMULATION_ACK', 'SIMULATION_CONTROL',
-    'SIMULATION_TIME', 'SITE', 'SUBMIT_ORDER', 'TASK_STATUS', 'TF', 'Topic', 'TOPICS',
-    'with_table']
+    'ACTION_STEPS', 'ALARM', 'AUTHORITY', 'BATTERY_STATE', 'BEGIN', 'BID', 'BY_KEY',
+    'CALL_FOR_BIDS', 'CLOCK', 'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS', 'DEVICE_REQUEST',
+    'DEVICE_STATE', 'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'EXECUTE_ORDER', 'FIND_LOADS',
+    'FIND_ORDERS', 'FLEET', 'FLEET_STATUS', 'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME', 'GET_GROUP',
+    'GET_LOG', 'GET_ORDER', 'GET_REPORT', 'IMAGE', 'INITIAL_POSE', 'LEASE', 'LEVEL', 'LIST_ORDERS',
+    'LOAD_COMMAND', 'LOAD_STATE', 'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP',
+    'markdown_table', 'MARKERS', 'MODELS', 'NEW_ESTIMATE', 'ODOM', 'OF_ACTION', 'OF_ROBOT',
+    'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS', 'OURS', 'POSE', 'PRESENCE', 'Qos', 'RAFT',
+    'ROADMAP', 'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP', 'ROBOT_STOPS', 'SAFETY_STATE', 'SCAN',
+    'SIMULATION_ACK', 'SIMULATION_CONTROL', 'SIMULATION_TIME', 'SITE', 'SUBMIT_ORDER',
+    'TASK_STATUS', 'TF', 'Topic', 'TOPICS', 'with_table']
 
 OURS = 'robot_swarm_orch'
 _NAMESPACE = '/{robot}/'
@@ -285,6 +285,16 @@ FIND_ORDERS = Topic(
 FIND_LOADS = Topic(
     'find_loads', FLEET + 'find_loads', f'{OURS}/srv/FindLoads', 'client -> coordinators',
     _reliable(10), 'Service: look up where loads are. Followers reply; use the first response.')
+EXECUTE_ORDER = Topic(
+    'execute_order', FLEET + 'execute_order', f'{OURS}/action/ExecuteOrder',
+    'operator -> action server', _reliable(1000),
+    'Action: submit an order, follow it and cancel it. Clients use the default QoS; the depth '
+    'holds a burst of goals. Goals cannot be signed, see the parameter `accept_unsigned_goals`.')
+ACTION_STEPS = Topic(
+    'action_steps', FLEET + '_action_steps', 'std_msgs/msg/String',
+    'action server -> action server', _reliable(1000),
+    'Replies and feedback that an action server has sent, so that standby servers do not repeat '
+    'them. Hidden, and unused with a single server.')
 
 ODOM = Topic(
     'odom', 'odom', 'nav_msgs/msg/Odometry', 'base -> edge', _best_effort(1),
@@ -396,6 +406,8 @@ TOPICS: Tuple[Topic, ...] = (
     CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL, MARKERS,
     ROADMAP, MAP, TF, DIAGNOSTICS, CLOCK, SIMULATION_TIME, SIMULATION_ACK, SIMULATION_CONTROL,
     FRAME)
+OF_ACTION: Tuple[Topic, ...] = (EXECUTE_ORDER, ACTION_STEPS)
+"""The action and the topic between its servers. Neither is ever signed."""
 BY_KEY: Dict[str, Topic] = {topic.key: topic for topic in TOPICS}
 
 
@@ -423,7 +435,7 @@ def _shown_qos(topic: Topic) -> str:
 def markdown_table() -> str:
     """Return the table of `docs/reference/topics.md`."""
     lines = ['| Topic | Type | From, to | QoS | Why |', '|---|---|---|---|---|']
-    for topic in TOPICS:
+    for topic in (*TOPICS, *OF_ACTION):
         lines.append(f'| `{_shown(topic.template)}` | `{topic.type_name}` | {_shown_flow(topic)} '
                      f'| {_shown_qos(topic)} | {topic.reason} |')
     return '\n'.join(lines) + '\n'

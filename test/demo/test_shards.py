@@ -39,7 +39,8 @@ def test_the_example_starts_two_sites_that_share_nothing(tmp_path):
 
 def test_nodes_keep_the_names_that_they_have_alone(tmp_path):
     names = {spec.node_name for spec in shard_processes(read_shards(EXAMPLE, tmp_path)[0])}
-    assert names == {'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge'}
+    assert names == {'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge',
+                     'action'}
 
 
 def test_real_robots_are_named_instead_of_counted(written, tmp_path):
@@ -96,5 +97,5 @@ def test_what_is_no_shards_file_is_refused(tmp_path, text):
 
 def test_check_says_what_would_be_started(capsys, tmp_path):
     assert main(['shards', 'check', str(EXAMPLE), '--data-dir', str(tmp_path)]) == 0
-    assert 'north: ROS domain 21, coordinators c1, c2, c3, 10 simulated robots, 5 processes' in (
+    assert 'north: ROS domain 21, coordinators c1, c2, c3, 10 simulated robots, 6 processes' in (
         capsys.readouterr().out)

@@ -42,7 +42,7 @@ def test_it_brings_user_units_and_settings(installed):
     assert 'fleet:x:' in (root / 'etc/passwd').read_text()
     assert {path.name for path in (root / 'usr/lib/systemd/system').iterdir()} == {
         'swarm-robot.service', 'swarm-coordinator.service', 'swarm-discovery.service',
-        'swarm-gateway.service'}
+        'swarm-gateway.service', 'swarm-action.service'}
     assert {path.name for path in (root / 'etc/fleet').iterdir()} == {
         'fleet.env', 'robot.yaml', 'coordinator.yaml', 'gateway.yaml'}
 

@@ -21,9 +21,9 @@ def is_public(dotted):
     """Return whether a dotted path is a public module, or a name that one exports."""
     path = dotted.removeprefix(f'{PACKAGE}.')
     module, _, name = path.rpartition('.')
-    if module in ('msg', 'srv'):
+    if module in ('msg', 'srv', 'action'):
         return (ROOT / module / f'{name}.{module}').is_file()
-    return path in (*PUBLIC_MODULES, 'msg', 'srv') or (
+    return path in (*PUBLIC_MODULES, 'msg', 'srv', 'action') or (
         module in PUBLIC_MODULES and name in import_module(f'{PACKAGE}.{module}').__all__)
 
 

@@ -154,7 +154,8 @@ def parameter_line(item, value, given: bool) -> str:
 def definitions() -> dict:
     """Return our message and service types: their lines without comments."""
     result = {}
-    for path in sorted([*ROOT.glob('msg/*.msg'), *ROOT.glob('srv/*.srv')]):
+    for path in sorted([*ROOT.glob('msg/*.msg'), *ROOT.glob('srv/*.srv'),
+                        *ROOT.glob('action/*.action')]):
         lines = (' '.join(line.partition('#')[0].split())
                  for line in path.read_text(encoding='utf-8').splitlines())
         result[f'{OURS}/{path.parent.name}/{path.stem}'] = [line for line in lines if line]

@@ -99,7 +99,7 @@ def test_the_warehouse_starts_the_processes_of_the_demo(tmp_path):
     nodes = started('warehouse.launch.py', robots='20', robots_per_process='10',
                     data_dir=str(tmp_path))
     specs = processes(simulated_fleet(default_site_file(), 20, robots_per_process=10,
-                                      data_dir=str(tmp_path)))
+                                      data_dir=str(tmp_path), action=True))
     assert executables(nodes) == [spec.executable for spec in specs]
 
 
@@ -123,10 +123,11 @@ def test_gazebo_moves_the_robots_of_the_warehouse(monkeypatch, tmp_path):
 def test_shards_start_the_processes_of_each_site_on_its_own_domain(tmp_path):
     nodes = started('shards.launch.py', data_dir=str(tmp_path),
                     shards_file=str(FOLDER.parent / 'config' / 'shards.yaml'))
-    assert executables(nodes) == 2 * (['coordinator_node'] * 3 + ['sim_node', 'edge_node'])
+    assert executables(nodes) == 2 * (
+        ['coordinator_node'] * 3 + ['sim_node', 'edge_node', 'action_node'])
     domains = [spec.domain for plan in read_shards(FOLDER.parent / 'config' / 'shards.yaml', '')
                for spec in processes(plan)]
-    assert domains == 5 * [21] + 5 * [22]
+    assert domains == 6 * [21] + 6 * [22]
     context = launch.LaunchContext()
     given = [{launch.utilities.perform_substitutions(context, name):
               launch.utilities.perform_substitutions(context, value)
@@ -139,7 +140,7 @@ def test_a_gateway_comes_alone_or_with_a_fleet(tmp_path):
     for name in ('fleet.launch.py', 'warehouse.launch.py'):
         without, with_one = (executables(started(name, data_dir=str(tmp_path), gateway=wanted))
                              for wanted in ('false', 'true'))
-        assert with_one == [*without, 'gateway_node']
+        assert with_one == [*without[:-1], 'gateway_node', 'action_node']
 
 
 def test_bought_robots_get_one_process_that_knows_their_file(tmp_path):
@@ -175,25 +176,27 @@ def test_a_robot_included_under_a_pushed_namespace_takes_it_for_its_id():
 
 
 def test_a_coordinator_is_started_alone_and_outside_of_pushed_namespaces():
-    assert executables(started('coordinator.launch.py', node_id='c2')) == ['coordinator_node']
-    assert namespaces('coordinator.launch.py', pushed='/r008') == ['/']
+    assert executables(started('coordinator.launch.py', node_id='c2')) == [
+        'coordinator_node', 'action_node']
+    assert executables(started('coordinator.launch.py', action='false')) == ['coordinator_node']
+    assert namespaces('coordinator.launch.py', pushed='/r008') == ['/', '/']
 
 
 def test_a_fleet_has_all_coordinators_and_a_node_for_each_robot():
     nodes = started('fleet.launch.py', robots='r001, r002', voters='a,b,c')
-    assert executables(nodes) == ['coordinator_node'] * 3 + ['edge_node'] * 2
+    assert executables(nodes) == ['coordinator_node'] * 3 + ['edge_node'] * 2 + ['action_node']
 
 
 def test_the_picture_is_published_without_a_window_when_headless():
     nodes = started('warehouse.launch.py', rviz='true', headless='true')
-    assert executables(nodes)[-1] == 'viz_node'
+    assert 'viz_node' in executables(nodes)
 
 
 def test_rviz_opens_on_the_layout_of_the_package(monkeypatch):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.setenv('DISPLAY', ':0')
-    assert executables(started('warehouse.launch.py', rviz='true'))[-2:] == [
-        'viz_node', 'rviz2']
+    assert executables(started('warehouse.launch.py', rviz='true'))[-3:] == [
+        'viz_node', 'action_node', 'rviz2']
 
 
 def test_rviz_without_a_screen_is_refused_with_the_way_out(monkeypatch):
@@ -225,7 +228,8 @@ def test_topics_of_the_robot_are_remapped_by_argument():
 
 
 @pytest.mark.parametrize('name, given', [
-    ('robot.launch.py', {'robot_id': 'r001'}), ('fleet.launch.py', {'robots': 'r001'})])
+    ('robot.launch.py', {'robot_id': 'r001'}),
+    ('fleet.launch.py', {'robots': 'r001', 'action': 'false'})])
 def test_transforms_may_stand_in_the_namespace_of_the_robot(name, given):
     """As Nav2's bringup has them, since all robots of a kind have equal frames."""
     plain, apart = (started(name, **given, **more)[-1] for more in (

@@ -103,7 +103,7 @@ def test_every_requirement_is_pinned(path):
     assert unpinned == []
 
 
-@pytest.mark.parametrize('kind', ['msg', 'srv'])
+@pytest.mark.parametrize('kind', ['msg', 'srv', 'action'])
 def test_every_interface_is_built(kind):
     """The installed package has a class for each file, loadable with its type support."""
     pytest.importorskip('rclpy', reason='rclpy is not installed')
@@ -115,7 +115,8 @@ def test_every_interface_is_built(kind):
         getattr(module, name).__import_type_support__()
 
 
-@pytest.mark.parametrize('path', sorted([*ROOT.glob('msg/*.msg'), *ROOT.glob('srv/*.srv')]),
+@pytest.mark.parametrize('path', sorted([*ROOT.glob('msg/*.msg'), *ROOT.glob('srv/*.srv'),
+                                         *ROOT.glob('action/*.action')]),
                          ids=lambda path: path.name)
 def test_every_field_has_a_comment(path):
     """A comment on the line itself or in the block above says unit, frame and range."""

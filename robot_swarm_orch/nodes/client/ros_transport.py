@@ -1,0 +1,233 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The Python client's transport over DDS: a `Desk` in the caller's loop, a `Radio` in a thread."""
+
+import asyncio
+import atexit
+from contextlib import contextmanager, ExitStack, suppress
+from dataclasses import replace
+import threading
+import time
+from typing import Iterator, List, Optional
+import uuid
+
+from rclpy.context import Context
+from rclpy.node import Node
+from rclpy.serialization import deserialize_message, serialize_message
+from robot_swarm_orch.client.desk import Desk, Patience
+from robot_swarm_orch.client.errors import not_found, NotAuthorized, rejection
+from robot_swarm_orch.client.log_pages import missing_in
+from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage, NoConsensus
+from robot_swarm_orch.client.replica_reads import from_any_replica
+from robot_swarm_orch.client.transport import Subscriber, TryAgain
+from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
+from robot_swarm_orch.domain.operator_commands import Cancellation
+from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, OrderStatus
+from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.nodes.client.fleet_client import operator, where_else
+from robot_swarm_orch.nodes.client.radio import Radio
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.nodes.process.clock import ObserverClock
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user, NO_KEYS
+from robot_swarm_orch.security.key_files import KeyFiles
+from robot_swarm_orch.types import FleetView, Report
+
+_IDLE_S = 0.25  # requests and their answers wake the thread at once
+_KEYS_PERIOD_S = 1.0
+_QUEUE_FULL_S = 2.0
+_DISCOVERY_S, _POLL_S = 2.0, 0.02
+_LOG_LINES = 200
+
+
+class RosTransport:
+    """A `client.transport.Transport` with a ROS node of its own. Create it in its event loop."""
+
+    is_pushing = True
+
+    def __init__(self, site_id: str, who: str = '', keys: str = '',
+                 domain_id: Optional[int] = None, context: Optional[Context] = None,
+                 guard: Optional[Guard] = None):
+        """
+        Join ROS; raise ConfigError for a bad site id or key.
+
+        who: the name under which commands are logged; the user's by default. context, guard: of a
+        node that hosts it, instead of `domain_id` and `keys`.
+        """
+        if not is_robot_id(site_id):
+            raise ConfigError(f'{site_id!r} is not a valid site id: use letters, digits and '
+                              'underscores, as in ros://warehouse')
+        self._site_id, self._who = site_id, who or operator()
+        wire, self._checker = Wire(site_id), Wire(site_id)  # one for each thread
+        self._own_guard = None
+        if context is None:
+            guard = self._own_guard = (Guard(KeyFiles(keys, site_id, usual=self._who), wire)
+                                       if keys else guard_of_user(wire))
+        self._subscribers: List[Subscriber] = []
+        self._leader: Optional[tuple] = None
+        self._is_closing = False
+        with ExitStack() as stack:
+            if context is None:
+                context = Context()
+                context.init(args=[], domain_id=domain_id)
+                stack.callback(context.try_shutdown)
+            self._node = node = Node(
+                f'_swarm_client_{uuid.uuid4().hex[:8]}', context=context, enable_rosout=False,
+                use_global_arguments=False, start_parameter_services=False)
+            stack.callback(node.destroy_node)
+            endpoints = Endpoints(node, site_id, Traffic(), guard)
+            stack.callback(endpoints.close)
+            self._clock = clock = ObserverClock(node, endpoints, wire)
+            self._radio = Radio(node, context, endpoints, wire, clock.ros_ns, clock=clock)
+            stack.callback(self._radio.close)
+            self._desk = Desk(self._radio, Patience(), clock.now_s, timeout_clock=time.monotonic,
+                              fleet_clock=lambda: 1e-9 * clock.ros_ns(),
+                              simulation=lambda: clock.simulation)
+            self._desk.listen(self)
+            self._radio.attach(self._desk, asyncio.get_running_loop())
+            self._radio.active = True
+            self._resources = stack.pop_all()
+        self._thread = threading.Thread(target=self._exchange, name='swarm-ros', daemon=True)
+        self._thread.start()
+        atexit.register(self._release)  # a thread that waits in rcl would crash the exit
+
+    async def submit(self, order: Order) -> OrderStatus:
+        """Return the status of an order once it is committed, now or earlier."""
+        # The trace id tells a rejection of this submission from that of another client's.
+        order = replace(order, trace_id=order.trace_id or uuid.uuid4().hex)
+        content = self._content_of(order)
+        await self._discover()
+        with self._asking():
+            status = await self._desk.submit(order)
+        if status.state == OrderState.REFUSED:
+            if code_of(status.reason) in (Refusal.QUEUE_FULL, Refusal.UNDECIDED):
+                raise TryAgain(words_of(status.reason), _QUEUE_FULL_S,
+                               code_of(status.reason) is Refusal.QUEUE_FULL)
+            raise rejection(status.reason)
+        if status.content and status.content != content:
+            raise rejection(coded(Refusal.ID_REUSED, (
+                f'order {order.order_id} was accepted with other content, and is unchanged; give '
+                'a new order a new id')))
+        return status
+
+    async def status(self, order_id: str) -> OrderStatus:
+        """Return the current status of an order."""
+        await self._discover()
+        with self._asking():
+            page = await self._desk.ask(GetOrder(order_id))
+        if page.status is None:
+            raise not_found(order_id)
+        return page.status
+
+    async def cancel(self, order_id: str) -> None:
+        """Return once the cancellation of an order is committed."""
+        await self._operate(Cancellation(order_id, self._who), order_id)
+
+    async def log_page(self, after: int) -> LogPage:
+        """Return the next page of the event log, from a follower if the leader lacks it."""
+        await self._discover()
+        question = GetLog(after, _LOG_LINES)
+        with self._asking():
+            page = await self._desk.ask(question)
+            if after and any(first == after + 1 for first, _ in missing_in(page, after)):
+                page = await self._desk.ask(from_any_replica(question))
+        return page
+
+    async def commit_index(self) -> int:
+        """Return the log index that the leader published last."""
+        until_s = time.monotonic() + _DISCOVERY_S
+        while (view := self._desk.view()) is None:
+            if time.monotonic() > until_s:
+                raise TryAgain(f'there is no leader. {self._advice()}')
+            await asyncio.sleep(_POLL_S)
+        return view.commit_index
+
+    def subscribe(self, subscriber: Subscriber) -> None:
+        """Push updates to a subscriber."""
+        self._subscribers.append(subscriber)
+
+    async def close(self) -> None:
+        """Leave ROS."""
+        self._release()
+
+    def hear_status(self, status: OrderStatus) -> None:
+        """Pass a status on."""
+        for subscriber in self._subscribers:
+            subscriber.receive(status)
+
+    def hear_view(self, view: FleetView) -> None:
+        """Resynchronize after an election: the old leader may not have sent its last updates."""
+        if self._leader != (view.group_id, view.term):
+            self._leader = view.group_id, view.term
+            for subscriber in self._subscribers:
+                subscriber.resync()
+
+    def hear_report(self, report: Report) -> None:
+        """Ignore a robot's report."""
+
+    async def _operate(self, command: object, order_id: str) -> None:
+        """Carry out an idempotent command on an order."""
+        await self._discover()
+        with self._asking():
+            done, reason = await self._desk.operate(command)
+        if reason == NO_KEYS:
+            raise NotAuthorized('this fleet accepts commands only with a key of the role '
+                                'operator: pass `keys` or set SWARM_KEYS')
+        if not done:
+            await self.status(order_id)  # raises OrderNotFound
+            raise rejection(reason)
+
+    def _content_of(self, order: Order) -> int:
+        """Return the digest of an order as the leader reads it; raise Rejected if it cannot."""
+        try:
+            batch = self._checker.write_batch((order,))
+            sent = deserialize_message(serialize_message(batch), type(batch))
+            if sent.orders[0].priority != order.priority:
+                raise WireError(f'priority {order.priority} must be between 0 and 255')
+            return content_digest(self._checker.read_batched(sent, 0))
+        except (WireError, AssertionError, AttributeError, OverflowError, TypeError,
+                ValueError) as error:
+            raise rejection(coded(Refusal.MALFORMED, f'malformed order: {error}')) from error
+
+    async def _discover(self) -> None:
+        """Wait briefly for a coordinator: a request that is sent before it is found is lost."""
+        until_s = time.monotonic() + _DISCOVERY_S
+        while not self._radio.is_met:
+            if time.monotonic() > until_s:
+                raise TryAgain(f'no coordinator of site {self._site_id} was found. '
+                               + where_else(self._node, self._site_id).replace(
+                                   '--site ', 'ros://'))
+            await asyncio.sleep(_POLL_S)
+
+    @contextmanager
+    def _asking(self) -> Iterator[None]:
+        """Turn a missing answer into TryAgain."""
+        try:
+            yield
+        except NoConsensus as error:
+            raise TryAgain(f'{error}. {self._advice()}') from error
+
+    def _advice(self) -> str:
+        return ('Check the fleet with `swarm doctor`. With message authentication, it ignores '
+                'orders without a valid key')
+
+    def _exchange(self) -> None:
+        """Carry messages between the desk and DDS, until closed."""
+        keys_due_s = 0.0
+        while not self._is_closing:
+            self._radio.ears.wait(_IDLE_S)
+            self._clock.poll()
+            self._radio.turn(time.monotonic())
+            if self._own_guard is not None and time.monotonic() >= keys_due_s:
+                keys_due_s = time.monotonic() + _KEYS_PERIOD_S
+                self._own_guard.files.look(time.time())
+
+    def _release(self) -> None:
+        atexit.unregister(self._release)
+        self._is_closing = True
+        with suppress(RuntimeError):
+            self._radio.want_reports(False)  # wakes the thread
+        self._thread.join()
+        self._resources.close()
