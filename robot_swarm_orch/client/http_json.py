@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts orders, statuses, log pages and errors to and from the JSON of the HTTP API."""
 
-from dataclasses import fields
+from dataclasses import asdict, fields, is_dataclass
 from datetime import datetime, timezone
 import json
 from typing import Any, Optional, Union
@@ -44,6 +44,8 @@ def write_order(part: Union[Order, Leg, Work]) -> Document:
             body.update(write_order(value))
         elif name == 'legs':
             body[name] = [write_order(leg) for leg in value]
+        elif is_dataclass(value) and not isinstance(value, type):
+            body[name] = asdict(value)
         else:
             body[name] = dict(value) if name.endswith('parameters') else value
     return body
