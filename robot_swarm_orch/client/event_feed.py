@@ -146,4 +146,5 @@ def _events(page: LogPage, after: int, upto: int, skip: int) -> Iterator[Event]:
         for number, (order_id, change) in enumerate(changes, 1):
             if after < index <= upto and (index > after + 1 or number > skip):
                 yield Event(str(index) if number == len(changes) else f'{index}.{number}',
-                            order_id, change.state, change.robot, change.reason, change.time_s)
+                            order_id, change.state, change.robot, change.reason,
+                            round(change.time_s, 3))  # HTTP has milliseconds
