@@ -18,10 +18,11 @@ from enum import IntEnum
 from typing import NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.domain.action_parameters import Parameters
+from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values like the others
-    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
-    GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Nodes, Pause, Settlement, SiteChange,
-    SlotWord, Stranding, Takeover, Together, Unloading)
+    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, ButtonPress, Cancellation, Clearance,
+    Confirmation, Drain, Enrolment, GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Nodes,
+    Pause, Settlement, SiteChange, SlotWord, Stranding, Takeover, Together, Unloading)
 from robot_swarm_orch.domain.orders import (  # noqa: F401: and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
 from robot_swarm_orch.util.fast_dataclass import quick
@@ -31,7 +32,8 @@ if TYPE_CHECKING:
 
 __all__ = [
     'Ack', 'Alarm', 'ALARM', 'AlarmEnd', 'Amendment', 'AuditNote', 'BARS', 'Blockage',
-    'Cancellation', 'Clearance', 'Command', 'CommandKind', 'content_digest', 'COUNTER_BITS',
+    'ButtonPress', 'Cancellation', 'Clearance', 'Command', 'CommandKind', 'Confirm',
+    'Confirmation', 'content_digest', 'COUNTER_BITS',
     'COUNTER_MASK', 'Counters', 'DeviceRequest', 'DeviceState', 'DOCK_FAILED', 'Drain',
     'EmergencyStop', 'Enrolment', 'first_seq', 'FleetView', 'FloorNews', 'FULL_STREET', 'Grant',
     'GrantStatus', 'GroupAct', 'GroupAmendment', 'GroupCancellation', 'GroupVerb', 'Image',

@@ -41,6 +41,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                'cancel an order or order group; a picked load is set down'),
     'amend': ('operate.acts.add_acts',
               'change the priority or deadline of an order or order group'),
+    'confirm': ('operate.people.add_confirm', 'let an order continue that waits for a person'),
+    'press': ('operate.people.add_press', 'submit the order of a call button'),
     'orders': ('operate.orders.add_orders', 'show order counts and list the open orders'),
     'group': ('operate.orders.add_group',
               'show or follow the progress of an order group, such as a wave'),

@@ -31,9 +31,10 @@ _MAY_HAVE = {OrderKind.MOVE: ('alternates',), OrderKind.CHARGE: ('drop',)}
 _MEANT = {'pick': OrderKind.MOVE, 'drop': OrderKind.GO, 'alternates': OrderKind.MOVE,
           'places': OrderKind.INSPECT, 'legs': OrderKind.SEQUENCE}
 _MANY = ('alternates', 'places', 'legs')
-_WORK = {OrderKind.MOVE: ('pick_parameters', 'drop_parameters'),
+_WORK = {OrderKind.MOVE: ('pick_parameters', 'drop_parameters', 'confirm'),
+         OrderKind.GO: ('confirm',),
          OrderKind.INSPECT: ('parameters',),
-         OrderKind.ACT: ('action', 'repeatable', 'parameters')}
+         OrderKind.ACT: ('action', 'repeatable', 'parameters', 'confirm')}
 # What the places of a kind of order must be for.
 _ONLY = {OrderKind.CHARGE: ((PlaceKind.CHARGER,), 'charging'),
          OrderKind.PARK: ((PlaceKind.PARKING,), 'parking')}
@@ -151,8 +152,13 @@ def _faults_of_part(part, site):
             return [Fault(f'pick and drop are the same place {part.pick!r}', 'pick')]
         if len(set(drops)) < len(drops):
             return [Fault('drop and alternates name a place twice', 'alternates')]
-        return _wrong_places({'pick': part.pick, 'drop': part.drop,
-                              **_numbered('alternates', part.alternates)}, site, _SERVING, 'loads')
+        if part.alternates and part.drop in site.place_groups:
+            return [Fault(f'{part.drop!r} is a place group, which takes no alternates: add them '
+                          'to the group', 'alternates')]
+        places = {where: name for where, name in (('pick', part.pick), ('drop', part.drop))
+                  if name not in site.place_groups}
+        return _wrong_places({**places, **_numbered('alternates', part.alternates)}, site,
+                             _SERVING, 'loads')
     if part.kind == OrderKind.INSPECT:
         if len(part.places) > _LEGS_AT_MOST:
             return [Fault(f'an inspect needs 1 to {_LEGS_AT_MOST} places, not '
@@ -173,10 +179,13 @@ def _faults_of_work(part):
         return []
     for field in fields(Work):
         if getattr(work, field.name) and field.name not in takes:
-            instead = (f'give {" or ".join(takes)}' if part.kind == OrderKind.MOVE else
+            instead = (f'give {" or ".join(takes[:2])}' if part.kind == OrderKind.MOVE else
                        'leave it out')
             return [Fault(f'{_a(part.kind)} takes no {field.name}: {instead}', field.name)]
-    return [Fault(words, where) for words, where in faults_of(work)]
+    faults = [Fault(words, where) for words, where in faults_of(work)]
+    if not faults and work.confirm and work.confirm.at != 'drop' and part.kind != OrderKind.MOVE:
+        return [Fault(f'{_a(part.kind)} has no pick: confirm at drop', 'confirm/at')]
+    return faults
 
 
 def _faults_of_load(part, load_id, site):
@@ -184,6 +193,9 @@ def _faults_of_load(part, load_id, site):
     if part.kind != OrderKind.MOVE or not site.load_kinds:
         return []
     kind = site.kind_of_load(load_id)
+    if kind is not None and part.drop in site.place_groups:
+        return [] if any(map(kind.takes, site.place_groups[part.drop])) else [Fault(
+            f'no place of {part.drop!r} takes a {kind.name}, and {load_id!r} is one', 'drop')]
     return [Fault(f'place {place!r} takes no {kind.name}'
                   + f' of {kind.size}' * (place in kind.too_small) + f', and {load_id!r} is one',
                   where)
@@ -207,6 +219,14 @@ def of_its_kind(order, site):
     tools = dict.fromkeys((*order.tools, *actions,
                            *(tool for kind in kinds for tool in kind.tools)))
     return replace(order, load_mass_kg=mass_kg, tools=tuple(tools))
+
+
+def place_groups_of(order, site):
+    """Return the place groups that an order picks from or drops at."""
+    if not site.place_groups:
+        return ()
+    return tuple(sorted({name for part in (order, *order.legs) for name in (part.pick, part.drop)
+                         if name in site.place_groups}))
 
 
 def _actions_of(order):
@@ -267,8 +287,10 @@ def _why_no_place(name, site, kinds=tuple(PlaceKind), purpose=''):
     place = site.places.get(name)
     if not name:
         return 'a place has no name'
+    if name in site.place_groups:
+        return f'{name!r} is a place group: only the pick and the drop of a move can name one'
     if place is None:
-        return f'unknown place {name!r}' + did_you_mean(name, site.places)
+        return f'unknown place {name!r}' + did_you_mean(name, [*site.places, *site.place_groups])
     if place.kind not in kinds:
         return f'place {name!r} is for {place.kind.name.lower()}, not for {purpose}'
     return ''

@@ -19,9 +19,11 @@ from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
+from robot_swarm_orch.coordinator.buttons import Buttons
+from robot_swarm_orch.coordinator.confirmation_timeouts import timed_out
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.intake import (
-    of_its_kind, refusal, why_another, why_none, why_not_after, why_refused)
+    of_its_kind, place_groups_of, refusal, why_another, why_none, why_not_after, why_refused)
 from robot_swarm_orch.coordinator.mileage import Mileage
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
@@ -42,7 +44,8 @@ from robot_swarm_orch.coordinator.state.order_forms import order_placed
 from robot_swarm_orch.coordinator.tally import Tally
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.types import (
-    content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind, OrderState)
+    ButtonPress, content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind,
+    OrderState)
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
 _ZONES_PERIOD_S, _ZONES_AGAIN_S = 0.2, 2.0
@@ -102,6 +105,7 @@ class Leader:
                                      self.batteries.speed_mps)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
+        self.buttons = Buttons(parts, state, term, self.submit, self.operate)
         self._take_over()
 
     def _new_tasking(self):
@@ -167,6 +171,8 @@ class Leader:
 
     def _awaits_work(self, now_s, order, held):
         """Return whether a robot that holds some nodes is where its order has work for it soon."""
+        if order.wait_ms:
+            return True
         if order.state not in saga.STEPS or order.state == saga.State.GOING or order.held_ms:
             return False
         place = self._site.places.get(order.place(saga.STEPS[order.state][1]))
@@ -237,7 +243,12 @@ class Leader:
 
     def operate(self, now_s, act, request_id):
         """Take in a person's act (see `acts`); answered after commit."""
-        self.requests.take(now_s, act, request_id)
+        if isinstance(act, ButtonPress):  # its order is proposed before the record of the press
+            self.requests.answer_after(
+                events.ButtonPressed(act.button, act.order_id, act.operator_id), request_id,
+                self.buttons.press(now_s, act))
+        else:
+            self.requests.take(now_s, act, request_id)
 
     # Deciding
 
@@ -261,7 +272,8 @@ class Leader:
         if missed:
             decided.append(events.DeadlinesMissed(missed))
         for order, following in self.tasking.next_ones():
-            decided += [following, events.OrderRepeated(order.order_id), *self._split(order)]
+            decided += [replace(following, place_groups=order.place_groups),
+                        events.OrderRepeated(order.order_id), *self._split(order)]
         decided += self.changing.due()
         acks = self.commanding.acks
         decided += [acks[robot] for robot in sorted(acks)]
@@ -282,6 +294,9 @@ class Leader:
         needs = of_its_kind(order, self._site)
         if needs is not order:
             event = replace(event, load_mass_kg=needs.load_mass_kg, tools=needs.tools)
+        place_groups = place_groups_of(order, self._site)
+        if place_groups:
+            event = replace(event, place_groups=place_groups)
         if order.repeat:  # it is split when its moment comes
             return first_of(event, self._parts.ros_time()),
         return event, *self._split(order)
@@ -338,6 +353,8 @@ class Leader:
             decided += self.tasking.decide(
                 now_s, now_ms, self.tasking.idle(now_s, set(lost)), self.devices.closed,
                 self.handovers.out_of_order(now_s))
+        if not self.state.alarms:
+            decided += timed_out(self.state, now_ms)
         return decided + self.housekeeping(now_ms)
 
     def _evacuate(self, now_s):
@@ -419,7 +436,8 @@ class Leader:
             self.changing.ask(now_s)
         outbox.site = self.changing.word(now_s)
         outbox.devices = (self.devices.requests(now_s) + self.handovers.requests(now_s)
-                          + self.panels.requests(now_s, self._site.panels))
+                          + self.panels.requests(now_s, self._site.panels)
+                          + self.buttons.requests(now_s))
         if self._site.free_zones:
             self._tell_zones(now_s)
         if now_s >= self._view_s:

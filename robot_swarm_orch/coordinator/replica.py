@@ -182,6 +182,7 @@ class Replica:
             self._leader.devices.hear(now_s, state)
             self._leader.handovers.hear(now_s, state)
             self._leader.panels.hear(state)
+            self._leader.buttons.receive(now_s, state)
 
     @property
     def floor(self):
@@ -562,7 +563,8 @@ class Replica:
         chargers = self._leader.batteries.failures()
         return ({**chargers, **devices.says(now_s), **handovers.says(now_s)},
                 devices.troubles(now_s) + [*handovers.out_of_order(now_s).values()]
-                + [f'charger {name} {state}' for name, state in chargers.items()])
+                + [f'charger {name} {state}' for name, state in chargers.items()]
+                + self._leader.buttons.troubles(now_s))
 
     def stalls(self):
         """Return where robots make no progress (domain.stalls.Stall), as far as this one leads."""

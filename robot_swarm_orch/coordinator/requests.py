@@ -63,6 +63,10 @@ class Requests:
         """Let an event be proposed that nobody has asked for."""
         self._acts.append((event, None))
 
+    def answer_after(self, event: object, request_id: object, why_not: str) -> None:
+        """Answer a request once an event is committed, or at once with why it is rejected."""
+        self._take(event, request_id, why_not)
+
     def take(self, now_s: float, act: object, request_id: object) -> None:
         """Take in a person's act (see `acts`); answered after commit."""
         if isinstance(act, Unloading):

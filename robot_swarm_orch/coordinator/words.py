@@ -3,6 +3,7 @@
 """What a leader can tell people about robots that stand: who waits for what, who is silent."""
 
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
+from robot_swarm_orch.domain.confirmations import WAIT_KIND
 from robot_swarm_orch.types import Reason
 
 _FRESH_S = 1.0
@@ -15,7 +16,8 @@ def waits(leader, now_s):
     leader: coordinator.leader.Leader. Robots that say themselves that they are at the end of what
     they hold, with the kinds of `Traffic.obstacle`; those at a place whose conveyor is not ready;
     and those that get no order since they carry a load of none (`load`). The holder of a `device`
-    is its name. Each stall adds a row (`Stall.as_wait`).
+    is its name, and that of a `confirmation` the order's id and reason. Each stall adds a row
+    (`Stall.as_wait`).
     """
     names, rows = leader.keeper.names, []
     charging = dict(leader.tasking.charging.waits())
@@ -26,6 +28,11 @@ def waits(leader, now_s):
         if report.carrying and leader.state.is_idle(name):
             rows.append((name, report.held[-1] if report.held else -1, 'load', '', 0.0))
         order = leader.state.live.get(leader.state.robots[name].order_id)
+        if order is not None and order.wait_ms:
+            rows.append((name, report.held[-1] if report.held else -1, WAIT_KIND,
+                         f'{order.order_id} {order.wait_reason}',
+                         round(0.001 * (leader.log_time_ms(now_s) - order.wait_ms), 1)))
+            continue
         device = '' if order is None else leader.handovers.needed_by(now_s, order)
         if device:
             rows.append((name, report.held[-1] if report.held else -1, 'device', device,

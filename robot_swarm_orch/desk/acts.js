@@ -61,6 +61,11 @@ export class Acts {
     }
   }
 
+  /** End the wait that was shown, and no later one. @param {import('./orders.js').Order} order */
+  async confirm({ order_id: id, wait }) {
+    await this.act(`Order ${id} confirmed`, `/orders/${encodeURIComponent(id)}/confirm`, { wait });
+  }
+
   /** Stop one robot, or all, at once: no question is asked. @param {string} [robot] */
   async stop(robot) {
     note(robot ? `Stopping ${robot} …` : 'Stopping all robots …');

@@ -41,6 +41,13 @@ function orderLink(desk, id) {
   return id && button(id, () => desk.choose({ order: id }), { className: 'link' });
 }
 
+/** The button for an order that waits for a person.
+ * @param {Desk} desk @param {import('./orders.js').Order | undefined} order */
+export function confirmButton(desk, order) {
+  return order?.wait && desk.acts.may('operator') && !desk.past.isPast
+    ? button('Confirm', () => desk.acts.confirm(order), { className: 'main' }) : null;
+}
+
 /** @param {Desk} desk @param {Robot} robot @param {Why | null} why */
 export function robotCard(desk, robot, why) {
   const { acts, floor, view } = desk;
@@ -64,6 +71,7 @@ export function robotCard(desk, robot, why) {
       ['Errors', told.errors.join('; ')]]),
     acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
+      confirmButton(desk, [...desk.orders.live.values()].find((order) => order.wait && order.robot === name)),
       button('Send to …', () => desk.pointer.aim(`Click the destination of ${name}`, (place) => acts.order(
         { kind: 'go', drop: place, robot: name, priority: 200 }))),
       isPaused ? button('Resume', post('resume')) : button('Pause', post('pause')),
@@ -94,7 +102,8 @@ export function orderCard(desk, id, page, why) {
     facts([
       ['State', status.state.replace('_', ' ')],
       ['Robot', status.robot && button(status.robot, () => desk.chooseByName(status.robot), { className: 'link' })],
-      ['From', place(order?.pick)], ['To', place(order?.drop)], ['Load', order?.load_id],
+      ['From', place(page?.status?.pick ?? order?.pick)], ['To', place(page?.status?.drop ?? order?.drop)],
+      ['Load', page?.status?.load_id ?? order?.load_id],
       ['Priority', status.priority],
       ['Due', status.deadline
         && new Date(status.deadline).toLocaleTimeString() + (status.missed_deadline ? ', late' : '')],
@@ -105,6 +114,7 @@ export function orderCard(desk, id, page, why) {
         'li', {}, `${one.time ? `${new Date(one.time).toLocaleTimeString()} ` : ''}${one.text || one.state}`)))),
     isOpen && acts.may('operator') && !desk.past.isPast && el(
       'div', { className: 'acts' },
+      confirmButton(desk, status),
       button('Priority …', () => acts.prioritise(id, status.priority)),
       button('Cancel …', () => acts.cancel(id))),
   ];

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { confirmButton } from './card.js';
 import { button, el } from './dom.js';
 import { alarmOf, doingOf } from './fleet.js';
 
@@ -41,6 +42,9 @@ export const LISTS = {
     const late = [...desk.orders.live.values()].filter((order) => order.missed_deadline).map((order) => el(
       'tr', { 'data-alarm': 1 }, link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
       el('td', {}, 'late')));
+    const waits = [...desk.orders.live.values()].filter((order) => order.wait).map((order) => el(
+      'tr', { 'data-alarm': 1 }, link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
+      el('td', {}, `${order.robot} ${order.reason} `, confirmButton(desk, order))));
     const blocked = (desk.view?.blocked_nodes ?? []).map((name) => el(
       'tr', {}, link(desk, desk.floor.nameOf(desk.floor.find(name)), () => desk.choose({ place: name })),
       el('td', {}, 'blocked')));
@@ -65,7 +69,8 @@ export const LISTS = {
     const stalls = (desk.past.isPast ? [] : desk.stalls).map(({ who, text, remedy }) => el(
       'tr', { 'data-alarm': 2 }, link(desk, who, () => desk.chooseByName(who)),
       el('td', {}, `${text.replace(/^is stalled/, 'Stuck')}. To fix it, ${remedy}.`)));
-    return table(['Item', 'Problem'], [...queue, ...stalls, ...rows, ...late, ...held, ...closed, ...blocked],
+    return table(['Item', 'Problem'],
+      [...queue, ...stalls, ...rows, ...waits, ...late, ...held, ...closed, ...blocked],
       'Items that need attention', 'Nothing needs attention.');
   },
 

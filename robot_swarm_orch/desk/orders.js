@@ -5,7 +5,8 @@
  * The orders that live, and the last that ended: read once, then followed by their events.
  *
  * @typedef {{order_id: string, state: string, robot: string | null, reason: string, priority: number,
- *   deadline: string | null, missed_deadline: boolean, leg: number, legs: number, index: number}} Order
+ *   deadline: string | null, missed_deadline: boolean, leg: number, legs: number, index: number,
+ *   wait?: number | null}} Order
  * @typedef {import('./link.js').Link} Link
  */
 

@@ -59,10 +59,11 @@ class DeviceTable:
     server: Mapping[str, Json]
     doors: Mapping[str, Mapping[str, Mapping[str, Json]]]
     panels: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)  # see `fire_panels.py`
+    buttons: Mapping[str, Mapping[str, Json]] = field(default_factory=dict)  # see `buttons.py`
 
     def __contains__(self, name: str) -> bool:
         """Return whether a device is in the table."""
-        return name in self.doors or name in self.panels
+        return name in self.doors or name in self.panels or name in self.buttons
 
 
 _SERVERS: Dict[str, Document] = {
@@ -76,12 +77,20 @@ def read_table(path: str) -> DeviceTable:
     """Return a table, checked; ConfigError names what is wrong."""
     drawn = read_yaml(Path(path), 'device table')
     kinds = [kind for kind in _SERVERS if isinstance(drawn, dict) and kind in drawn]
-    if len(kinds) != 1 or not {kinds[0]} < set(drawn) <= {kinds[0], 'doors', 'panels'}:
-        raise ConfigError(f'the device table {path}: it must contain doors or panels, and exactly '
-                          f'one connection out of {", ".join(_SERVERS)}; see '
+    if len(kinds) != 1 or not {kinds[0]} < set(drawn) <= {
+            kinds[0], 'doors', 'panels', 'buttons'}:
+        raise ConfigError(f'the device table {path}: it must contain doors, panels or buttons, '
+                          f'and exactly one connection out of {", ".join(_SERVERS)}; see '
                           'docs/how_to/devices.md')
     kind, panels = kinds[0], drawn.get('panels', {})
-    doors = drawn.get('doors', {} if panels else None)
+    buttons = drawn.get('buttons', {})
+    if not isinstance(buttons, dict):
+        raise ConfigError(f'the device table {path}: buttons must map names to buttons')
+    for name, button in buttons.items():
+        why_not = _check_button(kind, button)
+        if why_not:
+            raise ConfigError(f'the device table {path}: {name}: {why_not}')
+    doors = drawn.get('doors', {} if panels or buttons else None)
     server = drawn[kind]
     known = _SERVERS[kind]
     if not isinstance(server, dict) or 'host' not in server or any(
@@ -95,7 +104,7 @@ def read_table(path: str) -> DeviceTable:
     if not isinstance(panels, dict):
         raise ConfigError(f'the device table {path}: panels is {panels!r}; it must map names to '
                           'fire panels')
-    if not isinstance(doors, dict) or not (doors or panels):
+    if not isinstance(doors, dict) or not (doors or panels or buttons):
         raise ConfigError(f'the device table {path}: doors is {doors!r}; it must map names to '
                           'devices')
     check = _check_mqtt if kind == 'mqtt' else _check_modbus
@@ -109,7 +118,7 @@ def read_table(path: str) -> DeviceTable:
         if why_not:
             raise ConfigError(f'the device table {path}: {name}: {why_not}')
     return DeviceTable(kind, server, *({str(name): drawn for name, drawn in some.items()}
-                                       for some in (doors, panels)))
+                                       for some in (doors, panels, buttons)))
 
 
 def openings_in(words: Mapping[str, Json]) -> List[str]:
@@ -195,6 +204,24 @@ def _check_place(part: str, place: Json) -> str:
         return (f'{part} is {place!r}; it must be {{coil: N}}, {{input: N}} or '
                 '{register: N, bit: B}')
     return ''
+
+
+def _check_button(kind: str, button: Json) -> str:
+    """Return what is wrong with a button, '' if nothing."""
+    needs, may = ({'topic', 'pressed'}, {'released'}) if kind == 'mqtt' else ({'pressed'}, set())
+    if not isinstance(button, dict) or not needs <= set(button) <= {*needs, *may, 'debounce_s'}:
+        return (f'it is {button!r}; it needs {" and ".join(sorted(needs))}, and may have '
+                + ' and '.join(sorted({*may, 'debounce_s'})))
+    debounce_s = button.get('debounce_s', 0)
+    if type(debounce_s) not in (int, float) or not 0 <= debounce_s <= 3600:
+        return f'debounce_s is {debounce_s!r}; it must be seconds, from 0 to 3600'
+    if kind == 'modbus':
+        return _check_place('pressed', button['pressed'])
+    if any(type(button.get(key, '')) not in (str, int) for key in (*needs, *may)):
+        return 'its topic and payloads must be text in quotes'
+    topic = str(button['topic'])
+    return '' if topic and set(topic).isdisjoint('+#\0') else (
+        'its topic must not be empty or contain + or #')
 
 
 def _check_mqtt_panel(panel: object) -> str:

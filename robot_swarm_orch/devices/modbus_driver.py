@@ -9,6 +9,7 @@ from typing import Callable, Dict, Mapping, Optional, Sequence
 from pymodbus.client import ModbusTcpClient
 from pymodbus.exceptions import ModbusException
 from pymodbus.pdu import ModbusPDU
+from robot_swarm_orch.devices.buttons import ButtonInputs
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable
 from robot_swarm_orch.devices.fire_panels import said_in_bits
 from robot_swarm_orch.devices.freshness import max_age_s
@@ -36,7 +37,8 @@ class ModbusDriver:
         server = table.server
         self._doors, self._panels, self._unit = table.doors, table.panels, server.get('unit', 1)
         self._asked: Dict[str, str] = {}
-        self._order = list(dict.fromkeys((*table.panels, *table.doors)))
+        self._order = list(dict.fromkeys((*table.panels, *table.doors, *table.buttons)))
+        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons)
         self._heartbeat, self._max_age_s = server.get('heartbeat'), max_age_s(server)
         self._clock, self._toggled_s = clock, -inf
         self._beat: Optional[bool] = None
@@ -47,9 +49,20 @@ class ModbusDriver:
         """Keep what a door is asked for; it is written with the next look."""
         if door in self._doors:
             self._asked[door] = opening
+        elif door in self._buttons:
+            self._inputs.queues[door].receive(self._clock(), opening)
 
     def look(self) -> Dict[str, DeviceSignal]:
         """Write what is asked, and return how each device is; a wrong address faults only one."""
+        said = self._look_at_all()
+        for name in self._buttons:  # after a gap, a button that is down may have been for long
+            fault = said[name].fault
+            self._inputs.level(name, self._clock(), None if fault else said[name].moving)
+            said[name] = self._inputs.signal(name, fault)
+        return said
+
+    def _look_at_all(self) -> Dict[str, DeviceSignal]:
+        """Exchange with each device; a button is `moving` while it is down."""
         said = dict.fromkeys(self._order, DeviceSignal(fault=_NO_ANSWER))
         unanswered = 0
         for name in tuple(self._order):
@@ -79,6 +92,8 @@ class ModbusDriver:
             said = said_in_bits(self._panels[name], self._bit)
             if said.opening == ALARM:
                 return said
+        elif name in self._buttons:
+            said = DeviceSignal(moving=self._bit(self._buttons[name]['pressed']))
         else:
             if name in self._asked:
                 self._write(self._doors[name]['ask'], self._asked[name])

@@ -7,6 +7,7 @@ import time
 from typing import Callable, Deque, Dict, Iterable, Iterator, Mapping, Tuple
 
 from paho.mqtt.client import Client, MQTTMessage
+from robot_swarm_orch.devices.buttons import ButtonInputs
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable, openings_in
 from robot_swarm_orch.devices.fire_panels import said_in_words
 from robot_swarm_orch.devices.freshness import MAX_AGE_S, max_age_s, Message, TrackedState
@@ -71,17 +72,21 @@ class MqttDriver:
                          for topic in topics if not _is_topic_name(topic)}
         self._invalid.update((name, str(door['ask']['topic'])) for name, door in
                              table.doors.items() if not _is_topic_name(str(door['ask']['topic'])))
+        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons)
         self._start_over(0)
         self._broker = _DeviceBroker(
             BrokerConfig(**{_FIELDS.get(name, name): value for name, value in
                             table.server.items() if name != 'max_age_s'}),
             sorted({topic for topics in self._topics.values() for topic in topics
-                    if _is_topic_name(topic)}), clock)
+                    if _is_topic_name(topic)}
+                   | {str(button['topic']) for button in table.buttons.values()}), clock)
         self._broker.start()
 
     def _start_over(self, connection: int) -> None:
         """Forget what was received and requested on earlier connections."""
         self._connection = connection
+        for name in self._buttons:
+            self._inputs.level(name, self._clock(), None)
         self._repeaters = {name: Repeater(door) for name, door in self._doors.items()}
         self._states = {
             name: TrackedState(self._topics[name][0], max_age_s(device, self._max_age_s),
@@ -95,9 +100,25 @@ class MqttDriver:
         for message in self._broker.messages(self._connection):
             for state in self._states.values():
                 state.receive(message)
+            for name, button in self._buttons.items():
+                if message.topic == str(button['topic']):
+                    self._receive_button(name, button, message)
+
+    def _receive_button(self, name: str, button: Mapping[str, Json], message: Message) -> None:
+        """Take in a button's message; a retained one is of unknown age, and is never a press."""
+        if message.payload == str(button['pressed']):
+            if message.is_retained or 'released' not in button:
+                self._inputs.level(name, message.received_s,
+                                   None if message.is_retained else False)
+            self._inputs.level(name, message.received_s, True)
+        elif message.payload == str(button.get('released')):
+            self._inputs.level(name, message.received_s, False)
 
     def ask(self, door: str, opening: str) -> None:
         """Ask a door for OPEN, a level or SHUT; `request_repeats.py` says when to publish."""
+        if door in self._buttons:
+            self._receive()  # earlier presses keep the ticket that they were made under
+            self._inputs.queues[door].receive(self._clock(), opening)
         if door not in self._doors or door in self._invalid or not self._broker.is_there:
             return
         self._receive()
@@ -112,7 +133,9 @@ class MqttDriver:
         """Return the state of each device; one whose state is too old has a fault."""
         self._receive()
         now_s = self._clock()
-        return {name: self._state(name, now_s) for name in self._devices}
+        return {**{name: self._state(name, now_s) for name in self._devices},
+                **{name: self._inputs.signal(name, self._broker.fault([str(button['topic'])]))
+                   for name, button in self._buttons.items()}}
 
     def _state(self, name: str, now_s: float) -> DeviceSignal:
         if name in self._invalid:

@@ -11,7 +11,10 @@ from dataclasses import dataclass
 import json
 from math import isfinite
 import re
-from typing import Iterator, Mapping, Tuple, Union
+from typing import Iterator, Mapping, Optional, Tuple, Union
+
+from robot_swarm_orch.domain import confirmations
+from robot_swarm_orch.domain.confirmations import Confirm
 
 Value = Union[bool, int, float, str]
 Parameters = Tuple[Tuple[str, Value], ...]
@@ -38,7 +41,7 @@ class Work:
 
     action: name of what an ACT does. repeatable: doing that twice does no harm. parameters: of
     an ACT or INSPECT; pick_parameters, drop_parameters: of those steps of a MOVE. Each has its
-    (name, value) pairs by name.
+    (name, value) pairs by name. confirm: where the robot waits for a person, or None.
     """
 
     action: str = ''
@@ -46,12 +49,18 @@ class Work:
     parameters: Parameters = ()
     pick_parameters: Parameters = ()
     drop_parameters: Parameters = ()
+    confirm: Optional[Confirm] = None
 
     def __post_init__(self) -> None:
         """Put parameters in order, so that the same ones are equal."""
         for step in _STEPS:
             object.__setattr__(self, step, tuple(sorted(
                 map(tuple, getattr(self, step)), key=lambda pair: pair[0])))
+
+    @property
+    def waits_for_trigger(self) -> bool:
+        """Return whether the action itself is the wait, so that the vehicle can end it too."""
+        return self.confirm is not None and self.action == confirmations.TRIGGER
 
 
 PLAIN = Work()
@@ -116,6 +125,8 @@ def faults_of(work: Work) -> Iterator[Tuple[str, str]]:
     """Yield what is wrong with work, in words, and which field that is about."""
     if work.action and not is_name(work.action):
         yield f'action {work.action[:80]!r} {_NAME}', 'action'
+    if work.confirm is not None:
+        yield from confirmations.faults_of(work.confirm)
     for step in _STEPS:
         parameters = getattr(work, step)
         names = [name for name, _ in parameters]

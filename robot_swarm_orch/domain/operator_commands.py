@@ -98,6 +98,28 @@ class Amendment:
 
 
 @dataclass(frozen=True)
+class Confirmation:
+    """
+    Operator command: end the wait of an order for a person.
+
+    wait: its number, from the order's status. Repeating the command is harmless.
+    """
+
+    order_id: str
+    wait: int
+    operator_id: str = ''
+
+
+@dataclass(frozen=True)
+class ButtonPress:
+    """Operator command: submit the order of a call button; `order_id` is the idempotency key."""
+
+    button: str
+    order_id: str
+    operator_id: str = ''
+
+
+@dataclass(frozen=True)
 class GroupCancellation:
     """Operator command: apply a Cancellation to every order of an order group."""
 

@@ -19,6 +19,9 @@ BY_PEOPLE, BEHIND, HOLDS = (
     ' was blocked by an operator', ' is unreachable because the route is blocked', ' holds ')
 """What is said behind the name of a place that people have blocked or cut off, or with a load."""
 
+ALL_RESERVED = ' are reserved for other orders'
+"""How it ends while the usable places of a place group are only reserved, which passes."""
+
 NO_ROBOT, CAN_TAKE = 'no robot can take it: ', ' can take it now'
 """How the leader's words on a waiting order begin if no robot can take it, and end if some can."""
 
@@ -95,6 +98,7 @@ class Order:
     """
     An order as handed in; `order_id` is its idempotency key. Deadline: ROS time [s], or 0.
 
+    pick, drop: places; of a MOVE also place groups, from which the fleet chooses.
     alternates: drop places to use instead of `drop`, the first that is free. places: what INSPECT
     looks at. legs: of a SEQUENCE, done by one robot in turn. robot: the only one that may do it,
     or ''. load_mass_kg: 0 if unknown. tools: what the robot must have. client: who handed it in.
@@ -147,13 +151,19 @@ class Order:
     def terms(self) -> tuple:
         """Return what it says of others, of time and of its steps, () if nothing."""
         terms = self.group, self.after, float(self.not_before_s), float(self.appointment_s)
-        works = tuple(astuple(part.work) if part.work != PLAIN else () for part in (
-            self, *self.legs))
+        works = tuple(_plain(part.work) for part in (self, *self.legs))
         if any(works):
             terms += self.repeat, works
         elif self.repeat:
             terms += self.repeat,
         return terms if any(terms) else ()
+
+
+def _plain(work: Work) -> tuple:
+    """Return work as plain values; without a confirmation, those that earlier releases digest."""
+    if work == PLAIN:
+        return ()
+    return astuple(work) if work.confirm else astuple(work)[:-1]
 
 
 def with_terms(order: Order, works: Iterable[Tuple[int, Work]] = (), **terms: Any) -> Order:
@@ -193,7 +203,8 @@ class OrderFacts:
     What an order asks for, and when it was taken and done [s, ROS time], 0 for not known or not.
 
     Of a sequence: the part under way, or the last one. drop: where the load, or the robot, goes or
-    went. changed_s: in an event, when it took place.
+    went. A place group is named until its place is chosen. changed_s: in an event, when it took
+    place.
     """
 
     kind: OrderKind

@@ -13,6 +13,7 @@ from robot_swarm_orch.domain.charging import CHARGING
 from robot_swarm_orch.insight.cause import (
     Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
 from robot_swarm_orch.insight.charging_causes import charging_cause
+from robot_swarm_orch.insight.confirmation_causes import robot_wait
 from robot_swarm_orch.insight.picture import in_words, Picture, some
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
@@ -28,6 +29,10 @@ SILENT_S = 1.5
 
 # With less charge than this a robot that nobody charges is as good as empty, 0 to 1.
 EMPTY = 0.1
+
+# What the limiter of a robot may report while it waits for a person, who may stand next to it.
+_AT_REST = (Reason.NONE, Reason.AUTHORITY, Reason.SCAN, Reason.PEER, Reason.DETECTION,
+            Reason.PAYLOAD)
 
 
 def cause_of(picture: Picture, robot: str) -> Cause:
@@ -49,6 +54,9 @@ def cause_of(picture: Picture, robot: str) -> Cause:
         return Cause('key_rejected', robot, f'is stopped: {picture.rejected[robot]}', '',
                      'give it a valid key and every machine the current roster (`swarm keys '
                      'list`, docs/how_to/authentication.md)')
+    waiting = robot_wait(picture, robot) if report.safety in _AT_REST else None
+    if waiting is not None:
+        return waiting
     rule = {**OWN_RULES, Reason.AUTHORITY: authority}.get(report.safety)
     if rule is not None:
         return rule(picture, report)

@@ -9,6 +9,7 @@ from robot_swarm_orch.domain.orders import (
 from robot_swarm_orch.insight.blockages import cutting_off, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import alarm_of
+from robot_swarm_orch.insight.confirmation_causes import order_wait
 from robot_swarm_orch.insight.picture import Picture, some
 from robot_swarm_orch.insight.remedies import closed_part, unblocking
 from robot_swarm_orch.insight.robot_causes import no_lease
@@ -36,6 +37,9 @@ def explain_order(picture: Picture, order_id: str) -> Answer:
     if status is None:
         return _answer(order_id, _unanswered(picture, order_id))
     if status.state in _UNDER_WAY and status.robot:
+        waiting = order_wait(picture, _name(order_id), order_id, status.reason)
+        if waiting is not None:
+            return _answer(order_id, waiting)
         return _under_way(picture, status)
     if status.state == OrderState.ACCEPTED:
         return _behind_stalls(picture, _answer(order_id, _waiting(picture, status)))

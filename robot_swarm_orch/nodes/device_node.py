@@ -94,7 +94,7 @@ class DeviceNode(Host):
         words = [f'{name}: {fault}' for name, fault in sorted(self._faults.items())]
         if words:
             return 1, '; '.join(words)
-        count = len(self._table.doors) + len(self._table.panels)
+        count = len(self._table.doors) + len(self._table.panels) + len(self._table.buttons)
         return 0, f'{count} devices' + (
             '' if self._requests else ', no requests from a leader')
 

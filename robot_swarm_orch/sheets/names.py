@@ -54,6 +54,7 @@ ORDERS = Vocabulary({
     'parameters': 'parameters parameter parametres parametros parametri',
     'pick parameters': 'pickparameters',
     'drop parameters': 'dropparameters',
+    'confirm': 'confirm',
 }, {'order': _NUMBERS, 'load': _NUMBERS, 'robot': _NUMBERS, 'from': _PLACES, 'to': _PLACES,
     'mass': frozenset({'in', 'kg'}),
     **dict.fromkeys(('deadline', 'not before', 'appointment'), frozenset({'utc', 'gmt'}))},

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts table rows to orders, and reports invalid cells."""
 
+from dataclasses import asdict
 from datetime import datetime, time
 from functools import partial
 import re
@@ -9,6 +10,7 @@ from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, Se
 from zlib import crc32
 
 from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
+from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.orders import Order, OrderKind
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
@@ -21,7 +23,8 @@ from robot_swarm_orch.sheets.writing import Cell
 
 COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass', 'robot', 'tools',
            'alternates', 'places', 'group', 'after', 'not before', 'appointment',
-           'repeat', 'action', 'repeatable', 'parameters', 'pick parameters', 'drop parameters')
+           'repeat', 'action', 'repeatable', 'parameters', 'pick parameters', 'drop parameters',
+           'confirm')
 """What the columns of a table of orders are called when it is written."""
 
 _ID = re.compile(r'[A-Za-z0-9_.-]{1,56}').fullmatch
@@ -116,7 +119,7 @@ class _Reader:
         readers: Dict[str, Callable[[str], Any]] = {
             'kind': values.kind, 'priority': values.priority, 'repeatable': values.yes,
             **dict.fromkeys(_PARAMETERS, read_pairs),
-            'mass': self._mass_kg,
+            'mass': self._mass_kg, 'confirm': lambda cell: confirm_of(dict(read_pairs(cell))),
             **{field: partial(self._moment_s, field) for field in _MOMENTS}}
         self._readers = {field: readers[field] for field in readers if field in self._columns}
         self._seen: Dict[str, int] = {}  # order id -> its row
@@ -156,7 +159,8 @@ class _Reader:
             not_before_s=read.get('not before', 0.0), appointment_s=read.get('appointment', 0.0),
             repeat=cells.get('repeat', ''), work=Work(
                 cells.get('action', ''), read.get('repeatable', False),
-                *(read.get(field, ()) for field in _PARAMETERS)))
+                read.get('parameters', ()), read.get('pick parameters', ()),
+                read.get('drop parameters', ()), read.get('confirm')))
 
     def _read(self, row: int, cells: Dict[str, str]) -> Dict[str, Any]:
         """Return the values of cells that are no names, without those that are wrong."""
@@ -251,7 +255,8 @@ def rows_of(orders: Iterable[Order]) -> List[List[Cell]]:
              order.group, '; '.join(order.after), _local(order.not_before_s),
              _local(order.appointment_s), order.repeat, order.work.action,
              'yes' if order.work.repeatable else '',
-             *(pairs_text(getattr(order.work, field.replace(' ', '_'))) for field in _PARAMETERS)]
+             *(pairs_text(getattr(order.work, field.replace(' ', '_'))) for field in _PARAMETERS),
+             pairs_text(tuple(asdict(order.work.confirm).items())) if order.work.confirm else '']
             for order in orders]
 
 

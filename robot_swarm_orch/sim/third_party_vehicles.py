@@ -13,6 +13,7 @@ from datetime import datetime, timedelta, timezone
 from typing import Any, Dict, Iterable, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.confirmations import TRIGGER
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
@@ -20,7 +21,7 @@ from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadReading, LoadRequest, Motion
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion
 from robot_swarm_orch.vda5050.device_ids import master_id
 from robot_swarm_orch.vda5050.dialects import Address, VERSIONS
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
@@ -39,14 +40,18 @@ class Forks:
     def __init__(self, world: World, index: int, orders: Dict[str, str]):
         """Belong to a robot of a world; orders: what the fleet's orders are called, by action."""
         self._world, self._index, self._orders = world, index, orders
+        self._awaits_trigger = False
 
     def request(self, request: LoadRequest) -> None:
         """Start an action."""
+        self._awaits_trigger = request.action_name == TRIGGER
         self._world.request_load(self._index, replace(
             request, order_id=self._orders.get(master_id(request.action_id), '')))
 
     def cancel(self, action_id: str) -> None:
-        """Stop it."""
+        """Stop waiting for a trigger; any other action runs to its end."""
+        if self._awaits_trigger:
+            self._world.request_load(self._index, LoadRequest(action_id, LoadAction.CANCEL))
 
     def reading(self) -> Optional[LoadReading]:
         """Return how far it is."""

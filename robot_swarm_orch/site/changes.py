@@ -149,6 +149,11 @@ def _of_rest(changes: Changes) -> List[str]:
         name for name in old.panels.keys() | new.panels.keys()
         if old.panels.get(name) != new.panels.get(name)))
 
+    for words, one, two in (('place groups', old.place_groups, new.place_groups),
+                            ('buttons', old.buttons, new.buttons)):
+        lines += _line(f'changed {words}', sorted(
+            name for name in one.keys() | two.keys() if one.get(name) != two.get(name)))
+
     def speeds(site: Site) -> dict:
         return {(site.node_names[a], site.node_names[b]): speed_mps
                 for (a, b), speed_mps in site.speeds.items()}

@@ -10,6 +10,7 @@ from math import inf
 from typing import Dict, FrozenSet, Iterable, Mapping, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.domain.buttons import Button
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import Device, levels_of, passages_of
 from robot_swarm_orch.site.free_zones import FreeZone
@@ -227,6 +228,8 @@ class Site:
     body_yaws: Mapping[str, Mapping[Tuple[int, ...], Tuple[float, ...]]] = field(
         default_factory=dict, repr=False)
     untyped_radius_m: float = 0.0
+    place_groups: Mapping[str, Tuple[str, ...]] = field(default_factory=dict, repr=False)
+    buttons: Mapping[str, Button] = field(default_factory=dict, repr=False)
 
     @property
     def has_polygons(self) -> bool:

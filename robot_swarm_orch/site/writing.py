@@ -26,6 +26,8 @@ _WHAT = {
     'escape': 'nodes of escape routes, and the places where robots wait during an alarm',
     'loads': 'load types by name: which robots carry them and which places accept them',
     'largest_loads': 'the largest load that each place accepts [m]',
+    'place_groups': 'places from which the fleet chooses, for orders that name the group',
+    'buttons': 'call buttons with their orders, and confirmation buttons with their places',
     'docking': 'places at which robots dock, and how far that moves them [m]',
     'headings': 'the direction in which robots face at places [degrees from the x axis]',
     'orientations': 'lanes that are driven forwards, backwards or sideways (left, right)',

@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.state import commands, events as ev, frozen, s
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.action_parameters import Work
-from robot_swarm_orch.types import CommandKind, Leg, OrderKind, Outcome
+from robot_swarm_orch.types import CommandKind, Confirm, Leg, OrderKind, Outcome
 from robot_swarm_orch.util.codec import pack, unpack
 
 PLACES = SLOTS + STATIONS
@@ -40,13 +40,19 @@ def an_order(rng, known):
     """Return the event that places an order as it comes through the door, now and then again."""
     def move():
         places = rng.sample(PLACES, rng.randint(2, 4))
-        return Leg(OrderKind.MOVE, places[0], places[1], tuple(places[2:]))
+        return Leg(OrderKind.MOVE, places[0], places[1], tuple(places[2:]),
+                   work=waits(rng.choice(('pick', 'drop'))) if rng.random() < 0.2 else Work())
+
+    def waits(at='drop', action=''):
+        return Work(action, confirm=Confirm(at, 9, rng.choice(('fail', 'continue'))))
 
     def other():
         return rng.choice((
             Leg(OrderKind.GO, '', rng.choice(PLACES)), Leg(OrderKind.PARK, '', 'p'),
             Leg(OrderKind.CHARGE, '', rng.choice(('', 'charger'))),
             Leg(OrderKind.ACT, '', 'd0', work=Work('scan', rng.random() < 0.3)),
+            Leg(OrderKind.GO, '', 'd0', work=waits()),
+            Leg(OrderKind.ACT, '', 'd1', work=waits(action='waitForTrigger')),
             Leg(OrderKind.INSPECT, places=tuple(rng.sample(PLACES, 2)))))
     kind = rng.choice((*[OrderKind.MOVE] * 4, *OrderKind))
     legs = tuple(rng.choice((move, move, other))() for _ in range(rng.randint(1, 3)))
@@ -59,6 +65,10 @@ def an_act(rng, floor):
     live = list(floor.state.live.values())
     if not live or len(live) < 6 and rng.random() < 0.1:
         return an_order(rng, len(live) + len(floor.state.ended))
+    for order in live:
+        if order.wait_ms and rng.random() < 0.5:
+            return rng.choice((ev.WaitConfirmed, ev.WaitTimedOut))(
+                order.order_id, rng.choice((order.waits, order.waits, order.waits - 1)))
     robot, place = rng.choice(ROBOTS), rng.choice(PLACES)
     if rng.random() < 0.7:
         return 'work', robot, 1
@@ -199,6 +209,8 @@ def all_end(floor):
                 floor.unload(name, 'd0')
             record = state.robots[name]
             order = state.live.get(record.order_id)
+            if order is not None and order.wait_ms:
+                floor.apply(ev.WaitConfirmed(order.order_id, order.waits))
             if order is not None and not order.place('drop'):
                 floor.apply(ev.OrderRedirected(order.order_id, 'charger'))
             if order is not None and order.state in saga.SETTING_DOWN and not order.refuge:

@@ -194,3 +194,59 @@ def test_a_wrong_table_is_refused_by_name(tmp_path, text, words):
     path.write_text(text)
     with pytest.raises(ConfigError, match=words):
         read_table(str(path))
+
+
+BUTTON = """
+mqtt: {{host: 127.0.0.1, port: {port}}}
+panels: {{fire: {{topic: fire, alarm: '1', quiet: '0'}}}}
+buttons: {{b: {{topic: b, pressed: 'ON', released: 'OFF', debounce_s: 0}}}}
+"""
+
+
+def test_a_retained_or_repeated_message_is_no_press(tmp_path):
+    publish = pytest.importorskip('paho.mqtt.publish')
+    port = free_port()
+
+    def send(topic, payload, retain=False):
+        try:
+            publish.single(topic, payload, 1, retain, '127.0.0.1', port)
+        except OSError:
+            return False
+        return True
+
+    def has_read_all(word, state):
+        until(lambda: send('fire', word) and link.look()['fire'].opening == state)
+    with broker(port):
+        until(lambda: send('b', 'ON', True))
+        with linked(tmp_path, BUTTON, port) as link:
+            has_read_all('0', 'quiet')
+            assert link.look()['b'].opening == ''
+            for payload in ('ON', 'OFF', 'ON', 'ON'):
+                send('b', payload)
+            has_read_all('1', 'alarm')
+            press = link.look()['b'].opening
+            assert press
+            link.ask('b', press)
+            assert link.look()['b'].opening == ''
+
+
+def test_a_wrong_button_is_rejected_by_name(tmp_path):
+    path = tmp_path / 'doors.yaml'
+    path.write_text('modbus: {host: 127.0.0.1}\nbuttons: {b: {pressed: 3}}')
+    with pytest.raises(ConfigError, match='b: pressed is 3'):
+        read_table(str(path))
+
+
+def test_only_a_rising_edge_at_a_plc_is_a_press(tmp_path):
+    client = pytest.importorskip('pymodbus.client', reason='pymodbus is not installed')
+    port = free_port()
+    table = MODBUS + 'buttons: {{b: {{pressed: {{coil: 9}}}}}}'
+    with linked(tmp_path, table, port) as link, Plc(port):
+        button = client.ModbusTcpClient('127.0.0.1', port=port)
+        until(button.connect)
+        for is_down, is_pressed in ((True, False), (False, False), (True, True)):
+            button.write_coil(9, is_down)
+            assert bool(link.look()['b'].opening) == is_pressed
+        link.ask('b', link.look()['b'].opening)
+        assert link.look()['b'] == DeviceSignal()
+        button.close()

@@ -10,7 +10,7 @@ import pytest
 from robot_swarm_orch.cli import parser
 from robot_swarm_orch.coordinator.state.order_forms import order_asked, order_placed, record_of
 from robot_swarm_orch.domain.action_parameters import Work
-from robot_swarm_orch.types import content_digest, Leg, Order, OrderKind
+from robot_swarm_orch.types import Confirm, content_digest, Leg, Order, OrderKind
 from robot_swarm_orch.util.codec import pack, unpack
 
 ORDER = Order(
@@ -18,7 +18,8 @@ ORDER = Order(
     (Leg(OrderKind.MOVE, 'a', 'b', ('c',), ('d',), 'box', Work(
         'scan', True, (('code', 'ean13'),))),), 'r001', 12.5, ('fork',), 'ann', 1e9,
     'W1', ('o0',), 1.5e9, 1.9e9, 'mon-fri 06:00 UTC', Work(
-        pick_parameters=(('height_m', 1.2), ('careful', True)), drop_parameters=(('lane', 3),)))
+        pick_parameters=(('height_m', 1.2), ('careful', True)), drop_parameters=(('lane', 3),),
+        confirm=Confirm('both', 90, 'continue', 'Load it; then go')))
 """An order that says something in every field, if not something that makes sense."""
 
 
@@ -53,7 +54,8 @@ def by_command(order):
         *order.tools, '--group', order.group, '--after', *order.after, '--not-before',
         '2017-07-14T02:40Z', '--at', '2030-03-17T17:46:40Z', '--repeat', order.repeat,
         '--pick-parameter', 'height_m=1.2', '--pick-parameter', 'careful=true',
-        '--drop-parameter', 'lane=3']),
+        '--drop-parameter', 'lane=3', '--confirm', 'both', '--confirm-timeout', '90',
+        '--on-timeout', 'continue', '--prompt', 'Load it; then go']),
         round((order.deadline_s - 1000) * 1e9))
     assert made.deadline_s == pytest.approx(order.deadline_s)
     return replace(made, deadline_s=order.deadline_s, trace_id=order.trace_id,

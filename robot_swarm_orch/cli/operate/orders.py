@@ -6,6 +6,7 @@ from robot_swarm_orch.cli.arguments import a_count, a_parameter, a_positive, a_p
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
 from robot_swarm_orch.cli.times import a_duration, a_moment, a_moment_to_come, a_rule
+from robot_swarm_orch.domain.confirmations import AFTER_TIMEOUT, STEPS
 
 
 def add_order(verbs) -> None:
@@ -17,9 +18,9 @@ def add_order(verbs) -> None:
     add_common(command)
     add = command.add_argument
     add('drop', metavar='DROP', nargs='?', default='',
-        help='destination of the load, or of the robot')
-    add('--pick', metavar='PLACE', help='place where the load is picked up (default: none; the '
-        'robot only drives to DROP)')
+        help='destination of the robot, or place or place group for the load')
+    add('--pick', metavar='PLACE', help='place or place group where the load is picked up '
+        '(default: none; the robot only drives to DROP)')
     add('--alternate', action='append', default=[], metavar='PLACE',
         help='fallback destination if DROP is blocked or occupied; may be repeated (default: '
         'none)')
@@ -38,6 +39,11 @@ def add_order(verbs) -> None:
         help='parameter of the pick, such as height_m=1.2; may be repeated')
     add('--drop-parameter', type=a_parameter, action='append', default=[], metavar='NAME=VALUE',
         help='parameter of the drop, such as lane=3; may be repeated')
+    add('--confirm', choices=STEPS, help='wait there until a person confirms (default: no wait)')
+    add('--confirm-timeout', type=a_duration, metavar='SECONDS',
+        help='time limit of each wait, such as 90 or 5m (default: 10m)')
+    add('--on-timeout', choices=AFTER_TIMEOUT, help='what the order does then (default: fail)')
+    add('--prompt', metavar='TEXT', help='what the person is asked to do (default: nothing)')
     add('--robot', default='', metavar='ID', help='assign the order only to this robot (default: '
         'any robot)')
     add('--mass', type=a_positive, default=0.0, metavar='KG', help='mass of the load in kg '

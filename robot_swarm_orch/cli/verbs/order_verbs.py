@@ -19,7 +19,7 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, op
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.sheets.orders import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
-from robot_swarm_orch.types import Order, OrderStatus
+from robot_swarm_orch.types import Confirm, Order, OrderStatus
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
@@ -111,7 +111,17 @@ def _order_of(options, now_ns: int) -> Order:
                  not_before_s=options.not_before, appointment_s=options.at,
                  repeat=options.repeat, work=Work(
                      options.act, options.repeatable, options.parameter, options.pick_parameter,
-                     options.drop_parameter))
+                     options.drop_parameter, _confirm_of(options)))
+
+
+def _confirm_of(options) -> Optional[Confirm]:
+    """Return where the robot waits for a person; raises ConfigError."""
+    given = {name: value for name, value in (
+        ('at', options.confirm), ('timeout_s', options.confirm_timeout),
+        ('on_timeout', options.on_timeout), ('prompt', options.prompt)) if value is not None}
+    if given and not options.confirm:
+        raise ConfigError('--confirm-timeout, --on-timeout and --prompt need --confirm')
+    return Confirm(**given) if given else None
 
 
 def _kind_of(options) -> OrderKind:

@@ -15,14 +15,20 @@ in a row. Then:
 3. after `drop_wait_s` of that it is given up: before the pick it fails; after it, the load is put
    back first.
 
+An order that names a place group gets its place from `place_groups.py`, and another one when that
+can't be used. No time runs against it while the group's places are only reserved for others.
+
 A load that is to be set down and can't go back to where it was goes to the nearest slot that is
 free. A robot that is to charge anywhere goes to the nearest charger that nobody uses, aims at or
 is sent to (`charging.py`). An order to charge waits until there is such a one, however long.
 """
 
+from collections import Counter
+
+from robot_swarm_orch.coordinator.place_groups import open_choices, PlaceGroups
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.orders import BEHIND, BY_PEOPLE
+from robot_swarm_orch.domain.orders import ALL_RESERVED, BEHIND, BY_PEOPLE
 from robot_swarm_orch.types import NO_PLACE, OrderKind
 
 MISSES = 3
@@ -35,15 +41,15 @@ class Round:
 
     claimed: places that orders which begin in it will use. drops: alternate drop by order id.
     waiting: ids of orders that could have had a robot, but for their places. decided: events about
-    them.
+    them. promises: how many of the orders that begin will choose from each place group.
     """
 
-    __slots__ = ('now_ms', 'claimed', 'drops', 'waiting', 'decided')
+    __slots__ = ('now_ms', 'claimed', 'drops', 'waiting', 'decided', 'promises')
 
     def __init__(self, now_ms):
         """Begin at a log time."""
         self.now_ms, self.claimed, self.drops = now_ms, set(), {}
-        self.waiting, self.decided = set(), []
+        self.waiting, self.decided, self.promises = set(), [], Counter()
 
 
 class DropPlaces:
@@ -62,6 +68,7 @@ class DropPlaces:
         self.no_charging = {}
         """Chargers at which no order may charge now, and why."""
         self._wait_ms = int(parts.config.drop_wait_s * 1000.0)
+        self.groups = PlaceGroups(parts, state, self._why_closed)
 
     # Before the pick
 
@@ -71,7 +78,7 @@ class DropPlaces:
 
         Its places are claimed in the Round; one that can't begin waits, and is told for what.
         """
-        drop, why_not = self._drop_for(order, round_.claimed)
+        drop, why_not = self._drop_for(order, round_.claimed, round_.promises)
         if why_not:
             round_.waiting.add(order.order_id)
             round_.decided += self._wait(order, why_not, round_.now_ms)
@@ -80,11 +87,12 @@ class DropPlaces:
             round_.drops[order.order_id] = drop
         if drop in self._state.slots.places:
             round_.claimed.add(drop)
+        round_.promises.update(open_choices(order))
         return True
 
     def why_not(self, order) -> str:
         """Return why a waiting order (OrderRecord) could not begin now, whoever took it, or ''."""
-        return self._drop_for(order, set())[1]
+        return self._drop_for(order, set(), {})[1]
 
     def look_again(self, orders, now_ms):
         """
@@ -92,25 +100,29 @@ class DropPlaces:
 
         now_ms: log time.
         """
-        free, decided = [], []
-        for order in orders:
-            why_not = self.why_not(order)
+        free, decided, promises = [], [], Counter()
+        # Only as many are let go as a place group has places, so the most urgent come first.
+        for order in sorted(orders, key=lambda order: -order.priority * bool(order.place_groups)):
+            why_not = self._drop_for(order, set(), promises)[1]
             if why_not:
                 decided += self._wait(order, why_not, now_ms)
             else:
                 free.append(order)
+                promises.update(open_choices(order))
         return free, decided
 
-    def _drop_for(self, order, aimed):
+    def _drop_for(self, order, aimed, promises):
         """Return (where a waiting order's load can go, why nowhere); ('', '') if it has none."""
         if order.leg_kind == OrderKind.CHARGE:
             return '', self._why_no_charger(order, aimed)
         begin = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
-        why_not = self._why_blocked(begin) or (
-            order.leg_kind == OrderKind.MOVE and self.out_of_order.get(begin, ''))
-        if order.leg_kind != OrderKind.MOVE or why_not:
-            return '', why_not
-        first, begin = '', self._site.places[begin].node
+        if order.leg_kind != OrderKind.MOVE:
+            return '', self._why_blocked(begin)
+        why_not = begin and self._why_closed(begin) or (
+            self.groups.why_not_begin(order, promises) if order.place_groups else '')
+        if why_not or order.place_group('drop'):
+            return '', why_not or self._state.why_not_ready(order)
+        first, begin = '', self._site.places[begin].node if begin else None
         leg = order if order.kind == OrderKind.MOVE else order.present
         for place in (leg.drop, *leg.alternates):
             why_not = (self._state.why_not_ready(order, place) or self._why_blocked(place, begin)
@@ -152,6 +164,10 @@ class DropPlaces:
         return tuple(order.place('drop') for order in orders
                      if order.leg_kind == OrderKind.CHARGE)
 
+    def _why_closed(self, place, begin=None):
+        """Return why no load can be handled at a place; `begin`: see `_why_blocked`."""
+        return self._why_blocked(place, begin) or self.out_of_order.get(place, '')
+
     def _why_blocked(self, place, begin=None):
         """Return why nobody can drive to a place, from the node `begin` if it is given, or ''."""
         node, keeper = self._site.places[place].node, self._state.keeper
@@ -168,7 +184,11 @@ class DropPlaces:
         reason = NO_PLACE + why_not
         if not order.held_ms:
             return [events.OrderHeld(order.order_id, reason)]
-        if now_ms - order.held_ms >= self._wait_ms and order.leg_kind != OrderKind.CHARGE:
+        is_passing = why_not.endswith(ALL_RESERVED)
+        if order.reason.endswith(ALL_RESERVED) and not is_passing:  # the time runs from now
+            return [events.OrderHeld(order.order_id, ''), events.OrderHeld(order.order_id, reason)]
+        if (now_ms - order.held_ms >= self._wait_ms and order.leg_kind != OrderKind.CHARGE
+                and not is_passing):
             return [events.OrderGivenUp(order.order_id, why_not)]
         return [] if order.reason == reason else [events.OrderHeld(order.order_id, reason)]
 
@@ -181,26 +201,51 @@ class DropPlaces:
         now_ms: log time.
         """
         decided, chosen = [], set()
+        if self._site.place_groups:
+            self.groups.refresh()
         for record in self._state.robots.values():
             order = self._state.live.get(record.order_id)
             if order is None:
                 continue
             if order.state in (State.TO_DROP, State.AT_DROP):
                 decided += self._detour(order, chosen, now_ms)
+            elif order.state == State.TO_PICK and order.place_group('pick'):
+                decided += self._pick_place(order, self._node_of(order.robot), chosen)
             elif order.state in saga.CARRYING:
                 decided += self._refuge(order, self._node_of(order.robot), chosen)
             elif order.state == State.TO_WORK and not order.place('drop'):
                 decided += self._charger(order, self._node_of(order.robot), chosen)
         return decided
 
+    def _pick_place(self, order, node, chosen):
+        """Return the events that give an order a pick place of its group, or let it wait again."""
+        place = order.place('pick')
+        reason = place and self.groups.why_unusable(order, 'pick', place, node)
+        if node is None or place and not reason:
+            return []
+        choice, why_not = self.groups.choose(order, 'pick', node, chosen, reason)
+        return [choice or events.OrderReleased(order.order_id, order.robot, why_not)]
+
+    def _drop_place(self, order, reason, chosen, now_ms):
+        """Return the events that give an order a drop place of its group, or let it wait."""
+        node = self._node_of(order.robot)
+        if node is None:
+            return []
+        choice, why_not = self.groups.choose(order, 'drop', node, chosen, reason)
+        return [choice] if choice else self._wait(order, why_not, now_ms)
+
     def _detour(self, order, chosen, now_ms):
         """Return what becomes of an order whose load is on its way."""
         place = order.place('drop')
+        if not place:
+            return self._drop_place(order, '', chosen, now_ms)
         why_not = self.why_unusable(order, place)
         if not why_not and order.misses >= MISSES:
             why_not = f'{order.robot} failed {order.misses} times to reach {place}'
         if not why_not:
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else []
+        if order.place_group('drop'):
+            return self._drop_place(order, why_not, chosen, now_ms)
         leg = order.present
         for other in (leg.drop, *leg.alternates):
             if other != place and other not in chosen and not self.why_unusable(order, other):

@@ -4,7 +4,7 @@
 
 from itertools import takewhile
 from math import inf
-from typing import Callable, Iterable, List
+from typing import Callable, FrozenSet, Iterable, List, Optional
 
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
@@ -29,23 +29,25 @@ class OrderStarts:
         """Return the events that give an order to a robot and send it on its way."""
         kind, which = saga.STEPS[saga.next_state(
             saga.State.WAITING, saga.assigned_event(order.leg_kind))]
+        assert kind is not None  # every leg begins with a drive
         place = drop if which == 'drop' and drop else order.place(which)
         begun: List[object] = [events.TaskAssigned(order.order_id, name, why, drop)]
         return begun + [self._command(name, kind, place, order.order_id)] if place else begun
 
     def lane_of(self, order: OrderRecord) -> Lane:
-        """Return the Lane of an order."""
+        """Return the Lane of an order; one that picks from a place group begins anywhere."""
         first = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
         legs = legs_of(order)[order.leg:]
         # A battery has to last until the robot charges, and no longer.
         once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
         nodes = self._nodes_along(once)
         goal = self._site.places[first].node if first else -1
+        start = nodes[0] if once and nodes and order.place_group('pick') and not first else goal
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
-                    self._energy.tail_s((goal, *nodes[1:])) if once else -inf,
-                    self._site.kinds_at(goal, *self._nodes_along(legs)),
-                    self._energy.tail_s((goal, *self._nodes_along(once[:1])[1:]))
+                    self._energy.tail_s((start, *nodes[1:])) if once else -inf,
+                    self._kinds(order, goal, legs),
+                    self._energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
                     () if order.only_robot else self._dead_ends.of(order))
 
@@ -54,5 +56,23 @@ class OrderStarts:
         return self._nodes_along(legs_of(order)[order.leg:])
 
     def _nodes_along(self, legs: Iterable[Leg]) -> List[int]:
+        """Return the nodes of some legs; the middle place of a place group stands for it."""
+        found = (self._nodes_named(name) for leg in legs for name in (leg.pick, leg.drop) if name)
+        return [nodes[len(nodes) // 2] for nodes in found if nodes]
+
+    def _nodes_named(self, name: str) -> List[int]:
         places = self._site.places
-        return [places[name].node for leg in legs for name in (leg.pick, leg.drop) if name]
+        return [places[one].node for one in self._site.place_groups.get(name, (name,))
+                if one in places]
+
+    def _kinds(self, order: OrderRecord, goal: int, legs: Iterable[Leg]
+               ) -> Optional[FrozenSet[str]]:
+        """Return the kinds of robots that may be at each place, and at one of each group."""
+        site = self._site
+        if not order.place_groups or not site.only:
+            return site.kinds_at(goal, *self._nodes_along(legs))
+        stops = [[goal], *(self._nodes_named(name) for leg in legs
+                           for name in (leg.pick, leg.drop) if name)]
+        allowed = [frozenset().union(*(site.only[node] for node in nodes)) for nodes in stops
+                   if nodes and all(node in site.only for node in nodes)]
+        return frozenset.intersection(*allowed) if allowed else None

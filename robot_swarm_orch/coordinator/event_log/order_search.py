@@ -34,7 +34,8 @@ def facts_of(order: OrderRecord, clock: LogClock) -> OrderFacts:
 def facts_at(order: OrderRecord, accepted_s: float, changed_s: float) -> OrderFacts:
     """Return an order's facts, given the ROS times of its acceptance and its last change [s]."""
     return OrderFacts(
-        OrderKind(order.kind), order.present.load_id, order.place('pick'), order.place('drop'),
+        OrderKind(order.kind), order.load_of_leg, order.place('pick') or order.place_group('pick'),
+        order.place('drop') or order.place_group('drop'),
         order.client, order.group, accepted_s, changed_s if order.state in saga.ENDED else 0.0,
         changed_s)
 
@@ -54,7 +55,10 @@ def subjects_of(order: OrderRecord) -> Set[str]:
         names.update(f'place {place}' for place in (leg.pick, leg.drop, *leg.alternates) if place)
         if leg.kind == OrderKind.MOVE:
             names.add(f'load {load_key(leg.load_id or order.order_id)}')
-    names.update(f'place {place}' for place in (order.source, order.target) if place)
+    names.update(f'place {place}' for place in (order.source, order.origin, order.target)
+                 if place)
+    if order.found_load:
+        names.add(f'load {load_key(order.found_load)}')
     if order.group:
         names.add(f'group {order.group}')
     return names

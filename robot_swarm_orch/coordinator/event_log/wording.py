@@ -212,6 +212,7 @@ _OUTCOMES = {
 }
 
 _REQUESTS = {
+    events.WaitConfirmed: lambda e: f'confirm wait {e.wait} of order {e.order_id}',
     events.PauseSet: lambda e: f'{"pause" if e.is_paused else "resume"} {_whom(e)}',
     events.DrainSet: lambda e: f'{"drain" if e.is_drained else "undrain"} {e.robot}',
     events.ManualSet: lambda e: (
@@ -245,6 +246,11 @@ _WORDS = {
     events.SlotSet: _slot_set,
     events.OrderRedirected: lambda e: (
         f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}'),
+    events.PlaceChosen: lambda e: (
+        f'{e.place} is chosen for the {e.step} of order {e.order_id}{_because(e.reason)}'),
+    events.WaitConfirmed: lambda e: f'wait {e.wait} of order {e.order_id} is confirmed',
+    events.WaitTimedOut: lambda e: f'wait {e.wait} of order {e.order_id} has timed out',
+    events.ButtonPressed: lambda e: f'button {e.button} is pressed for order {e.order_id}',
     events.OrderHeld: lambda e: (
         f'order {e.order_id} ' + (f'is on hold: {e.reason}' if e.reason else 'can continue')),
     events.OrderGivenUp: lambda e: f'order {e.order_id} is aborted{_because(e.reason)}',

@@ -94,7 +94,8 @@ class Handovers:
         """Work out what to ask for; orders: those that robots carry out."""
         if not self._devices:
             return
-        there = {order.place(_AT[order.state]): order for order in orders if order.state in _AT}
+        there = {order.place(_AT[order.state]): order for order in orders
+                 if order.state in _AT and not order.wait_ms}
         for name, device in self._devices.items():
             order = there.get(self._known[name].place)
             act = None if order is None else (order.order_id, order.leg, _AT[order.state])
@@ -124,7 +125,7 @@ class Handovers:
 
     def needed_by(self, now_s: float, order: OrderRecord) -> str:
         """Return the device for which the robot of an order waits, '' if for none."""
-        if order.state not in _BEFORE:
+        if order.state not in _BEFORE or order.wait_ms:
             return ''
         return self.waits_for(now_s, order.place(_AT[order.state]))
 

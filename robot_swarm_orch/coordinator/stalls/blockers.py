@@ -68,7 +68,7 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
         return Blocker(('device', handover))
     if UNDOCK_FAILED in report.errors:
         return Blocker(('fault', name))
-    if handover or report.safety == Reason.PAYLOAD:
+    if handover or report.safety == Reason.PAYLOAD or order is not None and order.wait_ms:
         return Blocker(works=True)
     if 'no_way' in report.errors:
         return Blocker(('closed', node_name(site, report.goal)))

@@ -31,12 +31,13 @@ def wanted(state, name) -> Optional[Tuple[CommandKind, str]]:
     """Return (kind, place) of the command that a robot's order calls for, None if it does not."""
     order = state.live.get(state.robots[name].order_id)
     step = None if order is None else saga.STEPS.get(order.state)
-    if step is None:
+    if step is None or order.wait_ms:
         return None
     kind, which = step
     place = order.place(which)
     if kind is None:
-        kind = (CommandKind.REPEATABLE_ACT if order.present.work.repeatable
+        work = order.present.work
+        kind = (CommandKind.REPEATABLE_ACT if work.repeatable or work.waits_for_trigger
                 else saga.WORK[order.leg_kind])
     if not place or kind == CommandKind.DROP and state.slots.why_taken(place, order.order_id):
         return None
@@ -62,6 +63,8 @@ def is_outdated(state, name) -> bool:
         return False
     if command.order_id != record.order_id:
         return True
+    if command.kind == CommandKind.REPEATABLE_ACT:  # a waitForTrigger may be confirmed elsewhere
+        return state.live[record.order_id].state != State.WORKING
     return (command.kind == CommandKind.GO
             and wanted(state, name) != (command.kind, command.place))
 
@@ -73,7 +76,7 @@ def due(state, name) -> Optional[Tuple[CommandKind, str]]:
             or is_diverted(state, name)):
         return None
     what = wanted(state, name)
-    if what is None and command is not None:
+    if command is not None and (what is None or command.kind not in DRIVES):
         return CommandKind.CANCEL, command.place
     return what
 

@@ -118,13 +118,14 @@ class RobotFound:
     robot: str
 
 
-@register(24, grown=(5, 1))
+@register(24, grown=(5, 1, 1))
 @dataclass(frozen=True, slots=True)
 class OrderPlaced:
     """
     An order was handed in; once committed it is accepted. Fields as in `types.Order`.
 
-    only_robot: its `robot`. content: its `content_digest`.
+    only_robot: its `robot`. content: its `content_digest`. place_groups: those of its picks and
+    drops that name a place group.
     """
 
     order_id: str
@@ -149,6 +150,7 @@ class OrderPlaced:
     appointment_s: float = 0.0
     repeat: str = ''
     work: Work = PLAIN
+    place_groups: Tuple[str, ...] = ()
 
 
 @register(25)
@@ -545,3 +547,48 @@ class EnergyMeasured:
 
     robots: Tuple[Tuple[str, float, float, float, bool], ...]
     failed_chargers: Tuple[str, ...] = ()
+
+
+@register(91)
+@dataclass(frozen=True, slots=True)
+class WaitConfirmed:
+    """A person has confirmed the wait with this number."""
+
+    order_id: str
+    wait: int
+    operator_id: str = ''
+
+
+@register(92)
+@dataclass(frozen=True, slots=True)
+class WaitTimedOut:
+    """Nobody has confirmed the wait with this number in time."""
+
+    order_id: str
+    wait: int
+
+
+@register(93)
+@dataclass(frozen=True, slots=True)
+class PlaceChosen:
+    """
+    A place of a place group is reserved for the 'pick' or 'drop' (`step`) of an order's leg.
+
+    reason: why the place chosen before is given up, or ''.
+    """
+
+    order_id: str
+    leg: int
+    step: str
+    place: str
+    reason: str = ''
+
+
+@register(94)
+@dataclass(frozen=True, slots=True)
+class ButtonPressed:
+    """For the record only: somebody has submitted the order of a call button by its name."""
+
+    button: str
+    order_id: str
+    operator_id: str = ''

@@ -105,7 +105,7 @@ class FleetState(OrderBook):
         if order.index == self.index:
             effects.changes.append(Change(
                 position, order_id, int(saga.PUBLIC[order.state]), order.robot,
-                order.reason or order.why or order.chosen))
+                self.reason_of(order)))
 
     def skip(self, index: int) -> None:
         """Pass an entry without facts (the one with which a leader opens its term)."""
@@ -298,6 +298,10 @@ _APPLY = {
     events.OrderCancelled: order_acts.cancel,
     events.OrderAmended: order_acts.amend,
     events.OrderRedirected: order_acts.redirect,
+    events.PlaceChosen: order_acts.choose_place,
+    events.WaitConfirmed: order_acts.confirm,
+    events.WaitTimedOut: order_acts.time_out,
+    events.ButtonPressed: lambda state, event, effects: '',
     events.OrderHeld: order_acts.hold,
     events.OrderGivenUp: order_acts.give_up,
     events.LoadHandedOver: order_acts.hand_over,

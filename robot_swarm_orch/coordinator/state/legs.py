@@ -11,11 +11,13 @@ has the fields of `types.Order`, such as `records.OrderRecord`.
 from typing import Tuple
 
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.types import Leg, OrderKind
 from robot_swarm_orch.util.codec import register
 
 register(40, grown=(1,))(Leg)
-register(66)(Work)
+register(66, grown=(1,))(Work)
+register(90)(Confirm)
 
 
 def legs_of(order) -> Tuple[Leg, ...]:

@@ -37,7 +37,7 @@ _PASSING = (State.LEG_DONE, State.SET_DOWN)  # where the load stands has just be
 def load_of(order: OrderRecord) -> Optional[LoadPlace]:
     """Return where the load of an order's present leg is, None if it moves none."""
     where = _BY_STATE.get(State(order.state))
-    if where is None or order.leg_kind != OrderKind.MOVE:
+    if where is None or order.leg_kind != OrderKind.MOVE or not order.place('pick'):
         return None
     return LoadPlace(order.load, where[0], order.place(where[1]), order.robot, order.order_id)
 
@@ -84,11 +84,11 @@ def note_word(effects: Effects, load: str, how: LoadState, event: Union[SlotSet,
 def _names(order: OrderRecord) -> Sequence[str]:
     """Return what the loads are called that an order still moves."""
     if order.kind == OrderKind.MOVE:
-        return (order.load_id or order.order_id,)
+        return (order.load_id or order.found_load or order.order_id,)
     if order.kind != OrderKind.SEQUENCE:
         return ()
     return [leg.load_id or order.order_id for leg in legs_of(order)[order.leg:]
-            if leg.kind == OrderKind.MOVE]
+            if leg.kind == OrderKind.MOVE] + [order.found_load] * bool(order.found_load)
 
 
 def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
@@ -98,7 +98,7 @@ def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
         yield present
     if order.kind == OrderKind.SEQUENCE:
         for leg in legs_of(order)[order.leg + 1:]:
-            if leg.kind == OrderKind.MOVE and leg.load_id:
+            if leg.kind == OrderKind.MOVE and leg.load_id and leg.pick not in order.place_groups:
                 yield LoadPlace(leg.load_id, LoadState.STANDS, leg.pick, '', order.order_id)
 
 

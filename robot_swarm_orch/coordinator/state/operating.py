@@ -8,8 +8,8 @@ from robot_swarm_orch.coordinator.state.order_acts import unknown_words
 from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import (
-    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
-    Pause, Settlement, SlotWord, Stranding, Takeover)
+    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Confirmation, Drain,
+    Enrolment, Pause, Settlement, SlotWord, Stranding, Takeover)
 from robot_swarm_orch.util.spelling import did_you_mean
 
 
@@ -42,7 +42,7 @@ def why_unknown(event, state, is_coming):
 
     is_coming(order_id): whether an order was handed in and is not committed yet.
     """
-    if not isinstance(event, (events.OrderCancelled, events.OrderAmended)):
+    if not isinstance(event, (events.OrderCancelled, events.OrderAmended, events.WaitConfirmed)):
         return ''
     known = state.order(event.order_id) is not None or is_coming(event.order_id)
     return '' if known else unknown_words(state, event.order_id)
@@ -91,6 +91,7 @@ _EVENTS = {
     Settlement: lambda act: events.Settled(act.robot, act.happened, act.operator_id),
     Blockage: _block,
     Cancellation: lambda act: events.OrderCancelled(act.order_id, act.operator_id),
+    Confirmation: lambda act: events.WaitConfirmed(act.order_id, act.wait, act.operator_id),
     Amendment: lambda act: events.OrderAmended(
         act.order_id, act.priority, act.deadline_s, act.operator_id),
     Pause: lambda act: events.PauseSet(act.robot, act.area, act.is_paused, act.operator_id),

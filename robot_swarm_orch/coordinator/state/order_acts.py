@@ -8,6 +8,8 @@ not; what is refused changes nothing. What an order does next is the saga's busi
 who may say what, and when.
 """
 
+from dataclasses import replace
+
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
@@ -15,8 +17,11 @@ from robot_swarm_orch.coordinator.state.order_dependencies import hand_on
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.domain.action_parameters import PLAIN
 from robot_swarm_orch.domain.loads import LoadState
 from robot_swarm_orch.types import Leg, OrderKind
+
+_CHOOSES_IN = {'pick': (State.TO_PICK,), 'drop': (State.TO_DROP, State.AT_DROP)}
 
 
 def unknown_words(state, order_id) -> str:
@@ -152,9 +157,87 @@ def hold(state, event, effects) -> str:
         order.held_ms = order.held_ms or max(1, state.time_ms)
     else:
         order.held_ms = 0
-    order.reason = event.reason
+    order.reason = event.reason or order.wait_reason
     state.touch(order, effects)
     return ''
+
+
+def choose_place(state, event, effects) -> str:
+    """Apply a PlaceChosen."""
+    order, is_pick = state.live.get(event.order_id), event.step == 'pick'
+    if (order is None or order.leg != event.leg or not order.place_group(event.step)
+            or order.state not in _CHOOSES_IN[event.step]):
+        return 'the order has no such place to choose now'
+    slots = state.slots
+    why_not = slots.why_reserved(event.place, order.order_id) or (
+        slots.why_no_load if is_pick else slots.why_taken)(event.place, order.order_id)
+    if why_not:
+        return why_not
+    reason = event.reason and f'{event.step} at {event.place} instead: {event.reason}'
+    if is_pick:
+        order.origin, order.found_load = event.place, slots.loads.get(event.place, '')
+        order.reason = reason
+        slots.note(order)
+        state.touch(order, effects)
+    else:
+        order.target, order.misses, order.held_ms = event.place, 0, 0
+        state.move(order, Event.REDIRECTED, effects, reason)
+    state.refresh_due(order.robot)
+    return ''
+
+
+def confirm(state, event, effects) -> str:
+    """Apply a WaitConfirmed; repeating the last one succeeds and changes nothing."""
+    order = state.order(event.order_id)
+    if order is None:
+        return unknown_words(state, event.order_id)
+    if 0 < event.wait == order.confirmed:
+        return ''
+    why_not = _why_no_wait(state, order, event.wait)
+    if not why_not:
+        order.confirmed = event.wait
+        _end_wait(state, order, effects,
+                  f'confirmed by {event.operator_id}' if event.operator_id else 'confirmed')
+    return why_not
+
+
+def time_out(state, event, effects) -> str:
+    """Apply a WaitTimedOut."""
+    order = state.live.get(event.order_id)
+    if order is None or _why_no_wait(state, order, event.wait):
+        return 'the wait has ended'
+    reason = (f'nobody confirmed at {order.place(order.wait_step)} within '
+              f'{order.confirm.timeout_s:g} s')
+    if order.confirm.on_timeout == 'continue':
+        _end_wait(state, order, effects, f'{reason}, so it continued')
+        return ''
+    order.why = reason
+    state.move(order, Event.GAVE_UP if order.state == State.AT_DROP else Event.TIMED_OUT, effects,
+               reason)
+    state.refresh_due(order.robot)
+    return ''
+
+
+def _why_no_wait(state, order, wait):
+    """Return why an order is not in the wait with this number, '' if it is."""
+    if order.state in saga.ENDED:
+        return state.ended_words(order)
+    if not order.wait_ms:
+        return f'order {order.order_id} is not waiting for a confirmation'
+    return '' if wait == order.waits else (
+        f'confirmation {wait} is not the one that order {order.order_id} needs: it '
+        + order.wait_reason)
+
+
+def _end_wait(state, order, effects, reason):
+    """Let an order go on: with its command, or with the next leg if the wait was all of this."""
+    robot = order.robot
+    if order.leg_kind == OrderKind.GO or order.state == State.WORKING:
+        state.move(order, Event.WAIT_OVER, effects, reason)
+    else:
+        order.wait_ms, order.reason = 0, reason
+        state.touch(order, effects)
+    state.refresh_due(robot)
 
 
 def give_up(state, event, effects) -> str:
@@ -224,17 +307,22 @@ def strand(state, event, effects) -> str:
 def _rescue_of(state, order, place):
     """Return the order that brings a load from a place to its drop and does the legs left."""
     present, *left = legs_of(order)[order.leg:]
-    if place != present.drop:
+    if place != (order.target if order.place_group('drop') else present.drop):
         others = tuple(other for other in present.alternates if other != place)
-        left.insert(0, Leg(OrderKind.MOVE, place, present.drop, others, (), order.load))
+        work = PLAIN
+        if order.confirm and order.confirm.applies_to('drop'):
+            work = replace(present.work, pick_parameters=(),
+                           confirm=replace(order.confirm, at='drop'))
+        left.insert(0, Leg(OrderKind.MOVE, place, present.drop, others, (), order.load, work))
     if not left:
         return None
     rescue = OrderRecord(
         state.free_id(order.order_id), order.trace_id, int(OrderKind.SEQUENCE), '', '',
         order.load, order.priority, order.deadline_s, state.time_ms, legs=tuple(left),
         load_mass_kg=order.load_mass_kg, tools=order.tools, client=order.client,
-        group=order.group)
-    if len(left) == 1 and left[0].kind == OrderKind.MOVE:
+        group=order.group, place_groups=order.place_groups)
+    if (len(left) == 1 and left[0].kind == OrderKind.MOVE and not order.place_groups
+            and not left[0].work.confirm):
         rescue.kind, rescue.legs = int(OrderKind.MOVE), ()
         rescue.pick, rescue.drop, rescue.alternates = place, present.drop, left[0].alternates
     return rescue

@@ -23,6 +23,8 @@ from robot_swarm_orch.types import OrderKind, OrderStatus
 ATTEMPTS = 5
 """Robots that may fail on an order before its pick, until the order itself has failed."""
 
+_WAITS_IN = frozenset((State.AT_PICK, State.AT_DROP, State.AT_WORK, State.WORKING))
+
 
 class OrderBook:
     """The part of `fleet_state.FleetState` that holds the orders."""
@@ -37,9 +39,14 @@ class OrderBook:
                      else (order.leg, leg_count(order)))
         return OrderStatus(order.order_id, order.trace_id, term, order.index,
                            saga.PUBLIC[order.state], order.robot,
-                           order.reason or order.why or order.chosen or self.comes_after(order),
+                           self.reason_of(order) or self.comes_after(order),
                            order.priority, order.deadline_s, order.content, leg, legs,
                            order.is_late)
+
+    @staticmethod
+    def reason_of(order: OrderRecord) -> str:
+        """Return an order's trouble, else the places chosen for it, else why it has its robot."""
+        return order.reason or order.why or order.chosen_places or order.chosen
 
     def parts_of(self, order: OrderRecord) -> tuple:
         """Return the live parts of an order that was split."""
@@ -56,6 +63,7 @@ class OrderBook:
         """Let a new order wait for a robot."""
         self.live[order.order_id] = order
         self.waiting[order.order_id] = None
+        self.slots.note(order)
         order_dependencies.begin(self, order)
         effects.marks.append(('accepted', order.order_id))
         self.touch(order, effects)
@@ -75,12 +83,17 @@ class OrderBook:
         if pick in self.slots.places:
             for other in self.slots.aims_at(pick, order.order_id):
                 return f'{pick} is where order {other} sets its load down first'
+            why_not = self.slots.why_reserved(pick, order.order_id)
+            if why_not:
+                return why_not
         return self.slots.why_taken(drop or order.place('drop'), order.order_id)
 
     def begin_leg(self, order, effects):
         """Let an order's robot begin the present leg."""
         self.robots[order.robot].parking = self.parking_for(order)
-        self.move(order, saga.assigned_event(order.leg_kind), effects)
+        waits = order.leg_kind == OrderKind.GO and order.confirm is not None
+        self.move(order, Event.WORK_ASSIGNED if waits else saga.assigned_event(order.leg_kind),
+                  effects)
 
     @staticmethod
     def parking_for(order: Optional[OrderRecord]) -> str:
@@ -91,14 +104,14 @@ class OrderBook:
     def _next_leg(self, order, effects):
         """Go on after a leg: with the next one, with this robot if it can, or to the end."""
         if order.leg + 1 >= leg_count(order):
-            found = order.reason if order.leg_kind == OrderKind.ACT else ''
+            found = order.reason if order.leg_kind == OrderKind.ACT or order.confirm else ''
             done = ('its last step had been done' if order.leg_kind == OrderKind.ACT else
                     'its load had been set down where it was ordered to')
             self.move(order, Event.NO_LEG_LEFT, effects,
                       f'{order.why}, but {done}' if order.is_cancelled else found)
             return
         order.leg += 1
-        order.source = order.target = ''
+        order.source = order.target = order.origin = order.found_load = ''
         order.attempts = order.misses = order.step = order.held_ms = 0
         why_not = self.why_not_ready(order)
         if why_not and order.present.alternates:
@@ -134,6 +147,7 @@ class OrderBook:
         """Take an order to its next state, and all that follows; RefusedEvent if none."""
         before, order.state = State(order.state), saga.next_state(State(order.state), event)
         order.reason = reason
+        self._note_wait(order, event)
         self.touch(order, effects)
         self._move_load(order, before)
         note_step(order, before, effects)
@@ -155,6 +169,17 @@ class OrderBook:
             if order.state in saga.IN_DOUBT:
                 effects.marks.append(('in_doubt', order.order_id))
         self.take_cancellation(order, effects)
+
+    def _note_wait(self, order: OrderRecord, event: Event) -> None:
+        """End an order's wait for a person, and begin one if its robot has arrived for that."""
+        order.wait_ms = 0
+        if order.state not in _WAITS_IN or order.confirm is None or (
+                order.state == State.AT_PICK and order.source):  # not where a load was handed over
+            return
+        begins = Event.WORK_SENT if order.present.work.waits_for_trigger else Event.STEP_DONE
+        if event == begins and order.confirm.applies_to(order.wait_step):
+            order.waits, order.wait_ms = order.waits + 1, max(1, self.time_ms)
+            order.reason = order.wait_reason
 
     def take_cancellation(self, order: OrderRecord, effects: Effects) -> bool:
         """Cancel an order whose owner wants it, if it can be now; return whether it was."""
@@ -182,7 +207,7 @@ class OrderBook:
             after = sum(order_id in other.after for other in map(self.order, changed))
             more = f', and so {"is" if after == 1 else "are"} {after} that came after it'
             load = (f'; its load is at {order.place("pick")}'
-                    if order.leg_kind == OrderKind.MOVE else '')
+                    if order.leg_kind == OrderKind.MOVE and order.place('pick') else '')
             return f'{name} is CANCELLED{more if after else ""}{load}'
         if order.state == State.SPLIT:
             return f'the parts of {name} end one by one'
@@ -208,6 +233,8 @@ class OrderBook:
         """Let an order that has lost its robot wait for another one."""
         self._release(order)
         order.robot = order.chosen = order.target = ''
+        if not order.source:
+            order.origin = order.found_load = ''
         effects.marks.append(('returned', order.order_id))
         if order.attempts >= ATTEMPTS and not order.is_cancelled:
             self.move(order, Event.GAVE_UP, effects, reason)

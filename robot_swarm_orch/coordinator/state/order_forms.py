@@ -35,7 +35,7 @@ def record_of(event: OrderPlaced, time_ms: int) -> OrderRecord:
         load_mass_kg=event.load_mass_kg, tools=event.tools, client=event.client,
         content=event.content, group=event.group, after=event.after,
         not_before_s=event.not_before_s, appointment_s=event.appointment_s,
-        repeat=event.repeat, work=event.work)
+        repeat=event.repeat, work=event.work, place_groups=event.place_groups)
 
 
 def order_asked(record: OrderRecord) -> Order:

@@ -8,6 +8,7 @@ from typing import Dict, List, Optional, Tuple, Union
 from robot_swarm_orch.coordinator.state.legs import leg_under_way
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
+from robot_swarm_orch.domain.confirmations import Confirm, waiting_reason
 from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
 from robot_swarm_orch.util.codec import register
@@ -53,7 +54,7 @@ class RobotRecord:
     idle_ms: int = 0
 
 
-@register(33, grown=(5, 1))
+@register(33, grown=(5, 1, 6))
 @dataclass(slots=True)
 class OrderRecord:
     """
@@ -70,6 +71,11 @@ class OrderRecord:
     to end. is_late: its deadline passed. held_ms: log time since which its drop place can't be
     used, 0 if it can. misses: failures in a row after the pick. parent: the order of which it is a
     part. parts, parts_done, parts_ended: how many parts it has, and how many are DONE, and ended.
+
+    place_groups: those of its picks and drops that name a place group. origin: the pick place that
+    was chosen from one (the drop place is `target`); found_load: the name of the load there.
+    waits: how often it has begun to wait for a person. wait_ms: log time since which it does, 0 if
+    it does not. confirmed: number of the last wait that was confirmed.
     """
 
     order_id: str
@@ -117,6 +123,12 @@ class OrderRecord:
     appointment_s: float = 0.0
     repeat: str = ''
     work: Work = PLAIN
+    place_groups: Tuple[str, ...] = ()
+    origin: str = ''
+    found_load: str = ''
+    waits: int = 0
+    wait_ms: int = 0
+    confirmed: int = 0
 
     @property
     def present(self) -> Leg:
@@ -131,7 +143,7 @@ class OrderRecord:
     @property
     def load_of_leg(self) -> str:
         """Return the id of the load of the leg that is under way."""
-        return self._as_leg.load_id
+        return self._as_leg.load_id or self.found_load
 
     @property
     def leg_kind(self) -> int:
@@ -141,14 +153,48 @@ class OrderRecord:
     @property
     def load(self) -> str:
         """Return what the load of this leg is called."""
-        return self.present.load_id or self.order_id
+        return self.present.load_id or self.found_load or self.order_id
 
     def place(self, which: str) -> str:
         """Return the name of the 'pick', 'drop' or 'set_down' place of this leg, '' if open."""
         if which == 'set_down':
             return self.refuge
         leg = self._as_leg
-        return self.source or leg.pick if which == 'pick' else self.target or leg.drop
+        name = (self.source or self.origin or leg.pick if which == 'pick'
+                else self.target or leg.drop)
+        return '' if name in self.place_groups else name
+
+    def place_group(self, which: str) -> str:
+        """Return the place group of this leg's 'pick' or 'drop', '' if that is a fixed place."""
+        if not self.place_groups or which == 'pick' and self.source:
+            return ''
+        name = self._as_leg.pick if which == 'pick' else self._as_leg.drop
+        return name if name in self.place_groups else ''
+
+    @property
+    def chosen_places(self) -> str:
+        """Return in words which places of this leg were chosen from place groups."""
+        if not self.place_groups:
+            return ''
+        return ', '.join(f'{which} at {place}' for which, place in (
+            ('pick', self.origin), ('drop', self.place_group('drop') and self.target)) if place)
+
+    @property
+    def confirm(self) -> Optional[Confirm]:
+        """Return where the robot of this leg waits for a person, None if it does not."""
+        return self._as_leg.work.confirm
+
+    @property
+    def wait_step(self) -> str:
+        """Return whether a wait in the present state is at the 'pick' or the 'drop' place."""
+        return 'pick' if self.state == State.AT_PICK else 'drop'
+
+    @property
+    def wait_reason(self) -> str:
+        """Return the reason of an order that waits for a person, '' if it does not."""
+        confirm = self.confirm if self.wait_ms else None
+        return '' if confirm is None else waiting_reason(
+            self.waits, self.place(self.wait_step), confirm.prompt)
 
     def said_of(self, command: OpenCommand) -> Tuple[str, Parameters]:
         """
@@ -161,14 +207,14 @@ class OrderRecord:
             return leg.work.action, leg.work.parameters
         if command.kind not in (CommandKind.PICK, CommandKind.DROP):
             return '', ()
-        if command.place == leg.pick:
+        if command.place == (self.origin or leg.pick):
             return '', leg.work.pick_parameters
         is_drop = command.kind == CommandKind.DROP and not self.refuge
         return '', leg.work.drop_parameters if is_drop else ()
 
     def short(self) -> tuple:
         """Return what is kept of it long after its end; see `ended_orders.py`."""
-        reason = '' if self.state == State.DONE else self.reason or self.why
+        reason = self.chosen_places if self.state == State.DONE else self.reason or self.why
         return (self.content, int(self.kind), int(self.state), self.index, self.changed_ms,
                 self.robot, reason, self.is_late)
 

@@ -45,6 +45,11 @@ before a pick, a drop or work, or broke work off, it has LEFT, and drives there 
 A robot that has to charge, or cannot get to its place, has its order RELEASED while nothing is
 touched. With a load it keeps the order, has LEFT as in an alarm, and comes back.
 
+An order may ask for a person's confirmation before a pick, drop or act. It then stays in the state
+of its arrival, and the command is not due. A GO that is confirmed arrives as if for work, and its
+leg is done when the wait is over (WAIT_OVER); so is a `waitForTrigger`, which is work that waits.
+An order that is not to go on after a time-out has TIMED_OUT, or GAVE_UP if it carries its load.
+
 An order that is too large for one robot is SPLIT into parts, which are orders of their own, and
 ends when they have all ended.
 
@@ -123,6 +128,8 @@ class Event(IntEnum):
     ACT_SENT = 28
     LEFT = 40
     RELEASED = 41
+    WAIT_OVER = 42
+    TIMED_OUT = 43
 
 
 TRANSITIONS = {
@@ -145,6 +152,7 @@ TRANSITIONS = {
     },
     State.AT_PICK: {
         Event.PICK_SENT: State.PICKING,
+        Event.TIMED_OUT: State.FAILED,
         Event.LEFT: State.TO_PICK,
         Event.SILENT: State.WAITING,
         Event.RELEASED: State.WAITING,
@@ -220,6 +228,8 @@ TRANSITIONS = {
     State.AT_WORK: {
         Event.WORK_SENT: State.WORKING,
         Event.ACT_SENT: State.ACTING,
+        Event.WAIT_OVER: State.LEG_DONE,
+        Event.TIMED_OUT: State.FAILED,
         Event.LEFT: State.TO_WORK,
         Event.SILENT: State.WAITING,
         Event.RELEASED: State.WAITING,
@@ -228,6 +238,8 @@ TRANSITIONS = {
     },
     State.WORKING: {
         Event.STEP_DONE: State.LEG_DONE,
+        Event.WAIT_OVER: State.LEG_DONE,
+        Event.TIMED_OUT: State.FAILED,
         Event.STEP_FAILED: State.WAITING,
         Event.NOT_STARTED: State.TO_WORK,
         Event.LEFT: State.TO_WORK,

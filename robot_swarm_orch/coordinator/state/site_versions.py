@@ -178,7 +178,7 @@ def orders_there(state: _Fleet) -> Iterator[str]:
 
 def places_of(order: OrderRecord) -> Set[str]:
     """Return all places that an order names, or that were chosen for it."""
-    found = {order.source, order.target, order.refuge}
+    found = {order.source, order.origin, order.target, order.refuge}
     parts: Tuple[Union[OrderRecord, Leg], ...] = (order, *order.legs)
     for part in parts:
         found.update((part.pick, part.drop, *part.alternates, *part.places))

@@ -15,15 +15,20 @@ Only what is occupied is a memory of its own; the rest follows from the orders. 
 nothing is known may still hold a load: whoever orders a pick says that there is one. Stations take
 any number of loads, so they are no slots; who aims at them is known all the same, and who is on
 the way to a charger or parking place, or there.
+
+A slot or station that was chosen from a place group is *reserved* until the pick or drop there is
+done, and is not chosen for a second order. One that an open order has yet to use is *named*.
 """
 
-from robot_swarm_orch.coordinator.state.saga import SETTING_DOWN, State
+from robot_swarm_orch.coordinator.state.legs import legs_of
+from robot_swarm_orch.coordinator.state.saga import ENDED, SETTING_DOWN, State
 from robot_swarm_orch.domain.orders import HOLDS
 from robot_swarm_orch.types import OrderKind
 
 _ON_THE_WAY = frozenset((
     State.TO_PICK, State.AT_PICK, State.PICKING, State.PICK_IN_DOUBT, State.TO_DROP,
     State.AT_DROP, State.DROPPING, State.DROP_IN_DOUBT))
+_TO_THE_PICK = frozenset((State.TO_PICK, State.AT_PICK, State.PICKING, State.PICK_IN_DOUBT))
 _AT_WORK = frozenset((State.GOING, State.TO_WORK, State.AT_WORK, State.WORKING))
 
 
@@ -40,7 +45,10 @@ class Slots:
         self.loads = {}
         self._aims = {}   # place -> set of ids of those that will set down, or go, there
         self._kept = {}   # slot -> set of ids of those that picked, or will pick, from it
-        self._of = {}     # order id -> (place aimed at, slot kept), '' for none
+        self._reserved = {}  # place -> set of ids of those for which it was chosen
+        self._of = {}     # order id -> (place aimed at, slot kept, place reserved), '' for none
+        self._named = {'pick': {}, 'drop': {}}  # place -> how many legs have yet to use it
+        self._named_by = {}  # order id -> (pick, drop) of each such leg
 
     def lay(self, places) -> None:
         """Fix which places are slots."""
@@ -54,11 +62,12 @@ class Slots:
 
     def note(self, order) -> None:
         """Bring what an OrderRecord aims at and keeps up to date."""
-        claims = _claims_of(order)
-        known = self._of.get(order.order_id, ('', ''))
+        self._note_named(order)
+        claims = (*_claims_of(order), _reserved_by(order))
+        known = self._of.get(order.order_id, ('', '', ''))
         if claims == known:
             return
-        for index, place, was in zip((self._aims, self._kept), claims, known):
+        for index, place, was in zip((self._aims, self._kept, self._reserved), claims, known):
             if was:
                 index[was].discard(order.order_id)
                 if not index[was]:
@@ -69,6 +78,15 @@ class Slots:
             self._of[order.order_id] = claims
         else:
             del self._of[order.order_id]
+
+    def _note_named(self, order) -> None:
+        legs, known = _legs_ahead(order), self._named_by.pop(order.order_id, ())
+        if legs:
+            self._named_by[order.order_id] = legs
+        for change, some in ((-1, known), (1, legs)) if legs != known else ():
+            for leg in some:
+                for counts, place in zip(self._named.values(), leg):
+                    counts[place] = counts.get(place, 0) + change
 
     def take(self, place) -> None:
         """Note that a load was picked up from a place."""
@@ -96,6 +114,26 @@ class Slots:
         for other in () if order_id in kept else _others(kept, order_id):
             return f'{place} is kept for the load of order {other} until that is delivered'
         return ''
+
+    def why_reserved(self, place, order_id='') -> str:
+        """Return for which other order a place was chosen from a place group, '' if for none."""
+        for other in _others(self._reserved.get(place, ()), order_id):
+            return f'{place} is reserved for order {other}'
+        return ''
+
+    def why_no_load(self, place, order_id='') -> str:
+        """Return why a slot has no load that an order could have, '' if it has or is no slot."""
+        if place not in self.places:
+            return ''
+        if place not in self.loads:
+            return f'{place} holds no load'
+        for other in _others(self._kept.get(place, ()), order_id):
+            return f'order {other} picks up the load at {place}'
+        return ''
+
+    def is_named(self, place, step) -> bool:
+        """Return whether a leg that has not begun names a slot as its 'pick' or 'drop'."""
+        return place in self.places and self._named[step].get(place, 0) > 0
 
     def to_plain(self) -> tuple:
         """Return what must be remembered as plain values, the same for equal states."""
@@ -126,3 +164,23 @@ def _claims_of(order):
     if state in _AT_WORK and order.leg_kind in (OrderKind.CHARGE, OrderKind.PARK):
         return order.place('drop'), ''
     return '', ''
+
+
+def _reserved_by(order):
+    """Return the place of a place group that an order has yet to pick from or drop at, or ''."""
+    if not order.place_groups or order.state not in _ON_THE_WAY:
+        return ''
+    which = 'pick' if order.state in _TO_THE_PICK else 'drop'
+    return order.place(which) if order.place_group(which) else ''
+
+
+def _legs_ahead(order):
+    """Return (pick, drop) of each transport of an order that has not begun."""
+    waits = order.state == State.WAITING
+    if order.kind == OrderKind.MOVE:
+        return ((order.source or order.pick, order.drop),) if waits else ()
+    if order.kind != OrderKind.SEQUENCE or order.state in ENDED:
+        return ()
+    return tuple((order.source or leg.pick if number == order.leg else leg.pick, leg.drop)
+                 for number, leg in enumerate(legs_of(order))
+                 if number >= order.leg + (not waits) and leg.kind == OrderKind.MOVE)

@@ -17,6 +17,7 @@ from typing import Dict, Iterable, List, Optional, Set
 
 from robot_swarm_orch.client.retries import Unanswered
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.evaluation.demo.workflows import Workflows
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.types import Order, OrderState, OrderStatus
 
@@ -50,8 +51,9 @@ class OrderDesk:
     """Hands in a stream of orders, closed loop."""
 
     def __init__(self, stream: OrderStream, retries_per_s: float = 0.0, seed: int = 0,
-                 waves: bool = False):
-        """Start with an empty book."""
+                 waves: bool = False, workflows: Optional[Workflows] = None):
+        """Start with an empty book; workflows: adds place groups and confirmations."""
+        self.workflows = workflows
         self._retries_per_s, self._rng = retries_per_s, random.Random(f'retries {seed}')
         self._retried_s: Optional[float] = None
         self._names: List[str] = []
@@ -84,6 +86,8 @@ class OrderDesk:
                 order = replace(order, deadline_s=ros_s + (URGENT_DUE_S if urgent else DUE_S))
             if self._waves:
                 order = self._planned(order, now_s, ros_s)
+            if self.workflows is not None:
+                order = self.workflows.changed(order)
             self._entries[order.order_id] = _Entry(order, now_s)
             self._unanswered.add(order.order_id, order)
             self._waiting.add(order.order_id)
@@ -151,6 +155,8 @@ class OrderDesk:
         if entry is None:
             return
         self._unanswered.answered(name)
+        if self.workflows is not None:
+            self.workflows.hear(status)
         entry.heard_s = now_s
         said = OrderState(status.state)
         if entry.state in ENDED and said != entry.state and status.seq >= entry.seq or (
@@ -200,4 +206,6 @@ class OrderDesk:
 
     def drop_of(self, names: Iterable[str]) -> Dict[str, str]:
         """Return where each of some orders was to be dropped."""
-        return {name: self._entries[name].order.drop for name in names}
+        orders = (self._entries[name].order for name in names)
+        return {order.order_id: self.workflows.drop_of(order) if self.workflows else order.drop
+                for order in orders}

@@ -128,6 +128,10 @@ def _orders(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[float]) -
         'orders_lost': len(lost_orders(evidence, truth)) + uncounted_orders(evidence),
         'orders_duplicated': len(truth.repeated()),
         'orders_taken_back': len(desk.taken_back),
+        'places_chosen': desk.workflows and len(desk.workflows.places.chosen),
+        'places_given_twice': desk.workflows and len(desk.workflows.places.violations),
+        'confirmations': desk.workflows and len(desk.workflows.waits.steps),
+        'steps_unconfirmed': desk.workflows and len(desk.workflows.waits.violations),
         'orders_not_done_once': len(truth.not_once(desk.drop_of(desk.done_s))),
         'orders_not_once_in_history': None if history is None else len(
             history.not_once(desk.accepted, desk.ended)),
@@ -263,8 +267,9 @@ def failures(report: dict, faults: List[FaultFigures], evidence: Evidence) -> Li
     found = list(report['trouble'])
     for name in ('overlaps', 'nodes_held_twice', 'robots_outside_their_nodes', 'orders_lost',
                  'orders_duplicated', 'orders_taken_back', 'orders_not_done_once',
-                 'orders_not_once_in_history', 'orders_begun_too_early'):
-        if report[name]:
+                 'orders_not_once_in_history', 'orders_begun_too_early', 'places_given_twice',
+                 'steps_unconfirmed'):
+        if report.get(name):
             found.append(f'{name} is {report[name]}, must be 0')
     if report['leaders_per_term_max'] > 1:
         found.append(f'leaders_per_term_max is {report["leaders_per_term_max"]}, must be 1')

@@ -38,6 +38,7 @@ from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.evaluation.demo.page import ADDRESS, open_browser, root, url
 from robot_swarm_orch.evaluation.demo.progress import Progress
 from robot_swarm_orch.evaluation.demo.timeline import timeline
+from robot_swarm_orch.evaluation.demo.workflows import with_place_group, Workflows
 from robot_swarm_orch.sim.hardware.physics import check_physics
 from robot_swarm_orch.sim.orders import OrderStream, short_trips
 from robot_swarm_orch.site import load_site
@@ -81,6 +82,9 @@ class Demo:
         site_file = options.site_file or default_site_file()
         self.site = load_site(site_file)
         self._work = prepare_folder(self.folder)
+        if options.scenario == 'storm':
+            site_file = with_place_group(str(site_file), self._work)
+            self.site = load_site(site_file)
         coordinators = tuple(f'c{number + 1}' for number in range(options.coordinators))
         self.truth_path = self._work / 'truth.jsonl'
         self.data_dir = self._work / 'data'
@@ -117,7 +121,8 @@ class Demo:
         first = () if options.trip_m else short_trips(self.site, options.robots)
         desk = OrderDesk(OrderStream(self.site, options.seed, options.robots, options.backlog,
                                      options.trip_m, first), options.retries_per_s, options.seed,
-                         options.waves)
+                         options.waves,
+                         Workflows(self.site) if options.scenario == 'storm' else None)
         config = CoordinatorConfig(node_id='c1', voters=coordinators)
         self.evidence = Evidence(options, timeline(options.duration_s, options.faults),
                                  observation, desk, safe_stop_bound_s(RobotConfig(), config))

@@ -60,6 +60,7 @@ class DemoClient:
             self._endpoints.frames = Frames(self._endpoints, self._node, self._wire, frame_groups)
         self._orders = self._endpoints.outlet(self._node, topics.ORDER)
         self._batches = self._endpoints.outlet(self._node, topics.ORDERS)
+        self._operate = desk.workflows and self._endpoints.caller(self._node, topics.OPERATE)
         (self._leases, self._views, self._statuses, self._diagnostics, self._reports,
          self._sites) = (self._endpoints.inbox(self._node, topic) for topic in (
              topics.LEASE, topics.FLEET_STATUS, topics.TASK_STATUS, topics.DIAGNOSTICS,
@@ -90,8 +91,12 @@ class DemoClient:
                 return
 
     def send(self, orders: Sequence[Order]) -> None:
-        """Hand orders in."""
+        """Hand orders in, and send the confirmations that are due."""
         self._wire.set_time(self.clock.ros_ns())
+        if self._operate and self._desk.workflows:
+            list(self._operate.answers())  # the statuses tell what came of them
+            for act in self._desk.workflows.due(self.clock.now_s()):
+                self._operate.call(self._wire.write_operation(act))
         tied = tuple(order for order in orders if order.terms)
         if tied:
             self._batches.send(self._wire.write_batch(tied))

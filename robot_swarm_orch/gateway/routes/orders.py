@@ -6,21 +6,24 @@ from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, FastAPI, Header, Path, Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import GetLog, GetOrder
-from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
+from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage
+from robot_swarm_orch.domain.operator_commands import (
+    Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_submission import (
     check_order, hand_in_many, judge, places_for, what_changes)
 from robot_swarm_orch.gateway.problems import of_reason, Problem
+from robot_swarm_orch.gateway.routes.acts import operate
 from robot_swarm_orch.gateway.schemas.given import (
     ANY_ORDER_ID, GivenChange, Moment, NAME, ORDER_ID, ROBOT_ID)
-from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders, OneOrMany
+from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders, GivenWait, OneOrMany
 from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
 from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldAct, ToldStatus
+from robot_swarm_orch.gateway.webhooks.event_messages import statuses_in
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
@@ -35,7 +38,9 @@ def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     _add_hand_in(app, gate)
     _add_list(app, gate.port, names)
-    _add_look(app, gate.port)
+    _add_look(app, gate.port, names)
+    _add_confirm(app, gate)
+    _add_press(app, gate, names)
     _add_change(app, gate)
     _add_cancel(app, gate)
 
@@ -124,14 +129,50 @@ def _fields(text):
     return {'orders': {'__all__': fields}, 'next': True, 'live': True}
 
 
-def _add_look(app, port):
+def _add_look(app, port, names):
     @app.get('/orders/{order_id}', tags=['orders'], response_model=ToldOrderPage,
              openapi_extra=needs('viewer'))
     async def get_order(order_id: OrderId):
         """Get one order and its history."""
         page = await with_order_terms(port, await _known(port, order_id))
-        return answer(tell_page(page, await _lines_of(port, order_id, page.history),
-                                port.time_s()))
+        lines = await _lines_of(port, order_id, page.history)
+        told = tell_page(page, lines, port.time_s())
+        if not names.site.place_groups.keys().isdisjoint((told.status.pick, told.status.drop)):
+            # The page has the order as it was submitted, and the log the places that were chosen.
+            logged = statuses_in(LogPage(tuple(lines), 0, 0)).get((order_id, page.status.seq))
+            if logged is not None:
+                told.status.pick, told.status.drop = logged.facts.pick, logged.facts.drop
+                told.status.load_id = logged.facts.load_id or None
+        return answer(told)
+
+
+def _add_confirm(app, gate):
+    @app.post('/orders/{order_id}/confirm', tags=['orders'], response_model=ToldAct,
+              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    async def confirm_order(request: Request, order_id: OrderId, given: GivenWait):
+        """Let an order continue that waits for a person. A retry never ends a later wait."""
+        return await _act(gate, request, Confirmation(
+            order_id, given.wait, request.state.caller.subject))
+
+
+def _add_press(app, gate, names):
+    @app.post('/buttons/{button}/press', tags=['orders'], response_model=ToldAct,
+              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    async def press_button(
+            request: Request, idempotency_key: KeyHeader = None,
+            button: str = Path(pattern=NAME, description='name of a call button in the site file',
+                               examples=['more_parts'])):
+        """Submit the order of a call button; the Idempotency-Key becomes its id."""
+        if button not in names.site.buttons:
+            raise Problem('not-found', f'there is no button {button!r} on this site'
+                          + did_you_mean(button, names.site.buttons))
+        if not idempotency_key:
+            raise Problem('no-idempotency-key', 'send the Idempotency-Key header: without one, a '
+                          'retry would create a second order')
+        press = ButtonPress(button, idempotency_key.strip('"'), request.state.caller.subject)
+        told = await operate(gate, request, press)
+        told.order_id = press.order_id
+        return told
 
 
 async def _lines_of(port, order_id, history):

@@ -8,6 +8,7 @@ from typing import Annotated, Any, Dict, List, Literal, Optional, TYPE_CHECKING,
 from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainValidator, Tag
 from robot_swarm_orch.domain.action_parameters import (
     PARAMETERS_MAX, parameters_of, why_no_value, Work)
+from robot_swarm_orch.domain.confirmations import Confirm, PROMPT_MAX, TIMEOUT_MAX_S, TIMEOUT_S
 from robot_swarm_orch.domain.orders import AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind
 from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.gateway.schemas.given import (
@@ -33,6 +34,17 @@ Parameters = Annotated[Dict[Action, Annotated[Any, PlainValidator(
     Field(max_length=PARAMETERS_MAX)]
 
 
+class GivenConfirm(Given):
+    """Where the robot waits for a person; see POST /orders/{order_id}/confirm."""
+
+    at: Annotated[Literal['pick', 'drop', 'both'], Field(
+        description='the place; the wait comes before the pick, drop or action')] = 'drop'
+    timeout_s: Annotated[float, Field(ge=1.0, le=TIMEOUT_MAX_S)] = TIMEOUT_S
+    on_timeout: Literal['fail', 'continue'] = 'fail'
+    prompt: Annotated[Text, Field(
+        max_length=PROMPT_MAX, description='what the person is asked to do')] = ''
+
+
 class GivenWork(Given):
     """Action and device parameters of an order or leg."""
 
@@ -52,6 +64,8 @@ class GivenWork(Given):
         description='move: parameters of the pick', examples=[{'height_m': 1.2}])] = {}
     drop_parameters: Annotated[Parameters, Field(
         description='move: parameters of the drop', examples=[{'lane': 3}])] = {}
+    confirm: Annotated[Optional[GivenConfirm], Field(
+        description='move, go, act: wait for a person')] = None
 
     @model_validator(mode='after')
     def _name_one_place(self) -> 'GivenWork':
@@ -62,8 +76,9 @@ class GivenWork(Given):
 
     def work(self) -> Work:
         """Return how the steps are done."""
-        return Work(self.action or '', self.repeatable, *map(parameters_of, (
-            self.parameters, self.pick_parameters, self.drop_parameters)))
+        return Work(self.action or '', self.repeatable, parameters_of(self.parameters),
+                    parameters_of(self.pick_parameters), parameters_of(self.drop_parameters),
+                    Confirm(**self.confirm.model_dump()) if self.confirm else None)
 
 
 class GivenLeg(GivenWork):
@@ -100,8 +115,9 @@ class GivenOrder(GivenWork):
     order_id: Annotated[Optional[str], Field(
         pattern=ORDER_ID, description='alternative to the Idempotency-Key header')] = None
     kind: KINDS
-    pick: Annotated[Text, Field(description='move: the pickup place')] = ''
-    drop: Annotated[Text, Field(description='destination of the load or robot')] = ''
+    pick: Annotated[Text, Field(description='move: the pickup place or place group')] = ''
+    drop: Annotated[Text, Field(
+        description='destination of the load or robot; move: may be a place group')] = ''
     alternates: Annotated[Choices, Field(
         description='move: alternative destinations if drop is blocked or occupied, best '
         'first')] = []
@@ -155,6 +171,15 @@ class GivenOrders(Given):
         min_length=1, max_length=MANY_MAX)]
     all_or_none: Annotated[bool, Field(
         description=f'reject all orders if one is rejected; at most {BATCH_MAX} orders')] = False
+
+
+class GivenWait(Given):
+    """The wait to confirm."""
+
+    model_config = ConfigDict(extra='forbid', strict=True,
+                              json_schema_extra={'examples': [{'wait': 1}]})
+
+    wait: Annotated[int, Field(ge=1, lt=10 ** 9, description="`wait` of the order's status")]
 
 
 def _which(body: object) -> str:

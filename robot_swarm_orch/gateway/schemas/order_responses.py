@@ -3,12 +3,13 @@
 """Response models for orders."""
 
 from collections import Counter
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.orders import (
     Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
 from robot_swarm_orch.gateway.schemas.told import ENDED, moment, Problem, STATES, ToldStatus
@@ -81,6 +82,7 @@ class ToldWork(BaseModel):
                                    'device')
     pick_parameters: Parameters = {}
     drop_parameters: Parameters = {}
+    confirm: Optional[Dict[str, Union[float, str]]] = None
 
 
 class ToldLeg(ToldWork):
@@ -154,7 +156,7 @@ def tell_status(status: OrderStatus) -> ToldStatus:
         order_id=status.order_id, trace_id=status.trace_id, state=status.state.name.lower(),
         robot=status.robot or None, reason=status.reason, priority=status.priority,
         deadline=moment(status.deadline_s), missed_deadline=status.missed_deadline,
-        leg=status.leg, legs=status.legs, index=status.seq)
+        leg=status.leg, legs=status.legs, index=status.seq, wait=wait_in(status.reason))
 
 
 def tell_group(page: GroupPage) -> ToldGroup:
@@ -208,7 +210,8 @@ def tell_order(order: Order) -> ToldOrder:
 def _tell_work(work: Work) -> Document:
     return {'action': work.action or None, 'repeatable': work.repeatable,
             'parameters': dict(work.parameters), 'pick_parameters': dict(work.pick_parameters),
-            'drop_parameters': dict(work.drop_parameters)}
+            'drop_parameters': dict(work.drop_parameters),
+            'confirm': asdict(work.confirm) if work.confirm else None}
 
 
 def _facts_of(page: OrderPage) -> Optional[OrderFacts]:

@@ -41,6 +41,8 @@ class ToldStatus(BaseModel):
     leg: int = Field(description='index of the current leg, from 0')
     legs: int
     index: int = Field(description='log entry that caused this state')
+    wait: Optional[int] = Field(None, description='number of the wait for a person that the '
+                                'order is in; null: none')
 
 
 class ToldPose(BaseModel):

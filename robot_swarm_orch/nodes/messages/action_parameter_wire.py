@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts the action parameters of an order between messages and values."""
 
+from dataclasses import asdict
 from typing import Any, List, Sequence, Tuple, Union
 
 from rcl_interfaces.msg import Parameter, ParameterType, ParameterValue
 from robot_swarm_orch.domain.action_parameters import (
     Parameters, PARAMETERS_MAX, PLAIN, why_no_value, Work)
+from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.orders import Leg, LEGS_MAX, Order
 from robot_swarm_orch.msg import OrderWork
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, short_text
@@ -16,6 +18,9 @@ _FIELDS = {bool: (ParameterType.PARAMETER_BOOL, 'bool_value'),
            float: (ParameterType.PARAMETER_DOUBLE, 'double_value'),
            str: (ParameterType.PARAMETER_STRING, 'string_value')}
 _BY_TYPE = dict(_FIELDS.values())
+# OrderWork is part of arrays and services, so it cannot gain fields. A confirmation travels in
+# parameters with this prefix, which no other parameter may have, and earlier releases reject.
+_CONFIRM = 'confirm/'
 
 
 def write_parameters(parameters: Parameters) -> List[Parameter]:
@@ -48,19 +53,33 @@ def write_work(order: Order) -> List[OrderWork]:
     parts: Tuple[Union[Order, Leg], ...] = (order, *order.legs)
     return [OrderWork(
         leg=number, action=part.work.action, repeatable=part.work.repeatable,
-        parameters=write_parameters(part.work.parameters),
+        parameters=write_parameters(part.work.parameters + _of_confirm(part.work)),
         pick_parameters=write_parameters(part.work.pick_parameters),
         drop_parameters=write_parameters(part.work.drop_parameters))
         for number, part in enumerate(parts, -1) if part.work != PLAIN]
 
 
+def _of_confirm(work: Work) -> Parameters:
+    return () if work.confirm is None else tuple(
+        (_CONFIRM + name, value) for name, value in asdict(work.confirm).items())
+
+
+def _work_of(msg: Any, one: OrderWork) -> Work:
+    own, of_confirm = (read_parameters(msg, 'work', [
+        parameter for parameter in one.parameters if parameter.name.startswith(_CONFIRM) == wanted]
+    ) for wanted in (False, True))
+    try:
+        confirm = confirm_of({name.removeprefix(_CONFIRM): value for name, value in of_confirm})
+    except ValueError as error:
+        refuse(msg, 'work', str(error))
+    return Work(short_text(msg, 'work', one.action), one.repeatable, own,
+                read_parameters(msg, 'work', one.pick_parameters),
+                read_parameters(msg, 'work', one.drop_parameters), confirm if of_confirm else None)
+
+
 def read_work(msg: Any, told: Sequence[OrderWork]) -> Tuple[Tuple[int, Work], ...]:
     """Return (number of the leg, or -1, and its work) for each of the messages in `msg.work`."""
-    found = {one.leg: Work(
-        short_text(msg, 'work', one.action), one.repeatable,
-        read_parameters(msg, 'work', one.parameters),
-        read_parameters(msg, 'work', one.pick_parameters),
-        read_parameters(msg, 'work', one.drop_parameters)) for one in told[:LEGS_MAX + 2]}
+    found = {one.leg: _work_of(msg, one) for one in told[:LEGS_MAX + 2]}
     if len(found) < len(told) or not all(-1 <= leg < LEGS_MAX for leg in found):
         refuse(msg, 'work', 'it names a leg twice, or a leg that does not exist')
     return tuple(found.items())

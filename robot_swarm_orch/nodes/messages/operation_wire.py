@@ -7,15 +7,18 @@ Where `robot_id` may name several robots (`Together`), there are blanks between 
 """
 
 from robot_swarm_orch.domain.operator_commands import (
-    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, Cancellation, Clearance, Drain, Enrolment,
-    GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Pause, Settlement, SiteChange,
-    SlotWord, Stranding, Takeover, Together, Unloading)
+    Alarm, AlarmEnd, Amendment, AuditNote, Blockage, ButtonPress, Cancellation, Clearance,
+    Confirmation, Drain, Enrolment, GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Pause,
+    Settlement, SiteChange, SlotWord, Stranding, Takeover, Together, Unloading)
 from robot_swarm_orch.nodes.messages.wire_checks import (
     a_name, an_id, id_or_empty, LIST_MAX, NODES_MAX, refuse, robot_name, seconds_of, short_text,
     time_msg, told, within)
 from robot_swarm_orch.srv import Operate
 
 _Verb = Operate.Request
+
+# The service's constants of these two; also right for a build of the messages that lacks them.
+_CONFIRM, _PRESS = 27, 28
 
 SEALED = ' seal:'
 """Stands between who acts and the seal of a signed call, which has no field of its own."""
@@ -113,6 +116,17 @@ def _read_cancellation(wire, msg, operator):
     return Cancellation(an_id(msg, 'order_id', msg.order_id), operator)
 
 
+def _read_confirmation(wire, msg, operator):
+    if not (msg.what.isascii() and msg.what.isdecimal() and len(msg.what) < 10):
+        refuse(msg, 'what', f'{msg.what[:40]!r} must be the number of the wait, such as 1')
+    return Confirmation(an_id(msg, 'order_id', msg.order_id), int(msg.what), operator)
+
+
+def _read_press(wire, msg, operator):
+    return ButtonPress(short_text(msg, 'what', msg.what), an_id(msg, 'order_id', msg.order_id),
+                       operator)
+
+
 def _read_amendment(wire, msg, operator):
     make, named = (Amendment, an_id) if msg.verb == _Verb.AMEND else (GroupAmendment, a_name)
     return make(
@@ -182,7 +196,7 @@ _READ = {
     _Verb.UNLOAD: _read_load_word,
     _Verb.MANUAL: _read_takeover, _Verb.AUTOMATIC: _read_takeover,
     _Verb.OCCUPY: _read_slot_word, _Verb.VACATE: _read_slot_word, _Verb.AUDIT: _read_audit_note,
-    _Verb.CHANGE_SITE: _read_site_change,
+    _Verb.CHANGE_SITE: _read_site_change, _CONFIRM: _read_confirmation, _PRESS: _read_press,
     _Verb.ALARM: _read_alarm, _Verb.END_ALARM: _read_alarm,
 }
 
@@ -206,6 +220,8 @@ _WRITE = {
         'verb': _Verb.BLOCK if act.is_blocked else _Verb.UNBLOCK, 'nodes': act.nodes,
         'edges': [node for edge in act.edges for node in edge]},
     Cancellation: lambda act: {'verb': _Verb.CANCEL, 'order_id': act.order_id},
+    Confirmation: lambda act: {'verb': _CONFIRM, 'order_id': act.order_id, 'what': str(act.wait)},
+    ButtonPress: lambda act: {'verb': _PRESS, 'order_id': act.order_id, 'what': act.button},
     GroupCancellation: lambda act: {'verb': _Verb.CANCEL_GROUP, 'order_id': act.group},
     Amendment: _write_amendment, GroupAmendment: _write_amendment,
     Pause: lambda act: {'verb': _Verb.PAUSE if act.is_paused else _Verb.RESUME,

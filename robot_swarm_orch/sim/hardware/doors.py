@@ -16,6 +16,7 @@ from typing import Dict, List, Optional, Tuple, Union
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.sim.hardware.buttons import SimButtons
 from robot_swarm_orch.sim.hardware.faults import DeviceFaults, TELL_S
 from robot_swarm_orch.sim.hardware.fire_panels import SimPanels
 from robot_swarm_orch.sim.hardware.lifts import Lift, Ride
@@ -106,13 +107,14 @@ class Doors:
         self.doors: Dict[str, Door] = {}
         self.lifts: Dict[str, Lift] = {}
         self.rides: List[Ride] = []
-        self.panels = SimPanels()
+        self.panels, self.buttons = SimPanels(), SimButtons()
         self.change_site(site)
 
     def change_site(self, site: Site) -> None:
         """Have the doors of another version of the site; those that stay are as they were."""
         before = self.doors
         self.panels.change(site.panels)
+        self.buttons.change(site.buttons)
         self.doors = {device.name: before.get(device.name) or Door(
             device.name, site.xy[sorted(device.nodes)], device.opens_s, self._sees_m)
             for device in site.devices if not device.is_lift}
@@ -131,6 +133,7 @@ class Doors:
         if device is not None:
             device.hear(request)
         self.panels.hear(request)
+        self.buttons.hear(request)
 
     def step(self, now_s: float, step_s: float, x_m: np.ndarray,
              y_m: np.ndarray) -> List[DeviceState]:
@@ -141,7 +144,8 @@ class Doors:
         self.rides = [ride for lift in self.lifts.values()
                       for ride in lift.step(now_s, step_s, bodies)]
         return [state for device in self._all().values()
-                if (state := device.tell(now_s)) is not None] + self.panels.tell()
+                if (state := device.tell(now_s)) is not None
+                ] + self.panels.tell() + self.buttons.tell(now_s)
 
     def _all(self) -> Dict[str, Union[Door, Lift]]:
         return {**self.doors, **self.lifts}

@@ -8,7 +8,8 @@ from heapq import heappop, heappush
 from math import inf
 from typing import Deque, Dict, List, Tuple
 
-from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause
+from robot_swarm_orch.domain.confirmations import wait_in
+from robot_swarm_orch.domain.operator_commands import Blockage, Confirmation, Drain, Pause
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
@@ -53,9 +54,13 @@ class Director:
         fleet.serve_client()
 
     def _resolved(self, event: Event) -> Event:
-        """Return an event with a coordinator's id in the place of `leader`."""
+        """Return an event with its command, or a coordinator's id in the place of `leader`."""
+        if event.action == 'confirm':  # the wait that the client knows of now
+            status = self._fleet.statuses.get(event.target)
+            return replace(event, command=Confirmation(
+                event.target, status and wait_in(status.reason) or 0))
         if event.target != LEADER or event.command is not None or (
-                event.action in ('fail', 'repair')):
+                event.action in ('fail', 'repair', 'press')):
             return event
         if event.action in UNDONE_BY:
             self._last_leader[UNDONE_BY[event.action]] = self._fleet.leader()
@@ -95,6 +100,8 @@ class Director:
         if action == 'message_loss':
             for network in (fleet.network, fleet.coordinator_network):
                 network.options = replace(network.options, loss_ratio=float(target))
+        elif action == 'press':
+            fleet.doors.buttons.press(fleet.now_s, target)
         elif action in ('fail', 'repair'):
             self._set_working(target, action == 'repair')
         elif action in ('disconnect', 'reconnect'):

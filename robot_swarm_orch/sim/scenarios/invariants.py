@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The invariant checkers of `swarm verify`, extended to orders of every kind."""
 
-from typing import Callable, Collection, Dict, Iterable, List, Set, Tuple
+from typing import Callable, Collection, Dict, Iterable, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
@@ -18,7 +18,7 @@ class ScenarioCheckers(VehicleCheckers):
         """Judge a fleet that has not started yet."""
         super().__init__(fleet)
         orders = [timed.order for timed in fleet.script.orders]
-        self.order = DeliveryChecker(orders)
+        self.order = DeliveryChecker(orders, fleet.site.place_groups)
         self.ack = _SubmissionChecker({order.order_id for order in orders})
 
 
@@ -30,11 +30,12 @@ class DeliveryChecker(OrderJudge):
     the load was set down for another robot.
     """
 
-    def __init__(self, orders: Iterable[Order]):
-        """Know the orders that will be submitted."""
+    def __init__(self, orders: Iterable[Order],
+                 groups: Optional[Mapping[str, Tuple[str, ...]]] = None):
+        """Know the orders that will be submitted, and the site's place groups."""
         super().__init__()
         self._left: Dict[str, List[Tuple[str, ...]]] = {
-            order.order_id: _deliveries(order) for order in orders}
+            order.order_id: _deliveries(order, groups or {}) for order in orders}
 
     def feed(self, happening: Happening) -> None:
         """Judge one `Happening` of the world."""
@@ -55,10 +56,11 @@ class DeliveryChecker(OrderJudge):
                             f'{self._left[name][0][0]}' for name in ended if self._left[name]]
 
 
-def _deliveries(order: Order) -> List[Tuple[str, ...]]:
+def _deliveries(order: Order, groups: Mapping[str, Tuple[str, ...]]) -> List[Tuple[str, ...]]:
     """Return the places at which each load of an order may end."""
     legs = order.legs or (Leg(order.kind, order.pick, order.drop, order.alternates),)
-    return [(leg.drop, *leg.alternates) for leg in legs if leg.kind == OrderKind.MOVE]
+    return [groups.get(leg.drop, (leg.drop, *leg.alternates))
+            for leg in legs if leg.kind == OrderKind.MOVE]
 
 
 class _SubmissionChecker(AckJudge):

@@ -8,7 +8,8 @@ import json
 from typing import FrozenSet, Optional, Tuple, Union
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.domain.operator_commands import Blockage, Cancellation, Drain, Pause
+from robot_swarm_orch.domain.operator_commands import (
+    Blockage, Cancellation, Confirmation, Drain, Pause, SlotWord)
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import drawing_in, unpacked
@@ -22,7 +23,7 @@ LEADER = 'leader'
 FINAL_STATES = frozenset((OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED,
                           OrderState.REFUSED))
 
-Command = Union[Blockage, Cancellation, Drain, Pause]
+Command = Union[Blockage, Cancellation, Confirmation, Drain, Pause, SlotWord]
 
 
 @dataclass(frozen=True)

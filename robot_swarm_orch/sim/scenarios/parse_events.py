@@ -5,7 +5,8 @@
 from dataclasses import dataclass
 from typing import Dict, List, Optional, Tuple
 
-from robot_swarm_orch.domain.operator_commands import Blockage, Cancellation, Drain, Pause
+from robot_swarm_orch.domain.operator_commands import (
+    Blockage, Cancellation, Drain, Pause, SlotWord)
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.section import Section
@@ -16,7 +17,8 @@ from robot_swarm_orch.site.node_names import read_ways
 UNDONE_BY: Dict[str, str] = {
     'block': 'unblock', 'close': 'open', 'pause': 'resume', 'drain': 'undrain', 'fail': 'repair',
     'kill': 'restart', 'disconnect': 'reconnect'}
-ACTIONS = (*(action for pair in UNDONE_BY.items() for action in pair), 'cancel', 'message_loss')
+ACTIONS = (*(action for pair in UNDONE_BY.items() for action in pair), 'cancel', 'confirm',
+           'press', 'occupy', 'vacate', 'message_loss')
 
 
 @dataclass(frozen=True)
@@ -72,6 +74,13 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
     if action == 'cancel':
         name = section.name(action, names.orders, 'order')
         return name, Cancellation(name)
+    if action == 'confirm':
+        return section.name(action, names.orders, 'order'), None
+    if action == 'press':
+        return section.name(action, site.buttons, 'button'), None
+    if action in ('occupy', 'vacate'):
+        name = section.name(action, site.storage, 'storage place')
+        return name, SlotWord(name, action == 'occupy')
     if action in ('fail', 'repair'):
         devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
         return section.name(action, [*devices, *site.chargers, *site.docks],

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Parses the orders of a scenario, which have the fields of the HTTP API."""
 
+from dataclasses import replace
 from typing import Collection, List, Set, Tuple
 
 from robot_swarm_orch.coordinator.intake import why_refused
 from robot_swarm_orch.domain.action_parameters import (
     Parameters, parameters_of, why_no_value, Work)
+from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.sim.scenarios.model import TimedOrder
 from robot_swarm_orch.sim.scenarios.section import Section
@@ -14,7 +16,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Leg, Order, OrderKind
 
 LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 'action',
-            'repeatable', 'parameters', 'pick_parameters', 'drop_parameters')
+            'repeatable', 'parameters', 'pick_parameters', 'drop_parameters', 'confirm')
 ORDER_KEYS = ('at_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools', 'priority',
               'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment', 'repeat')
 _KINDS = {kind.name.lower(): kind for kind in OrderKind}
@@ -62,9 +64,14 @@ def _leg(section: Section, kinds: Collection[str]) -> Leg:
     kind = _KINDS[section.known(section.text('kind').lower(), kinds, 'kind')]
     if 'place' in section and (kind != OrderKind.ACT or 'drop' in section):
         raise section.error('place is allowed only for an act order without drop: use drop')
-    work = Work(section.text('action', ''), section.flag('repeatable'), *(
-        _parameters(section.section(key, None))
-        for key in ('parameters', 'pick_parameters', 'drop_parameters')))
+    own, of_pick, of_drop = (_parameters(section.section(key, None))
+                             for key in ('parameters', 'pick_parameters', 'drop_parameters'))
+    work = Work(section.text('action', ''), section.flag('repeatable'), own, of_pick, of_drop)
+    if 'confirm' in section:
+        try:
+            work = replace(work, confirm=confirm_of(section.section('confirm', None).values))
+        except ValueError as error:
+            raise section.error(str(error)) from error
     return Leg(kind, section.text('pick', ''), section.text('drop', section.text('place', '')),
                section.texts('alternates'), section.texts('places'), section.text('load_id', ''),
                work)

@@ -24,6 +24,7 @@ from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.shelves import with_shelves
+from robot_swarm_orch.sim.verification import workers
 from robot_swarm_orch.sim.verification.customers import Customers
 from robot_swarm_orch.sim.verification.faults import draw_schedule, FaultOptions, Schedule
 from robot_swarm_orch.sim.verification.injector import Injector
@@ -44,6 +45,7 @@ _FIVE_EVERY = 4     # one seed in so many has five coordinators
 _SIZES_EVERY = 4    # one seed in so many has robots of two sizes
 _BACKWARDS_EVERY = 4  # one seed in so many has robots that can drive backwards
 _STOPS_EVERY = 5    # one seed in so many has emergency stops, besides those of these profiles
+_WORKERS_EVERY = 5  # one seed in so many has place groups, confirmations and buttons
 _WITH_STOPS = ('stops', 'vehicles')
 _SMALL = 'r00[1-4]'
 _SETTLE_S = 2.0     # what a person needs to look at a load in doubt [s]
@@ -100,9 +102,9 @@ class Outcome:
 class Ground:
     """Site, planner and robots' settings, which all seeds of a process share: made once."""
 
-    def __init__(self, has_sizes: bool):
+    def __init__(self, has_sizes: bool, has_workers: bool = False):
         """Lay the roadmap and its tables of distances; has_sizes: for robots of two sizes."""
-        hall = {'warehouse': WAREHOUSE}
+        hall = {'warehouse': WAREHOUSE, **(workers.SITE if has_workers else {})}
         self.site = load_site(with_shelves(hall, _SMALL, 4, 3) if has_sizes else hall)
         self.robots = {True: ROBOT, False: replace(ROBOT, scan_required=False)}
         self.planner = Planner(self.site, ROBOT)
@@ -145,7 +147,9 @@ class Run:
         """Set the fleet up as the seed says."""
         seed, rng = trial.seed, random.Random(f'fleet {trial.seed}')
         self.trial = trial
-        self.ground = ground(random.Random(f'sizes {seed}').randrange(_SIZES_EVERY) == 0)
+        has_workers = not trial.faults.profile and seed % _WORKERS_EVERY == _WORKERS_EVERY - 1
+        self.ground = ground(random.Random(f'sizes {seed}').randrange(_SIZES_EVERY) == 0,
+                             has_workers)
         self.schedule: Schedule = draw_schedule(seed, trial.faults)
         lasers = rng.randrange(_LASERS_EVERY) == 0
         network = NetworkOptions(delay_s_mean=rng.choice((0.0005, 0.002, 0.008)),
@@ -168,6 +172,11 @@ class Run:
         self.injector = Injector(self.cluster, self.schedule, trial.faults)
         if has_vehicles:
             self.cluster.log = self.injector.done
+        self.workers = None
+        if has_workers:
+            self.workers = self.cluster.judges.workers = workers.Workers(
+                self.cluster, seed, self.schedule.heal_s)
+            orders += workers.ORDERS + workers.PRESSES
         self.bounds = self.ground.bounds(trial.robots, orders + trial.robots, options.coordinator,
                                          self.customers.rows)
         self.operators = self._stop_operators()
@@ -224,6 +233,8 @@ class Run:
         self.injector.step()
         if self.operators is not None:
             self.operators.step(now)
+        if self.workers is not None:
+            self.workers.step(now)
         if cluster.steps % 5 == 0:
             for number, order in self.customers.calls(now):
                 cluster.call(number, order)
@@ -257,7 +268,7 @@ class Run:
             return False
         customers = self.customers
         return (customers.is_through and not customers.live() and not self._unmoved()
-                and not self._changes())
+                and not self._changes() and not (self.workers and self.workers.left()))
 
     def _changes(self):
         """Return what a change of the site still waits for."""
@@ -304,6 +315,7 @@ class Run:
     def _what_is_left(self):
         """Return what keeps the fleet from being through, for people."""
         live, still = self.customers.live(), self._unmoved()
+        live += self.workers.left() if self.workers else []
         robots = [f'{name} ({robot.agent.safety.reason.name}, {robot.agent.runner.phase.value})'
                   for name, robot in self.cluster.robots.items() if robot.agent is not None]
         return (f'{len(live)} orders have not ended ({", ".join(live[:4])}), {len(still)} robots '
