@@ -89,6 +89,12 @@ def test_a_robot_that_is_put_down_askew_at_a_no_turn_node_stays_as_it_is():
     assert fleet.fleet.world.yaw[0] == pytest.approx(0.5)
 
 
+def test_a_robot_that_drives_on_although_it_is_misaligned_is_caught(monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.edge.control.orientation._MISALIGNED_RAD', pi)
+    with pytest.raises(AssertionError):
+        test_a_robot_that_is_put_down_askew_at_a_no_turn_node_stays_as_it_is()
+
+
 def test_a_robot_driven_through_cmd_vel_refuses_sideways_lanes():
     with pytest.raises(ConfigError, match='without sideways_mps'):
         run({'robots': {'omni': {'names': 'r*', 'sideways_mps': 0.5}},

@@ -28,7 +28,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site, loading
-from robot_swarm_orch.site.vehicles import swept_bodies
+from robot_swarm_orch.site.vehicles import docks, swept_bodies
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, Reason, Scan
 from robot_swarm_orch.viz.robot_shapes import RobotArtist, Track as RobotTrack
@@ -228,6 +228,10 @@ _RACKS = test_forklifts_fit_narrow_aisles_only_where_they_may_not_turn
 _TURNS = test_a_forklift_turns_freely_at_a_turning_node_but_leaves_only_when_aligned
 _BLIND = test_a_forklift_does_not_turn_into_space_that_its_lidar_does_not_see
 _CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
+_TOO_NEAR = test_a_return_too_near_to_measure_stops_the_robot
+_TAPER = test_a_blind_sector_beside_a_tapered_nose_stops_the_robot
+_SENT_BACK = test_a_vehicle_that_turns_by_itself_is_not_sent_back_between_nodes
+_DOCK_ROOM = test_docking_at_a_no_turn_node_needs_room_to_turn
 
 
 @pytest.mark.parametrize('module, rule, mutant, check', (
@@ -242,13 +246,19 @@ _CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
     (polygon_safety, 'self._turn_radps(near, sign)', 'inf', _TURNS),
     (polygon_safety, 'if self._is_blind or not', 'if not', _BLIND),
     (polygon_safety, 'min(ahead, hidden) - body', 'hidden - body', _CORRIDOR),
-    (polygon_safety, 'best, who = room_m, peer.robot', 'pass', _CORRIDOR)))
+    (polygon_safety, 'best, who = room_m, peer.robot', 'pass', _CORRIDOR),
+    (polygon_safety, 'if (ranges <= 0.0).any():', 'if False:', _TOO_NEAR),
+    (polygon_safety, '_shoulder_m(self._polygon, cos(body_way) < 0.0)', 'front', _TAPER),
+    (polygon_safety, 'self._driving is None or', 'True or', _SENT_BACK),
+    (docks, 'dock.margin_m) or any(', 'dock.margin_m) or False and any(', _DOCK_ROOM)))
 def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):
     source, mutated = Path(module.__file__).read_text(), {'__name__': module.__name__}
     assert source.count(rule) == 1
     exec(source.replace(rule, mutant), mutated)
     if module is swept_bodies:
         monkeypatch.setattr(loading, 'swept_bodies_of', mutated['swept_bodies_of'])
+    elif module is docks:
+        monkeypatch.setattr(docks, '_needs_space', mutated['_needs_space'])
     else:
         monkeypatch.setitem(globals(), 'PolygonLimiter', mutated['PolygonLimiter'])
     with pytest.raises((AssertionError, pytest.fail.Exception)):
