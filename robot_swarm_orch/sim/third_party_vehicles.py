@@ -19,6 +19,7 @@ from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.network import Network, NetworkOptions
+from robot_swarm_orch.sim.vehicle_docking import VehicleDocking
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion
@@ -142,7 +143,8 @@ class MixedCluster(Cluster):
         """Put a vehicle into the hall; all versions of the standard come to it."""
         address = Address('uagv', VERSIONS[index % len(VERSIONS)], 'KIT', name)
         orders: Dict[str, str] = {}
-        vehicle = VirtualVehicle(address, config, self.site.name, Forks(self.world, index, orders))
+        device = VehicleDocking(self.world, index, Forks(self.world, index, orders))
+        vehicle = VirtualVehicle(address, device.configured(config), self.site.name, device)
         footprint = self.site.polygon_of(name)
         if footprint is not None:  # the centered rectangle that reaches to its nearer sides
             vehicle.size_m = tuple(2.0 * min(max(axis), -min(axis))
