@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
+_KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps')
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
@@ -32,8 +33,11 @@ def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[
     """Return the kinds in the order of the file; footprint_m: of the largest robot [m]."""
     result = []
     for name, told in zip(told_names_of('robot type', kinds), kinds.values()):
-        if not isinstance(told, dict) or not {'names'} <= set(told) <= {
-                'names', 'footprint_radius_m', 'backwards_mps', 'sideways_mps', *KEYS}:
+        for key in told if isinstance(told, dict) else ():
+            if key not in _KEYS:
+                raise SiteError(f'robot type {name} has the unknown key {key!r}' + (
+                    did_you_mean(str(key), _KEYS) or f': valid keys are {", ".join(_KEYS)}'))
+        if not isinstance(told, dict) or 'names' not in told:
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
         names = told['names'] if isinstance(told['names'], list) else [told['names']]

@@ -33,6 +33,15 @@ def changed(**parts):
     return {**deepcopy(DRAWING), **parts}
 
 
+@pytest.mark.parametrize('entry, text', [
+    ({'names': 'T*', 'footprnt': []}, "unknown key 'footprnt': did you mean 'footprint'"),
+    ({'name': 'T*'}, "unknown key 'name': did you mean 'names'"),
+    ({'names': 'T*', 7: 1}, 'unknown key 7: valid keys are names, ')])
+def test_an_unknown_key_of_a_robot_type_is_named(entry, text):
+    with pytest.raises(SiteError, match=f'robot type tote has the {text}'):
+        load_site(changed(robots={'tote': entry}))
+
+
 def test_streets_lie_closer_where_only_small_robots_may_be():
     assert SITE.room_m(SITE.node_named('s11')) == pytest.approx(0.4)
     assert SITE.lock_set(SITE.node_named('s00'), SITE.node_named('s10')) == (4, 7)
