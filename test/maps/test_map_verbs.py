@@ -212,3 +212,18 @@ def test_check_says_where_a_corridor_needs_a_passing_bay_and_accepts_it_then(tmp
 def test_the_guarantee_holds_for_the_demo(capsys):
     status, text = said(capsys, 'check', default_site_file(), '--robots', 100)
     assert status == 0 and 'holds for 100 robots' in text
+
+
+def test_a_cramped_open_rmf_map_gets_a_smaller_radius_unless_one_is_given(tmp_path, capsys):
+    charger, both = {'is_charger': [4, True]}, {'bidirectional': [4, True]}
+    path = tmp_path / 'lab.building.yaml'
+    path.write_text(json.dumps({'levels': {'L1': {
+        'vertices': [[0, 0, 0, 'a', charger], [11, 0, 0, 'b', charger], [11, 90, 0, 'c']],
+        'lanes': [[0, 1, both], [1, 2, both]],
+        'measurements': [[0, 1, {'distance': [3, 1.1]}]]}}}))
+    status, text = said(capsys, 'import', path, '--no-repair', '--out', 'lab.yaml')
+    assert status == 0 and '--footprint-radius 0.4 is assumed' in text, text
+    assert load_site('lab.yaml').footprint_radius_m == 0.4
+    for given in (('--footprint-radius', 0.75), ('--fleet', 'graph_0=0.75')):
+        status, text = said(capsys, 'import', path, '--no-repair', *given)
+        assert status != 0 and 'nodes closer than 1.700 m' in text, text

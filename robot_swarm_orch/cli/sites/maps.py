@@ -20,7 +20,9 @@ from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
-from robot_swarm_orch.maps.importer import FORMATS, ImportOptions, read_any, written
+from robot_swarm_orch.maps.fitting_radius import read_with_fitting_radius
+from robot_swarm_orch.maps.importer import (
+    format_of, FORMATS, ImportOptions, OPEN_RMF, read_any, written)
 from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimport_note
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
@@ -94,8 +96,9 @@ def _add_reading(act, is_check=False):
     add('--format', choices=FORMATS, default='', help='input format (default: detected from the '
         "file's name and content)")
     add('--name', default='', metavar='NAME', help='site name (default: taken from the file)')
-    add('--footprint-radius', type=a_positive, default=chosen.footprint_radius, metavar='METERS',
-        help='footprint radius of a loaded robot, in meters (default: %(default)g)')
+    add('--footprint-radius', type=a_positive, default=None, metavar='METERS',
+        help='footprint radius of a loaded robot, in meters (default: '
+        f'{chosen.footprint_radius:g}; less, with a note, if an Open-RMF map needs that)')
     add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METERS',
         help='maximum localization error of a robot, in meters (default: %(default)g)')
     add('--spacing', type=a_positive, default=0.0, metavar='METERS',
@@ -147,8 +150,13 @@ def _reader(parse):
 
 def _found(options):
     """Return what the file that the options name holds."""
-    found = read_any(options.file, ImportOptions(
-        **{item.name: getattr(options, item.name) for item in fields(ImportOptions)}))
+    given = {item.name: getattr(options, item.name) for item in fields(ImportOptions)}
+    given['format'], read = options.format or format_of(options.file), read_any
+    if options.footprint_radius is None:
+        del given['footprint_radius']
+        if not options.fleet and given['format'] == OPEN_RMF:
+            read = read_with_fitting_radius
+    found = read(options.file, ImportOptions(**given))
     return found._replace(walls=read_floor(options.walls).walls) if options.walls else found
 
 
