@@ -34,7 +34,7 @@ class GatewayRig:
         self.loop = asyncio.new_event_loop()
         self.desk = Desk(self.fleet, self.config, self.fleet.clock, sleep=self.fleet.sleep,
                          fleet_clock=self.fleet.clock)
-        self.gateway = Gateway(self.desk, SITE, self.config, count=self._count,
+        self.gateway = Gateway(self.desk, self.fleet.site, self.config, count=self._count,
                                clock=lambda: self.fleet.clock(), wall_clock=lambda: self.now_s)
         self.asgi = self.gateway.asgi
         self.fleet.attach(self.desk)

@@ -6,7 +6,7 @@ from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, FastAPI, Header, Path, Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage
+from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
@@ -23,7 +23,6 @@ from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
 from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldAct, ToldStatus
-from robot_swarm_orch.gateway.webhooks.event_messages import statuses_in
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
@@ -138,12 +137,17 @@ def _add_look(app, port, names):
         lines = await _lines_of(port, order_id, page.history)
         told = tell_page(page, lines, port.time_s())
         if not names.site.place_groups.keys().isdisjoint((told.status.pick, told.status.drop)):
-            # The page has the order as it was submitted, and the log the places that were chosen.
-            logged = statuses_in(LogPage(tuple(lines), 0, 0)).get((order_id, page.status.seq))
-            if logged is not None:
-                told.status.pick, told.status.drop = logged.facts.pick, logged.facts.drop
-                told.status.load_id = logged.facts.load_id or None
+            await _add_chosen_places(port, page.status, told.status)
         return answer(told)
+
+
+async def _add_chosen_places(port, status, line):
+    """Put the places chosen from place groups into a line; only a search returns them."""
+    found = await port.ask(OrderSearch(robot=status.robot, after=status.order_id[:-1], limit=500))
+    for one in found.orders:
+        if (one.order_id, one.leg) == (status.order_id, status.leg) and one.facts is not None:
+            line.pick, line.drop = one.facts.pick, one.facts.drop
+            line.load_id = one.facts.load_id or None
 
 
 def _add_confirm(app, gate):
