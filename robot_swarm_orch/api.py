@@ -29,13 +29,14 @@ from robot_swarm_orch.client.order_builder import new_order
 from robot_swarm_orch.client.order_calls import OrderCalls
 from robot_swarm_orch.client.transport import Transport
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.confirmations import Confirm, wait_in
 from robot_swarm_orch.domain.orders import Leg, Order, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
 
 __all__ = [
-    'AsyncClient', 'Client', 'ClientError', 'Event', 'EventsLost', 'Leg', 'new_order',
+    'AsyncClient', 'Client', 'ClientError', 'Confirm', 'Event', 'EventsLost', 'Leg', 'new_order',
     'NotAuthorized', 'Order', 'OrderIdReused', 'OrderKind', 'OrderNotFound', 'OrderState',
-    'OrderStatus', 'Overloaded', 'Rejected', 'Unavailable', 'WaitTimeout', 'Work']
+    'OrderStatus', 'Overloaded', 'Rejected', 'Unavailable', 'wait_in', 'WaitTimeout', 'Work']
 
 _T = TypeVar('_T')
 _ROS = 'ros://'
@@ -112,6 +113,10 @@ class AsyncClient:
         """Cancel an order and return its status; it ends once a carried load is set down."""
         await self._call(self._orders.cancel(order_id))
         return await self.status(order_id)
+
+    async def confirm(self, order_id: str, wait: int = 1) -> None:
+        """End an order's wait for a person; its waits are numbered from 1 (see `wait_in`)."""
+        await self._call(self._orders.confirm(order_id, wait))
 
     async def cursor(self) -> str:
         """Return a cursor before all future events, and those of up to the last second."""
@@ -229,6 +234,10 @@ class Client:
     def cancel(self, order_id: str) -> OrderStatus:
         """Cancel an order and return its status; it ends once a carried load is set down."""
         return self._thread.run(self._client.cancel(order_id))
+
+    def confirm(self, order_id: str, wait: int = 1) -> None:
+        """End an order's wait for a person; its waits are numbered from 1 (see `wait_in`)."""
+        self._thread.run(self._client.confirm(order_id, wait))
 
     def cursor(self) -> str:
         """Return a cursor before all future events, and those of up to the last second."""

@@ -27,6 +27,7 @@ OTHERS_NICE = 5
 # These have ROS domains of their own and assert nothing about time, so they need no place in the
 # lane, whose length bounds the time of the suite.
 BESIDE_THE_LANE = frozenset({
+    'test_action_and_client.py',
     'test_bad_files.py', 'test_crashes_over_dds.py', 'test_interfaces.py',
     'test_lifts_over_dds.py', 'test_shift_leader.py', 'test_signed_fleet.py',
     'test_site_over_dds.py', 'test_staging.py', 'test_tutorials.py', 'test_viz_node.py',

@@ -64,6 +64,11 @@ class HttpTransport:
         await self._request('DELETE', _path_of(order_id), lambda body: body['done'],
                             order_id=order_id)
 
+    async def confirm(self, order_id: str, wait: int) -> None:
+        """Return once the end of an order's wait for a person is committed."""
+        await self._request('POST', f'{_path_of(order_id)}/confirm', lambda body: body['done'],
+                            f'{{"wait": {wait:d}}}', order_id)
+
     async def log_page(self, after: int) -> LogPage:
         """Return the next page of the event log."""
         return await self._request('GET', f'/audit?after={after}&limit={_LOG_LINES}',

@@ -18,7 +18,7 @@ def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
     """
     found: Dict[Tuple[str, int], OrderEvent] = {}
     for line in page.lines:
-        for change in _content(line.json).get('orders', ()):
+        for change in content_of(line.json).get('orders', ()):
             key = change['order_id'], line.index
             found.pop(key, None)
             found[key] = OrderEvent(line.index, line.time_s, state_named(change['state']),
@@ -29,7 +29,7 @@ def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
 def missing_in(page: LogPage, after: int) -> List[Tuple[int, int]]:
     """Return (first, last) of each range of entries behind an index that a page lacks."""
     gone = [(after + 1, page.oldest - 1)] if after + 1 < page.oldest else []
-    gaps = (_content(line.json) for line in page.lines if line.kind == 'Gap')
+    gaps = (content_of(line.json) for line in page.lines if line.kind == 'Gap')
     return gone + [(gap['first'], gap['last']) for gap in gaps]
 
 
@@ -38,6 +38,7 @@ def state_named(name: str) -> OrderState:
     return OrderState.__members__.get(name.upper(), OrderState.UNKNOWN)
 
 
-def _content(text: str) -> Document:
+def content_of(text: str) -> Document:
+    """Return the JSON object of a line of the log; empty if it has none."""
     content = json.loads(text) if text else {}
     return content if isinstance(content, dict) else {}

@@ -76,6 +76,12 @@ class OrderCalls:
         await retrying(lambda: self._transport.cancel(order_id), f'cancel order {order_id}',
                        self._retry_s)
 
+    async def confirm(self, order_id: str, wait: int) -> None:
+        """Return once the end of an order's wait for a person is committed."""
+        _check(order_id)
+        await retrying(lambda: self._transport.confirm(order_id, wait),
+                       f'confirm order {order_id}', self._retry_s)
+
     @contextmanager
     def updates(self, order_id: str) -> Iterator[Updates]:
         """Collect the updates of an order for `follow`; begin before it is submitted."""

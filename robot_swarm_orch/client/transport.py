@@ -59,6 +59,9 @@ class Transport(Protocol):
     async def cancel(self, order_id: str) -> None:
         """Return once the cancellation of an order is committed."""
 
+    async def confirm(self, order_id: str, wait: int) -> None:
+        """Return once the end of an order's wait for a person is committed."""
+
     async def log_page(self, after: int) -> LogPage:
         """Return the next page of the event log."""
 

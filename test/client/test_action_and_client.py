@@ -28,8 +28,8 @@ from rclpy.action import ActionClient  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.action import ExecuteOrder  # noqa: E402
 from robot_swarm_orch.api import (  # noqa: E402
-    AsyncClient, Client, new_order, OrderIdReused, OrderNotFound, OrderState, Rejected,
-    Unavailable, WaitTimeout)
+    AsyncClient, Client, Confirm, new_order, OrderIdReused, OrderNotFound, OrderState, Rejected,
+    Unavailable, wait_in, WaitTimeout, Work)
 from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 
@@ -154,6 +154,16 @@ def test_the_client_submits_waits_cancels_and_names_errors(fleet, over):
         assert client.wait(order.order_id, PATIENCE_S).state == OrderState.CANCELLED
         own = (event.state for event in events if event.order_id == order.order_id)
         assert (next(own), next(own)) == (OrderState.ACCEPTED, OrderState.CANCELLED)
+
+
+@BOTH
+def test_the_client_confirms_a_wait(fleet, over):
+    order = new_order(drop='desk', work=Work(confirm=Confirm()))
+    with connect(fleet, over) as client:
+        client.submit(order)
+        wait = next(filter(None, (wait_in(one.reason) for one in client.watch(order.order_id))))
+        client.confirm(order.order_id, wait)
+        assert client.wait(order.order_id, PATIENCE_S).state == OrderState.DONE
 
 
 def test_a_lost_response_and_overload_create_one_order(fleet, monkeypatch):

@@ -10,8 +10,10 @@ the same however often, and by whichever gateway, the letter is sent.
 from dataclasses import replace
 from hashlib import blake2b
 import json
-from typing import Dict, List, NamedTuple, Optional, Tuple
+from typing import Dict, NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.client.log_pages import (  # noqa: F401: released as names of this module
+    changes_in, content_of, missing_in)
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.domain.error_codes import cut
 from robot_swarm_orch.domain.orders import (
@@ -34,27 +36,11 @@ class EventMessage(NamedTuple):
     kind: str = ''
 
 
-def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
-    """
-    Return what became of orders by a page of the log, oldest first, each with the order's id.
-
-    An entry may change an order more than once; what it is after the entry counts.
-    """
-    found: Dict[Tuple[str, int], OrderEvent] = {}
-    for line in page.lines:
-        for change in _content(line.json).get('orders', ()):
-            key = change['order_id'], line.index
-            found.pop(key, None)
-            found[key] = OrderEvent(line.index, line.time_s, OrderState[change['state']],
-                                    change['robot'], change['reason'])
-    return [(order_id, event) for (order_id, _), event in found.items()]
-
-
 def statuses_in(page: LogPage) -> Dict[Tuple[str, int], OrderStatus]:
     """Return by (order id, entry) the full statuses in a page; earlier releases logged none."""
     found = {}
     for line in page.lines:
-        content = _content(line.json)
+        content = content_of(line.json)
         for change in content.get('orders', ()):
             order_id = change['order_id']
             told = content.get('statuses', {}).get(order_id)
@@ -66,18 +52,6 @@ def statuses_in(page: LogPage) -> Dict[Tuple[str, int], OrderStatus]:
                     OrderFacts(OrderKind(told['kind']), told['load_id'], told['pick'],
                                told['drop'], told['client'], told['group'], told['accepted_s']))
     return found
-
-
-def missing_in(page: LogPage, after: int) -> List[Tuple[int, int]]:
-    """Return (first, last) of the entries behind an index that are gone, and so not in a page."""
-    gone = [(after + 1, page.oldest - 1)] if after + 1 < page.oldest else []
-    told = (_content(line.json) for line in page.lines if line.kind == 'Gap')
-    return gone + [(content['first'], content['last']) for content in told]
-
-
-def _content(text: str) -> Document:
-    content = json.loads(text) if text else {}
-    return content if isinstance(content, dict) else {}
 
 
 def type_of(event: OrderEvent) -> str:

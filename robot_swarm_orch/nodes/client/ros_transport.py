@@ -21,7 +21,7 @@ from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage, NoConsensus
 from robot_swarm_orch.client.replica_reads import from_any_replica
 from robot_swarm_orch.client.transport import Subscriber, TryAgain
 from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
-from robot_swarm_orch.domain.operator_commands import Cancellation
+from robot_swarm_orch.domain.operator_commands import Cancellation, Confirmation
 from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes.client.fleet_client import operator, where_else
@@ -124,6 +124,10 @@ class RosTransport:
     async def cancel(self, order_id: str) -> None:
         """Return once the cancellation of an order is committed."""
         await self._operate(Cancellation(order_id, self._who), order_id)
+
+    async def confirm(self, order_id: str, wait: int) -> None:
+        """Return once the end of an order's wait for a person is committed."""
+        await self._operate(Confirmation(order_id, wait, self._who), order_id)
 
     async def log_page(self, after: int) -> LogPage:
         """Return the next page of the event log, from a follower if the leader lacks it."""
