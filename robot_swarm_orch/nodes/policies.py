@@ -12,7 +12,7 @@ from typing import Dict, FrozenSet, Iterable, Sequence, Tuple
 from xml.etree import ElementTree
 
 from robot_swarm_orch.nodes.process.authentication_rules import RULES
-from robot_swarm_orch.nodes.topics import Topic, TOPICS
+from robot_swarm_orch.nodes.topics import OF_ACTION, Topic, TOPICS
 from robot_swarm_orch.security.roster import ROLES, Roster
 
 BASE = 'base'
@@ -25,6 +25,8 @@ _MEANT: Dict[str, FrozenSet[str]] = {
     'robot': frozenset(('robot',)), 'perception': frozenset(('device',)),
     'all': frozenset((*ROLES, BASE)), 'people': frozenset(('operator',)),
     'viz': frozenset(('operator',)), 'RViz, Foxglove': frozenset(('operator',)),
+    # A caller of the action can cancel any goal, which the role `client` may not.
+    'operator': frozenset(('operator',)), 'action server': frozenset(('operator',)),
     'simulated fleet': frozenset(),  # frames are for processes of many robots, which no member is
     **{word: frozenset((BASE,)) for word in (
         'base', 'localisation', 'laser', 'camera', 'payload', 'panel', 'simulation')}}
@@ -36,7 +38,8 @@ _EVERY_NODE = (
         'describe_parameters', 'get_parameter_types', 'get_parameters', 'list_parameters',
         'set_parameters', 'set_parameters_atomically', 'change_state', 'get_state',
         'get_available_states', 'get_available_transitions', 'get_transition_graph'))))
-_ENDS = {'topics': ('publish', 'subscribe'), 'services': ('request', 'reply')}
+_ENDS = {'topics': ('publish', 'subscribe'), 'services': ('request', 'reply'),
+         'actions': ('call', 'execute')}
 
 
 def ends(topic: Topic) -> Tuple[FrozenSet[str], FrozenSet[str]]:
@@ -51,7 +54,7 @@ def ends(topic: Topic) -> Tuple[FrozenSet[str], FrozenSet[str]]:
 
 
 def _kind(topic: Topic) -> str:
-    return 'services' if '/srv/' in topic.type_name else 'topics'
+    return {'msg': 'topics', 'srv': 'services', 'action': 'actions'}[topic.type_name.split('/')[1]]
 
 
 def _name(topic: Topic, site: str, role: str, name: str) -> str:
@@ -64,7 +67,7 @@ def _granted(site: str, role: str, name: str) -> Iterable[Tuple[str, str, Sequen
     """Yield (kind, what is allowed, names) of what a member needs of the fleet."""
     for kind, acts in _ENDS.items():
         for end, act in enumerate(acts):
-            names = sorted({_name(topic, site, role, name) for topic in TOPICS
+            names = sorted({_name(topic, site, role, name) for topic in (*TOPICS, *OF_ACTION)
                             if _kind(topic) == kind and role in ends(topic)[end]})
             if names:
                 yield kind, act, names

@@ -61,7 +61,7 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
     assert report['reports_heard'] > 100
     assert report['leaders_per_term_max'] == 1
     assert {process['name'] for process in report['processes']} - {'gateway'} == {
-        'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge', 'demo'}
+        'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge', 'action', 'demo'}
     assert (tmp_path / 'report.png').stat().st_size > 10_000
     assert fleet_processes(tmp_path) == []
 

@@ -52,7 +52,8 @@ def test_the_policy_has_the_form_that_sros2_reads():
         assert (profiles.tag, profile.tag) == ('profiles', 'profile')
         assert set(profile.attrib) == {'ns', 'node'}
         for group in profile:
-            allowed = {'topics': {'publish', 'subscribe'}, 'services': {'reply', 'request'}}
+            allowed = {'topics': {'publish', 'subscribe'}, 'services': {'reply', 'request'},
+                       'actions': {'call', 'execute'}}
             assert set(group.attrib) <= allowed[group.tag] and len(group)
             assert {one.tag for one in group} == {group.tag[:-1]}
 
@@ -72,3 +73,9 @@ def test_each_role_may_do_what_it_needs_and_no_more(enclaves):
                    for name in names)
     assert '/fleet/hall/operate' in person['services', 'request'] & leader['services', 'reply']
     assert '/fleet/hall/operate' not in robot.get(('services', 'request'), ())
+
+
+def test_only_operators_may_call_or_serve_the_action(enclaves):
+    for act in ('call', 'execute'):
+        assert {path: grants['actions', act] for path, grants in enclaves.items()
+                if ('actions', act) in grants} == {'/ann': {'/fleet/hall/execute_order'}}

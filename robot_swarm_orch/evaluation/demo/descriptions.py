@@ -21,6 +21,7 @@ DESCRIPTIONS: Mapping[str, str] = MappingProxyType({
     'places_given_twice': 'of these, given to two orders at once',
     'confirmations': 'waits for a person that were confirmed (storm)',
     'steps_unconfirmed': 'steps that began without a confirmation of their own',
+    'action_results': 'orders that were submitted as action goals and got a result (storm)',
     'orders_taken_back': 'reported status was later reversed',
     'orders_not_done_once': 'done, but not delivered exactly once',
     'orders_not_once_in_history': 'missing or repeated in the event log',

@@ -93,7 +93,7 @@ def _robots_in_time(evidence: Evidence, is_late: bool) -> Optional[int]:
     if evidence.idle_cores is None or not taken or evidence.options.simulation_time:
         return None
     beside = sum(usage.cpu_share for name, usage in evidence.usage.items()
-                 if name.startswith(('coordinator', 'gateway', 'demo')))
+                 if name.startswith(('coordinator', 'gateway', 'action', 'demo')))
     robots = evidence.options.robots
     found = robots_in_time((taken - beside) / robots, taken + evidence.idle_cores, beside)
     return min(found, max(1, 3 * robots // 4)) if is_late else found
@@ -131,6 +131,7 @@ def _orders(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[float]) -
         'places_chosen': desk.workflows and len(desk.workflows.places.chosen),
         'places_given_twice': desk.workflows and len(desk.workflows.places.violations),
         'confirmations': desk.workflows and len(desk.workflows.waits.steps),
+        'action_results': desk.workflows and desk.workflows.action_results,
         'steps_unconfirmed': desk.workflows and len(desk.workflows.waits.violations),
         'orders_not_done_once': len(truth.not_once(desk.drop_of(desk.done_s))),
         'orders_not_once_in_history': None if history is None else len(

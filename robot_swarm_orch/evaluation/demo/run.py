@@ -94,7 +94,7 @@ class Demo:
             data_dir=str(self.data_dir), seed=options.seed,
             truth_path=str(self.truth_path), metrics_port=options.metrics_port,
             log_format=options.log_format, gateway=bool(options.gateway_port),
-            simulation_time=options.simulation_time, speed=options.speed,
+            simulation_time=options.simulation_time, speed=options.speed, action=True,
             gateway_parameters=_gateway(options, self._work), **_hardware(options))
         if options.signed:
             plan = with_keys(plan, self._work / 'keys')

@@ -29,6 +29,7 @@ def report_text(report: dict) -> str:
             'orders_accepted', 'orders_done', 'orders_open', 'orders_failed', 'orders_refused',
             'orders_lost', 'orders_duplicated', 'orders_taken_back', 'orders_not_done_once',
             'places_chosen', 'places_given_twice', 'confirmations', 'steps_unconfirmed',
+            'action_results',
             'orders_not_once_in_history', 'orders_begun_too_early', 'appointments',
             'appointments_missed', 'orders_in_history', 'entries_unkept', 'picks', 'drops',
             'orders_retried', 'orders_retried_after_end',

@@ -40,6 +40,7 @@ class Workflows:
         self.places, self.waits = PlaceGroupChecker(), ConfirmationChecker()
         self._open: Dict[str, int] = {}  # order -> the wait that it is in
         self._sent: List[Tuple[str, int]] = []
+        self.action_results = 0  # orders whose action goal has ended
         self._count, self._due_s = 0, 0.0
 
     def changed(self, order: Order) -> Order:

@@ -16,6 +16,7 @@ from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.evaluation.demo.observation import Observation
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
+from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders
 from robot_swarm_orch.evaluation.trials.late_words import LateWords
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
@@ -31,6 +32,11 @@ from robot_swarm_orch.util.metrics import Metrics
 LOOK_EVERY_S = 0.2  # leases and statuses bear their own times
 REPORTS_EVERY_S = 0.05  # their queue holds a fleet's reports of a longer time
 SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this much
+
+
+def _is_for_action(order: Order) -> bool:
+    """Return whether the storm submits an order as an action goal: a fifth of them."""
+    return not order.terms and order.order_id.endswith(('3', '8'))
 
 
 class DemoClient:
@@ -51,8 +57,10 @@ class DemoClient:
         rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO)
         self._node = rclpy.create_node('swarm_demo', context=self._context,
                                        start_parameter_services=False, enable_rosout=False)
-        self._endpoints = Endpoints(self._node, site_id, Traffic(),
-                                    guard_of_user(self._wire))
+        guard = guard_of_user(self._wire)
+        self._endpoints = Endpoints(self._node, site_id, Traffic(), guard)
+        # Action goals cannot be signed.
+        self._goals = ActionOrders(self._node, site_id) if desk.workflows and not guard else None
         self.clock = (FollowerClock(self._node, self._endpoints, self._wire, '/swarm_demo')
                       if simulation_time else SteadyClock())
         self._has_time = not simulation_time
@@ -97,6 +105,9 @@ class DemoClient:
             list(self._operate.answers())  # the statuses tell what came of them
             for act in self._desk.workflows.due(self.clock.now_s()):
                 self._operate.call(self._wire.write_operation(act))
+        if self._goals is not None:
+            self._goals.send(filter(_is_for_action, orders))
+            orders = [order for order in orders if not _is_for_action(order)]
         tied = tuple(order for order in orders if order.terms)
         if tied:
             self._batches.send(self._wire.write_batch(tied))
@@ -107,6 +118,8 @@ class DemoClient:
     def close(self) -> None:
         """Leave ROS."""
         self.clock.acknowledge(inf)
+        if self._goals is not None:
+            self._goals.close()
         self._endpoints.close()
         self._node.destroy_node()
         rclpy.try_shutdown(context=self._context)
@@ -141,6 +154,10 @@ class DemoClient:
             if status is not None:
                 self._desk.hear(now_s, status)
                 self.hear_sent(self._sent_s(msg.header.stamp, now_s), status)
+        if self._goals is not None and self._desk.workflows is not None:
+            for status in self._goals.take():
+                self._desk.hear(now_s, status)
+            self._desk.workflows.action_results = len(self._goals.results)
         for msg in self._sites.all():
             word = wire.hear(wire.read_site, msg)
             if word is not None:
