@@ -6,19 +6,16 @@ from pathlib import Path
 from typing import Iterator, Tuple
 
 from docs.generate import page_path, page_text, PAGES, ROOT
-from robot_swarm_orch.coordinator.state.saga_diagram import with_diagram
 from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.nodes.params import parameter_page
 
 
 def generated_files() -> Iterator[Tuple[Path, str]]:
-    """Yield the reference pages, the parameter files, and the page with the order diagram."""
+    """Yield the reference pages and the parameter files."""
     for name in PAGES:
         yield page_path(name), page_text(name)
     for name, kind in KINDS.items():
         yield ROOT / 'config' / kind.page, parameter_page(name)
-    orders = page_path('orders')
-    yield orders, with_diagram(orders.read_text(encoding='utf-8'))
 
 
 def main() -> None:

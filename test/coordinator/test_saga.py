@@ -104,9 +104,8 @@ def test_a_robots_last_word_means(kind, outcome, reason, event):
 
 
 def test_the_page_about_orders_shows_the_table():
-    page = (Path(__file__).resolve().parents[2] / 'docs/reference/orders.md').read_text('utf-8')
-    assert diagram() in page and with_diagram(page) == page, (
-        'run python -m robot_swarm_orch.coordinator.state.saga_diagram docs/reference/orders.md')
+    page = (Path(__file__).parents[2] / 'docs/reference/order_states.md').read_text('utf-8')
+    assert diagram() in page and with_diagram(page) == page, 'run ./swarm docs --generate'
 
 
 def test_the_page_about_orders_tells_every_public_state():

@@ -1,10 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The saga's transition table as a Mermaid state diagram, for `docs/reference/orders.md`.
+The saga's transition table as a Mermaid state diagram, for `docs/reference/order_states.md`.
 
-`python -m robot_swarm_orch.coordinator.state.saga_diagram docs/reference/orders.md` writes it into
-that page.
+`python -m robot_swarm_orch.coordinator.state.saga_diagram PAGE` writes it into a page.
 """
 
 from pathlib import Path
