@@ -10,6 +10,7 @@ relations when it is made; `check_fleet` checks the relations between robots and
 
 from dataclasses import dataclass, field, fields
 from math import isfinite
+import re
 from typing import Any, Collection, Dict
 
 from robot_swarm_orch.errors import ConfigError
@@ -231,13 +232,14 @@ class CoordinatorConfig:
         0.1, 'minimum interval between task allocation rounds [s]', 0.01, 60.0)
     allocator: str = param(
         'hungarian', 'task allocation strategy: hungarian (minimum total cost), auction (near '
-        'minimum) or greedy')
+        'minimum), greedy, or a plugin as module:name or as the name of an entry point in '
+        'robot_swarm_orch.allocator')
     bid_period_s: float = param(
         0.5, 'interval at which idle robots are asked to bid their travel time to waiting orders; '
         '0: no bidding [s]', 0.0, 60.0)
     allocation_box_s: float = param(
         0.03, 'time budget of one task allocation round, after which the remaining orders are '
-        'assigned greedily; at most half of election_min_s [s]', 0.0, 1.0)
+        'assigned greedily, and of its plugin calls; at most half of election_min_s [s]', 0.0, 1.0)
     battery_reserve: float = param(
         0.1, 'state of charge that a robot must have left when it reaches a charger', 0.0, 0.9)
     charge_below: float = param(
@@ -283,12 +285,24 @@ class CoordinatorConfig:
     orders_remembered: int = param(
         1_000_000, 'maximum number of finished orders retained for lookup and deduplication by '
         'id; the newest are kept', 100, 10_000_000)
+    look_ahead_s: float = param(
+        90.0, 'busy robots that will be free within this time compete for waiting orders; 0: only '
+        'idle robots do [s]', 0.0, 3600.0)
+    top_up_below: float = param(
+        0.85, 'opportunity charging: state of charge below which an idle robot goes to a spare '
+        'charger while demand is low; 0: never', 0.0, 1.0)
+    charger_chooser: str = param(
+        '', 'plugin that chooses among the free chargers, as module:name or as the name of an '
+        'entry point in robot_swarm_orch.charger_chooser; empty: the nearest')
+    parking_chooser: str = param(
+        '', 'plugin that chooses among the free parking places, as module:name or as the name of '
+        'an entry point in robot_swarm_orch.parking_chooser; empty: see park_near_demand')
 
     def __post_init__(self):
         """Check ranges and relations."""
         check_ranges(self)
         object.__setattr__(self, 'voters', tuple(self.voters))
-        check_choice('allocator', self.allocator, ALLOCATORS)
+        plugin_targets(self)
         check(self.join or self.node_id in self.voters,
               f'node_id {self.node_id!r} is not among voters {list(self.voters)}: add it there, '
               'or set join to join a running cluster')
@@ -309,6 +323,28 @@ class CoordinatorConfig:
         check(self.election_min_s < self.election_max_s,
               f'election_min_s {self.election_min_s} must be below election_max_s '
               f'{self.election_max_s}')
+
+
+def plugin_targets(config: CoordinatorConfig) -> Dict[str, str]:
+    """Return `module:name` of each configured plugin, by parameter; ConfigError if unknown."""
+    targets = {}
+    for role, built_in in (('allocator', ALLOCATORS), ('charger_chooser', ('',)),
+                           ('parking_chooser', ('',))):
+        name = getattr(config, role)
+        if name in built_in:
+            continue
+        if re.fullmatch(r'\w+(\.\w+)*:\w+(\.\w+)*', name):
+            targets[role] = name
+            continue
+        from importlib.metadata import entry_points  # slow to import
+        installed = {point.name: f'{point.module}:{point.attr}'
+                     for point in entry_points(group=f'robot_swarm_orch.{role}')}
+        known = [*filter(None, built_in), *sorted(installed)]
+        check(name in installed,
+              f'{role} {name!r} is not ' + (f'one of {", ".join(known)}, nor ' if known else '')
+              + 'a plugin of the form package.module:function' + did_you_mean(name, known))
+        targets[role] = installed[name]
+    return targets
 
 
 def why_too_large(robot: RobotConfig, site, name: str = '') -> str:

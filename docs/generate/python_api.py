@@ -17,6 +17,7 @@ PACKAGE = 'robot_swarm_orch'
 PUBLIC_MODULES = {
     'api': 'The client: submits, follows and cancels orders, over HTTP or ROS.',
     'edge.plugins': 'The interfaces that motion and payload plugins implement.',
+    'plugins': 'The interfaces of allocator plugins, and of those that choose a place.',
     'types': 'Immutable values exchanged by robots, coordinators and plugins, in SI units.',
     'config': 'Validated robot and coordinator settings.',
     'errors': 'The exceptions that the package raises.',

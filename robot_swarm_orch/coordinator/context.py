@@ -7,6 +7,7 @@ from typing import Callable, Iterable, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
+from robot_swarm_orch.coordinator.assignment.plugin_calls import Host
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import OtherSite
@@ -26,20 +27,22 @@ class Context:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', 'units', 'planner', 'show_life')
+                 '_shape', 'units', 'planner', 'show_life', 'plugins')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
                  observe: Optional[Callable[[str, float], None]],
                  perf: Optional[Callable[[], float]], count: Optional[Callable[[str], None]],
                  ros_time: Optional[Callable[[], float]], clock: Optional[Callable[[], float]],
-                 workshop: Optional[BackgroundJobs], show_life: Callable[[], None] = lambda: None):
+                 workshop: Optional[BackgroundJobs], show_life: Callable[[], None] = lambda: None,
+                 plugins: Optional[Host] = None):
         """Fill in what was left out; see Replica."""
         self.config, self.robot, self.rng = config, robot, rng
         self._given = site
         self._use(self._worked_out(site, planner))
         self._shape = site.hash, Ways.NEW  # what of which version `site` is
         warm_up()
+        self.plugins = plugins
         self.placement = tuple(placement)
         self.observe = observe or (lambda name, value_s: None)
         self.perf = perf or (lambda: 0.0)

@@ -74,7 +74,8 @@ class Replica:
     clock: bounds how long an allocation is improved [s]; without one it takes the time that it
     needs, as in virtual time. group_id: random number, the id of a group that this one founds or
     names (raft/members.py); 0: it gives none. workshop: where sites are worked out; None: at once,
-    which holds consensus up. lifeline: for `show_life`; None where work takes no time.
+    which holds consensus up. lifeline: for `show_life`; None where work takes no time. plugins:
+    PluginHost for those that `config` names.
 
     `speakers` is set by the shell while the group has no id: the other coordinators whose release
     knows of ids.
@@ -92,12 +93,13 @@ class Replica:
                  ros_time: Optional[Callable[[], float]] = None,
                  send_early: Optional[Callable[[object], None]] = None, leader=Leader,
                  notes=None, clock: Optional[Callable[[], float]] = None, group_id: int = 0,
-                 workshop: Optional[BackgroundJobs] = None, lifeline: Optional[Lifeline] = None):
+                 workshop: Optional[BackgroundJobs] = None, lifeline: Optional[Lifeline] = None,
+                 plugins=None):
         """Load what the store holds; nothing is sent before the first poll."""
         self.config = config
         self.store = store
         self._parts = Context(config, site, robot, rng, planner, placement, observe, perf, count,
-                              ros_time, clock, workshop, self.show_life)
+                              ros_time, clock, workshop, self.show_life, plugins)
         self._disk = DiskWatch()
         self._answers = []
         self._witness = witness

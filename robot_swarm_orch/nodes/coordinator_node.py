@@ -55,6 +55,7 @@ from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.connection_checks import Line
+from robot_swarm_orch.plugins.host import PluginHost
 from robot_swarm_orch.raft import FileStore, FOUNDED
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.simtime.state import run_folder
@@ -86,6 +87,7 @@ class CoordinatorNode(Host):
         check_fleet(self._robot, self._config)
         check_ids(self.site_id, self._config.cluster_id, *self._config.voters)
         self._replica = self._store = self._scribe = self._node = self._stops = None
+        self._plugins = None
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal, self._stalls = '', ()
@@ -102,6 +104,8 @@ class CoordinatorNode(Host):
     def build(self) -> None:
         """Open the log, make the replica and the endpoints, and start to tick."""
         config, options = self._config, self._options
+        self._plugins = PluginHost(config, lambda text: self.event_log.event(
+            'plugin_failed', WARNING, reason=text))
         folder = run_folder(options.data_dir, self.run)
         self._store = FileStore(folder, f'{self.site_id}/{config.cluster_id}/{config.node_id}')
         if self._store.repaired:
@@ -121,7 +125,8 @@ class CoordinatorNode(Host):
                 ros_time=lambda: 1e-9 * self.clock.ros_ns(),
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
                 group_id=FOUNDED | (2 + secrets.randbits(60)), workshop=workshop(),
-                lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen))
+                lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen),
+                plugins=self._plugins)
         self._replica = self._kept.opened(self.site, make)
         for name in initial_counts():
             self.metrics.count(name, 0)
@@ -202,6 +207,8 @@ class CoordinatorNode(Host):
         if self._stops is not None:
             self._stops.close()
             self._stops = None
+        if self._plugins is not None:
+            self._plugins.close()
         if self._scribe is not None:
             self._scribe.close()
             self._scribe = None
@@ -469,7 +476,7 @@ class CoordinatorNode(Host):
         found = self._presence.trouble(now_s) or why_foreign(self._replica.raft)
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
-                    self._stops.trouble)
+                    self._stops.trouble, *self._plugins.failures.values())
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

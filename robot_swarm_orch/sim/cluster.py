@@ -25,6 +25,7 @@ from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.errors import StorageError, SwarmError
+from robot_swarm_orch.plugins.host import PluginHost
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.panel import Judges
@@ -123,6 +124,9 @@ class Cluster:
         self.robots = {}
         self.seconds = {}      # robot -> another program under its name, on the same base
         self.hosts, self.replicas = {}, {}
+        self.plugin_failures = []  # (time [s], text)
+        self.plugins = PluginHost(options.coordinator, lambda text: self.plugin_failures.append(
+            (self.now_s, text)), in_virtual_time=True)
         self.judges = judges(self)
         for index, name in enumerate(self.world.robots):
             self.robots[name] = self._boot(name, index)
@@ -194,7 +198,7 @@ class Cluster:
             random.Random(f'{self.seed} {name} {self.steps}'), planner=self.planner,
             placement=self.placement, witness=lambda entry: witness(name, entry),
             ros_time=lambda: self.now_s, observe=self._observe, perf=thread_time,
-            leader=self._leader_of_replica, group_id=_GROUP_ID,
+            leader=self._leader_of_replica, group_id=_GROUP_ID, plugins=self.plugins,
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
         self.stops.start(name)

@@ -150,6 +150,7 @@ def _of_rest(changes: Changes) -> List[str]:
         if old.panels.get(name) != new.panels.get(name)))
 
     for words, one, two in (('place groups', old.place_groups, new.place_groups),
+                            ('assigned places', old.assigned, new.assigned),
                             ('buttons', old.buttons, new.buttons)):
         lines += _line(f'changed {words}', sorted(
             name for name in one.keys() | two.keys() if one.get(name) != two.get(name)))

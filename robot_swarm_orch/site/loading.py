@@ -39,6 +39,7 @@ from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
 from robot_swarm_orch.site.vehicles.swept_bodies import swept_bodies_of
 from robot_swarm_orch.site.warehouse import warehouse_drawing
+from robot_swarm_orch.site.workflow.assigned_places import assigned_of
 from robot_swarm_orch.site.workflow.buttons import BUTTONS_FORM, buttons_of
 from robot_swarm_orch.site.workflow.place_groups import place_groups_of
 from robot_swarm_orch.util.codec import pack
@@ -50,14 +51,14 @@ _KEYS = {'docking',
          'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
          'against_cost_s', 'warehouse', 'nodes', 'edges', 'places', 'racks',
          'areas', 'free_zones', 'loads', 'largest_loads', 'robots', 'devices', 'levels',
-         'escape', 'place_groups', 'buttons', *DRIVING_FORM}
+         'escape', 'place_groups', 'buttons', 'assigned', *DRIVING_FORM}
 # Where names stand in a site file; see util/yaml_files.py.
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},
              'robots': {...: {'names': str}}, 'docking': {...: {'name': str, 'only': str}},
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
-             'place_groups': {...: str}, 'buttons': BUTTONS_FORM,
+             'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
 
 
@@ -251,6 +252,8 @@ def _build(drawing, site_id) -> Site:
     groups, buttons = part(drawing, 'place_groups', dict), part(drawing, 'buttons', dict)
     if groups:
         site = replace(site, place_groups=place_groups_of(groups, site.places))
+    if assigned := part(drawing, 'assigned', dict):
+        site = replace(site, assigned=assigned_of(assigned, site.places))
     if buttons:
         site = replace(site, buttons=buttons_of(buttons, site, {*panels, *drawn_devices}))
     kinds, largest = part(drawing, 'loads', dict), part(drawing, 'largest_loads', dict)

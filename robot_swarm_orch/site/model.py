@@ -230,6 +230,7 @@ class Site:
     untyped_radius_m: float = 0.0
     place_groups: Mapping[str, Tuple[str, ...]] = field(default_factory=dict, repr=False)
     buttons: Mapping[str, Button] = field(default_factory=dict, repr=False)
+    assigned: Mapping[str, Tuple[str, ...]] = field(default_factory=dict, repr=False)
 
     @property
     def has_polygons(self) -> bool:
@@ -263,6 +264,17 @@ class Site:
     def kind_of_robot(self, robot: str) -> Optional[RobotKind]:
         """Return the kind of a robot, by its name; None if it has none."""
         return next((kind for kind in self.robot_kinds if kind.fits(robot)), None)
+
+    def is_assigned(self, place: str, robot: str) -> bool:
+        """Return whether a charger or parking place is assigned to a robot or its type."""
+        users = self.assigned.get(place)
+        kind = self.kind_of_robot(robot) if users else None
+        return any(fnmatchcase(robot, user) or kind is not None and user == kind.name
+                   for user in users or ())
+
+    def may_rest_at(self, place: str, robot: str) -> bool:
+        """Return whether a place is assigned to a robot, or to none."""
+        return place not in self.assigned or self.is_assigned(place, robot)
 
     def footprint_of(self, robot: str) -> float:
         """Return for how large a robot streets are drawn where only its kind may be [m]."""

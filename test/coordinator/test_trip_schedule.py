@@ -68,10 +68,11 @@ def test_robots_follow_each_other_through_the_lane():
 
 
 def test_a_busy_robot_gets_the_order_that_it_reaches_sooner_than_an_idle_one(monkeypatch):
-    def orders(duration_s):
+    def orders(duration_s, look_ahead_s=0):
         return run({'r1': 'e1', 'r2': 'w1'},
                    [move('first', 'e1', 'e3'), move('second', 'e4', 'e2', at_s=6)],
-                   duration_s).orders
+                   duration_s, coordinator={'look_ahead_s': look_ahead_s}).orders
+    assert 'planned for r1, which finishes order first' in orders(7, 90)[1].why
     assert 'r1 will get there sooner than an idle robot, after order first' in orders(7)[1].why
     assert orders(60)[1].robot == 'r1'
     monkeypatch.setattr(TripSchedule, 'holds_back', lambda *_: False)

@@ -8,7 +8,7 @@ import json
 from pathlib import Path
 import sys
 import time
-from typing import TYPE_CHECKING
+from typing import Mapping, TYPE_CHECKING
 
 from robot_swarm_orch.cli.arguments import a_whole
 from robot_swarm_orch.cli.commands import help_of, Subcommands
@@ -18,7 +18,7 @@ from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.plotting import pyplot
 
 if TYPE_CHECKING:
-    from robot_swarm_orch.sim.scenarios import Scenario
+    from robot_swarm_orch.sim.scenarios import Result, Scenario
 
 _HELP = """\
 Run a scenario file in virtual time: a site, robots, orders and timed events,
@@ -41,6 +41,9 @@ def add_simulate(verbs: Subcommands) -> None:
         help='draw paths and timelines into a PNG, SVG or PDF file (default: none)')
     add('--save', type=Path, metavar='YAML',
         help='write the scenario with its site and seed into one file (default: none)')
+    add('--allocator', action='append', default=[], metavar='NAME',
+        help='hungarian, auction, greedy or a plugin such as module:function (default: the '
+        "file's); given several times, compare them in a table")
     add('--full', action='store_true', help='run until duration_s, even if the verdict is known')
     add_json(command)
     command.set_defaults(verb=_simulate)
@@ -53,19 +56,20 @@ def _a_picture(text: str) -> Path:
 
 
 def _simulate(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.sim.scenarios import draw_result, load_scenario, run_scenario
+    from robot_swarm_orch.sim.scenarios import draw_result, load_scenario
+    from robot_swarm_orch.sim.scenarios.comparison import with_allocator
     scenario = load_scenario(options.scenario)
     _check_outputs(options)
     if options.seed is not None:
         scenario = replace(scenario, seed=options.seed)
+    variants = {name: with_allocator(scenario, name) for name in options.allocator}
+    if len(variants) > 1:
+        return _compare(variants, options)
+    scenario = next(iter(variants.values()), scenario)
     if options.save:  # before the run, which may be the one that crashes
         write_whole(options.save, scenario.to_yaml().encode())
         print(f'scenario written to {options.save}', file=sys.stderr)
-    progress = _Progress(scenario)
-    try:
-        result = run_scenario(scenario, full=options.full, progress=progress.show)
-    finally:
-        progress.clear()
+    result = _run(scenario, options.full)
     print(json.dumps(result.to_dict(), indent=2) if options.json else result.summary(), flush=True)
     if options.picture:
         draw_result(result, options.picture)
@@ -73,6 +77,34 @@ def _simulate(options: argparse.Namespace) -> int:
     elif not result.passed and not options.json:
         print('--picture FILE.png draws what happened.', file=sys.stderr)
     return 0 if result.passed else 1
+
+
+def _run(scenario: 'Scenario', full: bool) -> 'Result':
+    from robot_swarm_orch.sim.scenarios import run_scenario
+    progress = _Progress(scenario)
+    try:
+        return run_scenario(scenario, full=full, progress=progress.show)
+    finally:
+        progress.clear()
+
+
+def _compare(variants: Mapping[str, 'Scenario'], options: argparse.Namespace) -> int:
+    """Run a scenario with each allocator, and print the results side by side."""
+    from robot_swarm_orch.plugins.host import PluginHost
+    from robot_swarm_orch.sim.scenarios.comparison import comparison
+    if options.picture or options.save:
+        raise ConfigError('--picture and --save describe one run: give only one --allocator')
+    for scenario in variants.values():  # before the first long run
+        PluginHost(scenario.script.options.coordinator, print).close()
+    results = {name: _run(scenario, options.full) for name, scenario in variants.items()}
+    if options.json:
+        print(json.dumps({name: result.to_dict() for name, result in results.items()}, indent=2))
+    else:
+        print(comparison(results))
+        for name, result in results.items():
+            if result.plugin_failures or not result.passed:
+                print(f'\n{name}: {result.summary()}')
+    return 0 if all(result.passed for result in results.values()) else 1
 
 
 def _check_outputs(options: argparse.Namespace) -> None:

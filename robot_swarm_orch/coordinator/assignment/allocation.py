@@ -11,6 +11,7 @@ made yet they are as the crow flies. Who may do what, and has the battery for it
 `Candidate.may`'s to say. How the least total is found is the business of the `strategies.py`.
 """
 
+from collections import Counter
 from math import hypot, isnan, nan
 from typing import NamedTuple, Tuple
 
@@ -34,6 +35,7 @@ class Candidate(NamedTuple):
     charger [s], NaN: unknown, so nothing is said against it. bids_s: travel times [s] that the
     robot itself offers, (node, seconds) each. kind: of robot, '' for none. pace: its travel
     time per second of route cost. is_full: it may begin an order that outlasts its battery.
+    free_in_s: above 0 for a busy robot, which is described as it will be then.
     """
 
     name: str
@@ -47,6 +49,7 @@ class Candidate(NamedTuple):
     kind: str = ''
     pace: float = 1.0
     is_full: bool = False
+    free_in_s: float = 0.0
 
     def may(self, lane) -> bool:
         """Return whether the robot may do a lane's orders, its battery aside."""
@@ -137,21 +140,62 @@ def allocate(strategy, robots, queues, travel, has_time=None, reach=None):
     """
     if not robots or not queues.lanes:
         return []
-    heads_s = queues.heads_s()
-    chosen = np.argsort(-heads_s, kind='stable')
-    travel.admit([queues.lanes[lane].goal for lane in chosen if queues.lanes[lane].goal >= 0])
-    chosen = _some(chosen, np.diff(queues.first), len(robots))
-    lanes = [queues.lanes[lane] for lane in chosen.tolist()]
-    costs_s = _route_costs(robots, lanes, travel)
-    times_s = _own_times(robots, lanes, costs_s)
-    if not all(isnan(robot.range_s) for robot in robots):
-        costs_s = travel.for_battery(costs_s)
-    bonus_s, first = queues.of_lanes(chosen)
-    lane_of = strategy(Market(allowed(robots, lanes, times_s, reach, costs_s), bonus_s, first),
-                       has_time)
-    given = _pairs(lane_of, lambda lane, count: queues.order_ids(chosen[lane], count), times_s)
-    whys = Reasons([robot.name for robot in robots], times_s, lane_of, dict(given))
-    return [(robots[row].name, order_id, whys.of(row)) for row, order_id in given]
+    tender = Tender(robots, queues, travel, reach)
+    given = tender.solve(strategy, tender.able_s, has_time)
+    whys = tender.reasons(given)
+    return [(robots[row].name, order_id, whys.of(row)) for row, _, order_id in given]
+
+
+class Tender:
+    """
+    One allocation problem: robots are its rows, the idle ones first, and lanes its columns.
+
+    times_s: travel times. able_s: the same, with inf where a robot cannot do a lane's orders.
+    """
+
+    def __init__(self, robots, queues, travel, reach=None):
+        """Look up the travel times of some Candidates to some waiting orders; see `allocate`."""
+        chosen = np.argsort(-queues.heads_s(), kind='stable')
+        travel.admit([queues.lanes[lane].goal for lane in chosen if queues.lanes[lane].goal >= 0])
+        self.robots, self._queues = robots, queues
+        self._chosen = _some(chosen, np.diff(queues.first), len(robots))
+        self.lanes = [queues.lanes[lane] for lane in self._chosen.tolist()]
+        costs_s = _route_costs(robots, self.lanes, travel)
+        self.times_s = _own_times(robots, self.lanes, costs_s)
+        if not all(isnan(robot.range_s) for robot in robots):
+            costs_s = travel.for_battery(costs_s)
+        self.able_s = allowed(robots, self.lanes, self.times_s, reach, costs_s)
+        self.free_in_s = np.array([robot.free_in_s for robot in robots])
+        self.idle_count = int((self.free_in_s == 0.0).sum())
+
+    def solve(self, strategy, costs_s, has_time=None):
+        """Return (row, column, order id) of each pair that a strategy finds for these costs."""
+        lane_of = strategy(Market(costs_s, *self._queues.of_lanes(self._chosen)), has_time)
+        given = _pairs(lane_of, self._order_ids, self.times_s + self.free_in_s[:, None])
+        return [(row, int(lane_of[row]), order_id) for row, order_id in given]
+
+    def most_urgent(self, count):
+        """Return (order id, column, bonus [s]) of the most urgent orders that a robot can do."""
+        bonus_s, first = self._queues.of_lanes(self._chosen)
+        columns = np.repeat(np.arange(len(self.lanes)), np.diff(first))
+        able = np.flatnonzero(np.isfinite(self.able_s).any(axis=0)[columns])
+        best = able[np.argsort(-bonus_s[able], kind='stable')[:count]]
+        ids = {column: iter(self._order_ids(column, wanted))
+               for column, wanted in Counter(columns[best].tolist()).items()}
+        return [(next(ids[column]), column, one_s)
+                for column, one_s in zip(columns[best].tolist(), bonus_s[best].tolist())]
+
+    def reasons(self, given):
+        """Return the Reasons of the idle robots among the pairs of `solve`."""
+        lane_of, goes = np.full(self.idle_count, -1), {}
+        for row, column, order_id in given:
+            if row < self.idle_count:
+                lane_of[row], goes[row] = column, order_id
+        return Reasons([robot.name for robot in self.robots[:self.idle_count]],
+                       self.times_s[:self.idle_count], lane_of, goes)
+
+    def _order_ids(self, column, count):
+        return self._queues.order_ids(self._chosen[column], count)
 
 
 def _some(lanes, lengths, robots):

@@ -32,6 +32,8 @@ DEADLINE_WEIGHT = 1.0
 APPOINTMENT_S = 86_400.0
 """Seconds of waiting that an appointment is worth, once its order has to begin."""
 
+NORMAL_PRIORITY = 100
+
 _ROOM = 256
 
 
@@ -79,6 +81,7 @@ class Backlog:
         """Begin with some OrderRecords."""
         self._lane_of = lane_of
         self.lanes = []  # Lane by number; those without orders stay
+        self.version = 0  # counts changes
         self._numbers = {}
         self._ids, self._rows = [], {}
         self._placed_ms, self._priority = np.zeros(_ROOM), np.zeros(_ROOM)
@@ -102,6 +105,7 @@ class Backlog:
         since_ms: log time since which it waits, if not since it was placed. must_begin_s: ROS time
         from which on an appointment hangs on it.
         """
+        self.version += 1
         row = self._rows.get(order.order_id)
         if row is None:
             row = self._rows[order.order_id] = len(self._ids)
@@ -119,6 +123,7 @@ class Backlog:
         row = self._rows.pop(order_id, None)
         if row is None:
             return
+        self.version += 1
         last_id, last = self._ids.pop(), len(self._ids)
         if row != last:
             self._ids[row], self._rows[last_id] = last_id, row
@@ -134,6 +139,14 @@ class Backlog:
         used = np.unique(self._lane[:len(self._ids)]).tolist()
         tails_s = (self.lanes[lane].tail_s for lane in used)
         return min((tail_s for tail_s in tails_s if tail_s >= 0.0), default=0.0)
+
+    def pressing_lanes(self, now_s):
+        """Return the Lanes with a raised priority, a near deadline or a due appointment."""
+        _, priority, deadline_s, must_begin_s, lane = (
+            column[:len(self._ids)] for column in self._columns())
+        is_pressing = (priority > NORMAL_PRIORITY) | (now_s >= must_begin_s) | (
+            (deadline_s > 0.0) & (deadline_s - now_s < DEADLINE_HORIZON_S))
+        return {self.lanes[number] for number in np.unique(lane[is_pressing]).tolist()}
 
     def _columns(self):
         return (self._placed_ms, self._priority, self._deadline_s, self._must_begin_s,

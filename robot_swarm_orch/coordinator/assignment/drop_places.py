@@ -55,12 +55,14 @@ class Round:
 class DropPlaces:
     """Decides on places for one leadership."""
 
-    def __init__(self, parts, state, node_of):
+    def __init__(self, parts, state, node_of, chargers_of=None):
         """
         Take site, reach and settings from a parts.Parts; `state` is the FleetState.
 
         node_of: function from a robot's name to the node where it stands, None if unknown.
+        chargers_of: function from a robot's name to the chargers that it may use; None: all.
         """
+        self._chargers_of = chargers_of or (lambda robot: parts.site.chargers)
         self._site, self._reach, self._state = parts.site, parts.reach, state
         self._node_of, self._travel = node_of, parts.travel
         self.out_of_order = {}
@@ -136,7 +138,8 @@ class DropPlaces:
     def _why_no_charger(self, order, aimed):
         """Return why a waiting order to charge can't begin, '' if it can; claim its charger."""
         place = order.place('drop')
-        for name in (place,) if place else self._site.chargers:
+        chargers = self._chargers_of(order.only_robot) if order.only_robot else self._site.chargers
+        for name in (place,) if place else chargers:
             if name not in aimed and self._can_charge(name, order):
                 aimed.add(name)
                 return ''
@@ -275,7 +278,7 @@ class DropPlaces:
     def _charger(self, order, node, chosen):
         """Return where a robot charges that may do so anywhere."""
         keeper, slots = self._state.keeper, self._state.slots
-        free = [name for name in self._site.chargers
+        free = [name for name in self._chargers_of(order.robot)
                 if name not in chosen and not slots.aims_at(name, order.order_id)
                 and self._site.places[name].node not in self._site.barred_to(order.robot)
                 and not self._is_sent_to(name, order.robot) and name not in self.no_charging

@@ -32,7 +32,8 @@ def hand_overs(state: FleetState, site: Site, forecast: Forecast, may_divert: bo
     for name, record in state.robots.items() if forecast.chargers else ():
         order = state.live.get(record.order_id)
         if (order is None or order.state != State.TO_DROP or record.lost or forecast.node(name) < 0
-                or forecast.is_carefree(name) or commands.is_diverted(state, name)):
+                or forecast.is_carefree(name) or commands.is_diverted(state, name)
+                or not order.place('drop')):
             continue
         battery, drop = forecast.battery(name), order.place('drop')
         if may_divert and battery > forecast.to_charger(name) or (

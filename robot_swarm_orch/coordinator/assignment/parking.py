@@ -17,9 +17,12 @@ AT_ONCE = 8
 _THERE = 0.15
 """What a second to a parking place counts beside a second from there to the next load."""
 
+_THERE_WHEN_BUSY = 1.0
+"""How much more it counts in a fully loaded fleet, where a robot seldom gets to a far place."""
+
 
 def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), gone=frozenset(),
-                   latest=(), chargers=()):
+                   latest=(), chargers=(), load=0.0, plugins=None):
     """
     Return (robot, name of a free parking place) of robots that have idled for a while.
 
@@ -30,7 +33,8 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
     idle: Candidates, robots that could drive. records: RobotRecords by name. parts: parts.Parts.
     now_ms: log time. leaving: names of robots that make room at once. gone: nodes that go.
     latest: OrderRecords that ended, the newest last, by which demand is foreseen. chargers: names
-    of those at which a robot may park if there is no parking place for it.
+    of those at which a robot may park if there is no parking place for it. load: share of the
+    fleet that works. plugins: PluginCalls.
     """
     site = parts.site
     due_ms = now_ms - int(parts.config.park_after_s * 1000.0)
@@ -39,7 +43,7 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
               or not _has_place(site, records[robot.name])
               and (records[robot.name].idle_ms <= due_ms or site.is_in_area(robot.node)
                    or robot.node in site.escape)
-              and not _is_out_of_the_way(site, robot.node)][:AT_ONCE]
+              and not _is_out_of_the_way(site, robot.node, robot.name)][:AT_ONCE]
     if not moving:
         return []
     taken = {record.parking for record in records.values()}
@@ -50,7 +54,7 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
     for name, node in moving:
         barred = site.barred_to(name)
         able = [place for place in free if parts.reach.leads(node, place.node)
-                and place.node not in barred
+                and place.node not in barred and site.may_rest_at(place.name, name)
                 and not (site.is_in_area(place.node) and site.is_in_area(node))]
         able = [place for place in able if place.kind == PlaceKind.PARKING] or (
             [] if name in leaving else able)
@@ -58,11 +62,15 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
             if node in gone:
                 chosen += _off(name, node, site, keeper, gone)
             continue
-        costs = _costs(able, node, goals.get(name), parts)
-        _, _, _, best = min((site.is_in_area(place.node), cost, place.name, place)
-                            for place, cost in zip(able, costs))
-        free.remove(best)
-        chosen.append((name, best.name))
+        costs = _costs(able, node, goals.get(name), parts, load)
+        ranked = [choice[-1] for choice in sorted(
+            (not site.is_assigned(place.name, name), site.is_in_area(place.node), cost, place.name)
+            for place, cost in zip(able, costs))]
+        best = plugins.choose('parking_chooser', name, node, ranked) if plugins else ranked[0]
+        if not best:
+            break
+        free.remove(site.places[best])
+        chosen.append((name, best))
     return chosen
 
 
@@ -74,7 +82,7 @@ def _off(name, node, site, keeper, gone):
     return [] if way is None else [(name, name_at(site, way[-1]))]
 
 
-def _costs(places, node, goal, parts):
+def _costs(places, node, goal, parts, load):
     """
     Return what parking at each place costs a robot at a node: the route there [s].
 
@@ -87,7 +95,8 @@ def _costs(places, node, goal, parts):
     if goal is None:
         return there_s.tolist()
     on_s, = parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))
-    return (on_s + _THERE * there_s).tolist()
+    weight = _THERE + _THERE_WHEN_BUSY * np.interp(load, (0.6, 0.85), (0.0, 1.0))
+    return (on_s + weight * there_s).tolist()
 
 
 def _has_place(site, record):
@@ -96,7 +105,8 @@ def _has_place(site, record):
     return place is not None and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)
 
 
-def _is_out_of_the_way(site, node):
+def _is_out_of_the_way(site, node, robot):
     place = site.place_at(node)
     return (place is not None and place.kind in (PlaceKind.PARKING, PlaceKind.CHARGER)
+            and site.may_rest_at(place.name, robot)
             and not (site.is_in_area(node) and place.kind == PlaceKind.PARKING))

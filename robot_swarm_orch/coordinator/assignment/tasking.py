@@ -12,30 +12,31 @@ from dataclasses import replace
 from itertools import islice
 from math import inf
 
-from robot_swarm_orch.coordinator.assignment.allocation import allocate, Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.top_up import may_top_up
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
+from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
+from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
+from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
+from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
 from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
-from robot_swarm_orch.coordinator.assignment.strategies import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.domain.charging import NO_CURRENT
-from robot_swarm_orch.domain.orders import HELD_BACK
+from robot_swarm_orch.domain.orders import CAN_TAKE, HELD_BACK
 from robot_swarm_orch.types import NO_PLACE
 
-# A robot that lacked a payload device gets no load for this long [s]; then it is tried again.
-_BARE_S = 60.0
 # Orders that may take a robot from a less urgent one in one decision: those that matter most.
 _TAKERS = 32
 # The most urgent lanes for which robots charge more than usual.
@@ -58,46 +59,52 @@ class Tasking:
         from a command to do something new (Bar), or None. term: that it leads in. batteries:
         BatteryMonitor.
         """
-        self._parts, self._state, self._reports = parts, state, reports
-        self._why_not_begin = why_not_begin
+        self._parts, self._state = parts, state
         self._term = term
-        self._strategy = ALLOCATORS[parts.config.allocator]
         self._energy = Energy(parts.site, parts.robot, parts.config.battery_reserve,
                               parts.travel.routes)
         self._batteries = batteries
         self._forecast = Forecast(parts, state, reports, batteries)
+        self._bids = BidBook(term, parts.config.bid_period_s)
+        self._rules = Eligibility(parts, state, self._forecast, self._bids, why_not_begin)
+        self._plugins = PluginCalls(parts.plugins, parts.site, state, self._forecast.battery,
+                                    self._forecast.routes)
         self.charging = EnergyManager(parts, state, self._forecast, command,
-                                      lambda now_s, name: why_not_begin(now_s, name) is None)
-        self._schedule = TripSchedule(parts, state, self._forecast, self._gets_on,
-                                      self._urgency_s, self._could_do)
+                                      lambda now_s, name: why_not_begin(now_s, name) is None,
+                                      self._plugins)
+        self._busy = BusyRobots(parts, state, self._forecast, self._rules)
+        self._schedule = TripSchedule(
+            parts, state, self._forecast, self._rules.gets_on, self._urgency_s,
+            lambda now_s, name, order, way_s: self._rules.could_do(
+                now_s, name, self._starts.lane_of(order), way_s))
         self._reassignment = Reassignment(parts, state, reports, self._way_s)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
         self._adapt_s = -inf
-        self._drop_places = DropPlaces(parts, state, self._node_of)
+        self._drop_places = DropPlaces(parts, state, self._rules.node_of,
+                                       self._forecast.chargers_of)
         self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
                                         parts.travel.routes, parts.robot.speed_mps)
         self._starts = OrderStarts(parts.site, self._energy, self._dead_ends, command)
         self._stations = frozenset(parts.site.stations)
         self._held = set()  # waiting orders whose drop place can't be used
-        self._bids = BidBook(term, parts.config.bid_period_s)
         self._call = None
-        self._charging = frozenset()  # robots that got no order since they charge
-        self._bare_until_s = {}  # robot without a payload device -> when it is tried again
         self._later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
                                       parts.ros_time, self._starts.nodes_of)
         self._backlog = Backlog(self._starts.lane_of)
+        self._matching = Matching(parts, state, self._backlog, self._busy, self._plugins)
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
 
     def lacks_payload(self, now_s, robot) -> None:
         """Note that a robot has no payload device that answers."""
-        self._bare_until_s[robot] = now_s + _BARE_S
+        self._rules.lacks_payload(now_s, robot)
 
     def applied(self, effects) -> None:
         """Follow what an entry of the log did to orders (records.Effects)."""
         for order_id in effects.orders:
+            self._busy.applied(order_id)
             if order_id in self._state.waiting:
                 self._put(self._state.live[order_id])
             else:
@@ -143,25 +150,8 @@ class Tasking:
 
     def idle(self, now_s, excluded) -> list:
         """Return the robots that could start on something new now, as Candidates."""
-        return [self._candidate(now_s, name) for name in self._state.keeper.names
-                if name not in excluded and self._why_not_idle(now_s, name) is None]
-
-    def _gets_on(self, now_s, name):
-        """Return whether a robot follows commands, or is between two of them."""
-        return self._why_not_begin(now_s, name) in (None, bars.JUST_ENDED)
-
-    def _why_not_idle(self, now_s, name):
-        """Return what keeps a robot from starting on something new now (Bar), or None."""
-        return self._state.why_not_idle(name) or self._why_not_begin(now_s, name)
-
-    def _why_no_order(self, name):
-        """Return what keeps an idle robot from orders, though it may park and charge (Bar)."""
-        if name in self._state.pauses.drained:
-            return bars.DRAINED
-        return bars.CARRIES if self._report_of(name).carrying else None
-
-    def _report_of(self, name):
-        return self._reports.report_of(self._state.keeper.numbers[name])
+        return [self._rules.candidate(now_s, name) for name in self._state.keeper.names
+                if name not in excluded and self._rules.why_not_idle(now_s, name) is None]
 
     def status_of(self, order, now_s=None):
         """
@@ -180,9 +170,12 @@ class Tasking:
             return replace(status, reason=NO_PLACE + why_not)
         why_not = '' if now_s is None else (self._why_crowded(order, self._state.time_ms)
                                             or self._schedule.reasons.get(order.order_id))
-        if why_not and not self._who_could(order, None):
+        lane = self._starts.lane_of(order)
+        if why_not and not self._rules.who_could(lane, None):
             return replace(status, reason=HELD_BACK + why_not)
-        told = self._who_could(order, now_s)
+        told = self._rules.who_could(lane, now_s)
+        if told.endswith(CAN_TAKE) and (why_not := self._matching.why_waits(order.order_id)):
+            return replace(status, reason=bars.with_words('', HELD_BACK + why_not))
         if now_s is not None and order.order_id in self._backlog:
             told += bars.behind(*self._backlog.ahead_of(
                 order.order_id, self._state.time_ms, self._parts.ros_time()))
@@ -198,75 +191,6 @@ class Tasking:
         return self._dead_ends.why_not(order, self._starts.lane_of(order),
                                        self._urgency_s(order, now_ms))
 
-    def _who_could(self, order, now_s) -> str:
-        """
-        Return in words who could take a waiting order (OrderRecord) now.
-
-        now_s: None: only say if no robot that is enrolled ever can, else return ''.
-        """
-        lane, keeper, never = self._starts.lane_of(order), self._state.keeper, []
-        if now_s is None and not (
-                lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
-            return ''
-        names = [lane.robot] if lane.robot else [
-            name for name, is_enrolled in zip(keeper.names, keeper.enrolled) if is_enrolled]
-        if now_s is not None:
-            return bars.words([self._why_not(now_s, name, lane) for name in names], lane)
-        for name in names:
-            bar = self._why_never(name, lane)
-            # Robots that are waited for when a fleet starts are no news.
-            if bar is None or bar is bars.UNHEARD and not lane.robot:
-                return ''
-            never.append(bar)
-        return bars.words(never, lane)
-
-    def _why_never(self, name, lane):
-        """Return what keeps a robot from a lane's orders until a person acts (Bar), or None."""
-        bar = self._state.why_not_idle(name)
-        if bar in (bars.NOT_ENROLLED, bars.UNHEARD):
-            return bar
-        return Candidate(name, -1, 0.0, True, *self._limits(name),
-                         kind=self._kind_of(name)).why_not(lane)
-
-    def _why_not(self, now_s, name, lane):
-        """Return what keeps a robot from a lane's orders now (Bar), None if nothing does."""
-        bar = self._why_never(name, lane) or self._why_not_idle(now_s, name)
-        bar = bar or self._why_no_order(name)
-        if bar is not None:
-            return bar
-        robot = self._candidate(now_s, name)
-        if name in self._charging:
-            robot = _charging(robot)
-        bar = robot.why_not(lane)
-        if bar is None and not self._can_go(robot.node, lane):
-            bar = bars.CUT_OFF
-        if bar is None and not robot.lasts(self._to_goal_s(robot.node, lane), lane):
-            bar = bars.CHARGES if name in self._charging else bars.BATTERY
-        return bar
-
-    def _candidate(self, now_s, name):
-        """Return a robot that has reported, as a Candidate."""
-        report = self._report_of(name)
-        node = report.held[-1]
-        return Candidate(
-            name, node, report.pose.yaw_rad, self._bare_until_s.get(name, -inf) <= now_s,
-            *self._limits(name), self._forecast.range_s(name, report.battery),
-            self._bids.offers(now_s, name, self._boot_of(name), node), self._kind_of(name),
-            self._forecast.consumption(name).pace, self._forecast.is_full(name))
-
-    def _kind_of(self, name):
-        """Return the name of a robot's kind, '' if it has none."""
-        kind = self._parts.site.kind_of_robot(name)
-        return kind.name if kind else ''
-
-    def _limits(self, name):
-        """Return (payload [kg], tools) of a robot."""
-        return self._bids.limits(name, self._boot_of(name), self._parts.robot)
-
-    def _boot_of(self, name):
-        keeper = self._state.keeper
-        return keeper.boots[keeper.numbers[name]]
-
     def decide(self, now_s, now_ms, idle, closed=frozenset(), out_of_order=()) -> list:
         """
         Return the events that give idle robots (Candidates) something to do.
@@ -280,6 +204,8 @@ class Tasking:
         parts.reach.close(nodes, lanes, self._robots_at())
         self._forecast.update(now_s, nodes, lanes)
         self._schedule.begin(now_s, now_ms)
+        self._plugins.begin_round()
+        self._busy.count(now_s, len(idle))
         self._drop_places.out_of_order = dict(out_of_order)
         for order_id in self._later.due():
             if order_id in state.waiting:
@@ -288,29 +214,29 @@ class Tasking:
         decided += hand_overs(state, parts.site, self._forecast, self.charging.may_interrupt,
                               self._drop_places.why_unusable)
         settled = [robot for robot in idle if robot.name not in state.pauses.newcomers]
-        decided += self._plan_charging(now_s, settled)
+        decided += self._plan_charging(now_s, now_ms, settled)
         given, about = self._reassign(now_s, idle)
         decided += about
         self._targets = {}
         if len(self._backlog):
             more, about = self._allocate(
-                now_s, now_ms, [robot for robot in idle if robot.name not in given],
-                self._charging)
+                now_s, now_ms, [robot for robot in idle if robot.name not in given])
             given, decided = given.union(more), decided + about
         decided += self.charging.moves(now_s, given, self._parking(now_ms, settled, given))
         parts.travel.routes.renew_budget()
         self._regroup(now_s)
         return decided
 
-    def _plan_charging(self, now_s, idle):
+    def _plan_charging(self, now_s, now_ms, idle):
         """Decide who charges; return the events that take robots off their orders for it."""
         health = self._forecast.health
         decided = self.charging.decide(
             now_s, [robot.name for robot in idle], self._targets,
             self._energy.charge_for(self._backlog.least_tail_s()),
-            self._drop_places.chargers_wanted(self._in_turn(self._held)))
+            self._drop_places.chargers_wanted(self._in_turn(self._held)),
+            may_top_up(self._state, self._parts.config, now_ms, self._busy.load, idle))
         plan = self.charging.plan
-        self._charging = frozenset(plan.busy)
+        self._rules.charging = frozenset(plan.busy)
         self._drop_places.no_charging = {
             **dict.fromkeys(self._forecast.chargers if plan.is_urgent else (),
                             'is needed by robots with low batteries'),
@@ -323,7 +249,8 @@ class Tasking:
         if not self.charging.may_interrupt:
             return given, decided
         able = [robot.name for robot in idle
-                if robot.name not in self._charging and self._why_no_order(robot.name) is None]
+                if robot.name not in self._rules.charging
+                and self._rules.why_no_order(robot.name) is None]
         for released, order, name in self._reassignment.decide(
                 now_s, able, self._drop_places.out_of_order,
                 lambda robot: self._has_other_work(now_s, robot, able)):
@@ -349,21 +276,17 @@ class Tasking:
                 robot.name not in plan.busy or robot.name in plan.waiting))]
         latest = state.ended.newest() if parts.config.park_near_demand else ()
         places = places_to_park(idle, state.robots, parts, state.keeper, now_ms,
-                                frozenset(plan.leaving), state.versions.leaves, latest, plan.spare)
+                                frozenset(plan.leaving), state.versions.leaves, latest, plan.spare,
+                                self._busy.load, self._plugins)
         return {name: place for name, place in places if name in plan.leaving
                 or state.versions.leaves
                 or not self._schedule.should_stay(name, parts.site.node_named(place))}
 
-    def _allocate(self, now_s, now_ms, idle, busy):
-        """
-        Return (names of robots that get an order, the events that give it and others).
-
-        busy: names of robots that charge, so that they get no other orders than to do that.
-        """
-        parts = self._parts
-        free = [_charging(robot) if robot.name in busy else robot
-                for robot in idle if self._why_no_order(robot.name) is None]
-        able = [robot for robot in free if robot.name not in busy]
+    def _allocate(self, now_s, now_ms, idle):
+        """Return (names of robots that get an order, the events that give it and others)."""
+        parts, rules = self._parts, self._rules
+        free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
+        able = [robot for robot in free if robot.name not in rules.charging]
         again, decided = self._drop_places.look_again(self._in_turn(self._held), now_ms)
         held = self._held.difference(order.order_id for order in again)
         self._dead_ends.count(now_ms, map(self._state.live.get, self._state.engaged),
@@ -400,12 +323,16 @@ class Tasking:
 
         asked: ids of orders that are not offered; those that were are added to it.
         """
-        parts, has_time, given, whys = self._parts, self._time_box(), {}, {}
+        has_time, given, whys = self._time_box(), {}, {}
         for _ in range(_OFFERS):
-            robot_of = {order_id: (name, why) for name, order_id, why in allocate(
-                self._strategy, robots, queues, parts.travel, has_time, parts.reach)}
+            robot_of = self._matching.match(now_s, now_ms, robots, queues,
+                                            self.charging.plan.topping_up, has_time)
             asked.update(robot_of)
             is_held_back = False
+            for order in self._in_turn(self._matching.planned):
+                if self._drop_places.why_not(order):  # it waits for a place, not for that robot
+                    self._drop_places.begin(order, round_)
+                    asked.add(order.order_id)
             for order in self._cheapest_first(robot_of, now_ms):
                 name, why = robot_of[order.order_id]
                 if self._why_crowded(order, now_ms) or self._schedule.holds_back(name, order):
@@ -428,8 +355,9 @@ class Tasking:
         """
         orders, costs_s, latest_s = self._in_turn(robot_of), {}, {}
         for order in orders:
-            cost_s = self._to_goal_s(self._node_of(robot_of[order.order_id][0]),
-                                     self._starts.lane_of(order)) - self._urgency_s(order, now_ms)
+            node = self._rules.node_of(robot_of[order.order_id][0])
+            cost_s = (self._rules.to_goal_s(node, self._starts.lane_of(order))
+                      - self._urgency_s(order, now_ms))
             drop = order.place('drop')
             if drop not in self._stations:
                 cost_s = latest_s[drop] = max(cost_s, latest_s.get(drop, -inf))
@@ -439,14 +367,14 @@ class Tasking:
     def _charge_targets(self, queues, given, idle):
         """Return the charge that idle robots need for the most urgent orders that are left."""
         forecast, robots = self._forecast, self._state.robots
-        idle = [robot for robot in idle if self._why_no_order(robot.name) is None]
+        idle = [robot for robot in idle if self._rules.why_no_order(robot.name) is None]
         low = self._parts.config.charge_below  # while all are low, they charge anyway
         if not forecast.chargers or all(forecast.battery(robot.name) < low for robot in idle):
             return {}
         begun = {order.order_id for order in given.values()}
         lanes = [queues.lanes[lane] for lane in (-queues.heads_s()).argsort()[:_DEMANDING].tolist()
                  if queues.order_ids(lane, 1)[0] not in begun]
-        return charge_targets(lanes, idle, forecast, self._parts.travel, self._can_go,
+        return charge_targets(lanes, idle, forecast, self._parts.travel, self._rules.can_go,
                               lambda name: robots[name].parking in forecast.node_at)
 
     def _in_turn(self, order_ids):
@@ -480,37 +408,11 @@ class Tasking:
         return decided
 
     def _way_s(self, now_s, name, order):
-        """Return how far a robot is from an order's first place [s], None if it can't do it."""
-        node, lane = self._node_of(name), self._starts.lane_of(order)
-        if node is None or self._why_not_begin(now_s, name) is not None:
-            return None
-        robot, way_s = self._candidate(now_s, name), self._to_goal_s(node, lane)
-        if not self._can_go(node, lane):
-            return None
-        return way_s if robot.may(lane) and robot.lasts(way_s, lane) else None
-
-    def _could_do(self, now_s, name, order, way_s):
-        """Return whether a busy robot could do an order after a way of some route cost [s]."""
-        robot, lane = self._candidate(now_s, name), self._starts.lane_of(order)
-        return (name not in self._state.pauses.drained and robot.may(lane)
-                and robot.lasts(way_s, lane))
-
-    def _can_go(self, node, lane):
-        """Return whether a robot at a node can get to where a lane's orders begin."""
-        return lane.goal < 0 or self._parts.reach.leads(node, lane.goal)
-
-    def _to_goal_s(self, node, lane):
-        """Return how far it is from a node to where a lane's orders begin [s]."""
-        return 0.0 if lane.goal < 0 else self._parts.travel.least_s(lane.goal, node)
-
-    def _node_of(self, name):
-        """Return the last node that a robot is known to hold, None if none is."""
-        report = self._report_of(name)
-        return report.held[-1] if report is not None and report.held else None
+        return self._rules.way_s(now_s, name, self._starts.lane_of(order))
 
     def _robots_at(self):
         """Return the nodes where the robots of the fleet are."""
-        return filter(lambda node: node is not None, map(self._node_of, self._state.robots))
+        return filter(lambda node: node is not None, map(self._rules.node_of, self._state.robots))
 
     def hear_bid(self, now_s, bid) -> None:
         """Take in a robot's Bid."""
@@ -532,8 +434,3 @@ class Tasking:
         """Return what says whether there is time left to improve an allocation that begins now."""
         clock, end_s = self._parts.clock, self._parts.clock() + self._parts.config.allocation_box_s
         return lambda: clock() < end_s
-
-
-def _charging(robot):
-    """Return a Candidate that charges: it gets no order but one to charge."""
-    return robot._replace(range_s=-inf)

@@ -84,6 +84,7 @@ class Result:
     events_skipped: int  # due after the run ended
     driven_m: float
     samples: Tuple[Sample, ...] = field(repr=False)
+    plugin_failures: Tuple[str, ...] = ()  # the default decided instead
 
     @property
     def passed(self) -> bool:
@@ -99,6 +100,7 @@ class Result:
         return {'scenario': self.scenario.name, 'passed': self.passed, 'seed': self.seed,
                 'time_s': self.time_s, 'driven_m': self.driven_m,
                 'violations': list(self.violations), 'events_skipped': self.events_skipped,
+                'plugin_failures': list(self.plugin_failures),
                 **{key: [asdict(item) for item in getattr(self, key)]
                    for key in ('checks', 'orders', 'robots', 'events')}}
 
@@ -121,6 +123,7 @@ def _summary(result: Result) -> Iterator[str]:
                                 if check.outcome == FAILED])
     yield from _part('Rejected commands', [f'{event.time_s:.1f} s: {event.text}: {event.rejection}'
                                            for event in result.events if event.rejection])
+    yield from _part('Plugin failures', list(result.plugin_failures))
     yield from _part('Orders not done', [order.why for order in result.orders if order.why])
     if not result.passed:
         yield from _part('Robots', [

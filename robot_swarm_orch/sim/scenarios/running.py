@@ -64,7 +64,9 @@ class Run:
                 if not full and fleet.judges.violations():
                     break
         self._recorder.sample(is_last=True)
-        return self._result()
+        result = self._result()
+        fleet.plugins.close()
+        return result
 
     def _advance(self, steps: int, acts: bool = True) -> bool:
         """Let time pass; return False once the code under test has crashed, which is a finding."""
@@ -93,7 +95,8 @@ class Run:
             self._scenario, self._seed, time_s, checks, tuple(fleet.judges.violations()),
             tuple(map(self._order, script.orders)), tuple(map(self._robot, fleet.robots)),
             tuple(self._director.log), self._director.skipped,
-            round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples))
+            round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
+            tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures))
 
     def _state(self, timed: TimedOrder) -> OrderState:
         history = self.fleet.history.get(timed.order.order_id)

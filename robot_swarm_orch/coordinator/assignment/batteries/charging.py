@@ -11,10 +11,12 @@ waiting robot would otherwise run empty and has clearly less, so that they take 
 
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Dict, List, Mapping, Sequence, Set
+from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.batteries.top_up import should_yield
+from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import OrderKind
 
@@ -34,7 +36,8 @@ class ChargingPlan:
     to_charge: the charger of each robot that is sent there now. busy: robots that charge or are on
     their way, and get no order. leaving: robots that make room, each with the robot that gets the
     charger, or ''. waiting: robots that need a charger and have none. is_urgent: whether one of
-    these is in danger of running empty. spare: free chargers that nobody needs.
+    these is in danger of running empty. spare: free chargers that nobody needs. topping_up: robots
+    that charge without need, and may get an order.
     """
 
     to_charge: Dict[str, str] = field(default_factory=dict)
@@ -43,6 +46,7 @@ class ChargingPlan:
     waiting: List[str] = field(default_factory=list)
     is_urgent: bool = False
     spare: List[str] = field(default_factory=list)
+    topping_up: Set[str] = field(default_factory=set)
 
 
 def low_below(config: CoordinatorConfig, needed: float) -> float:
@@ -58,17 +62,20 @@ def low_below(config: CoordinatorConfig, needed: float) -> float:
 
 def plan_charging(state: FleetState, config: CoordinatorConfig, forecast: Forecast,
                   robots: Sequence[str], targets: Mapping[str, float], needed: float = 0.0,
-                  wanted: Sequence[str] = ()) -> ChargingPlan:
+                  wanted: Sequence[str] = (), may_top_up: Sequence[str] = (),
+                  topping_up: Collection[str] = (),
+                  plugins: Optional[PluginCalls] = None) -> ChargingPlan:
     """
     Return who charges where.
 
     robots: those that may be sent somewhere. targets: the charge that some of them must reach,
     whether they are low or not. needed: see `low_below`. wanted: the charger of each waiting order
-    to charge, '' for any.
+    to charge, '' for any. may_top_up: see `top_up.py`. topping_up: of the last plan.
     """
     if not forecast.chargers:
         return ChargingPlan()
-    return _Round(state, config, forecast, targets).plan(robots, low_below(config, needed), wanted)
+    return _Round(state, config, forecast, targets, topping_up, plugins).plan(
+        robots, low_below(config, needed), wanted, may_top_up)
 
 
 class _Queue:
@@ -110,9 +117,10 @@ class _Round:
     """One decision on charging."""
 
     def __init__(self, state: FleetState, config: CoordinatorConfig, forecast: Forecast,
-                 targets: Mapping[str, float]):
+                 targets: Mapping[str, float], topping_up: Collection[str],
+                 plugins: Optional[PluginCalls]):
         self._state, self._config, self._forecast = state, config, forecast
-        self._targets = targets
+        self._targets, self._was_topping_up, self._plugins = targets, topping_up, plugins
         self._charger_at = {node: name for name, node in forecast.node_at.items()}
         self._plan = ChargingPlan()
         self._holders: Dict[str, str] = {}  # charger -> the robot that is there or on its way
@@ -120,8 +128,9 @@ class _Round:
         self._clearing: List[str] = []      # chargers that a robot is driving off
         self._jammed: List[str] = []        # those where traffic holds it up
 
-    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[str]) -> ChargingPlan:
-        needy = [name for name in robots if not self._hold(name) and self._is_low(name, low)]
+    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[str],
+             may_top_up: Sequence[str]) -> ChargingPlan:
+        needy = [name for name in robots if not self._hold(name, low) and self._is_low(name, low)]
         self._find_free()
         queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
         for name in queue.robots:
@@ -139,9 +148,31 @@ class _Round:
         if not wanted and not self._plan.waiting:
             failed = self._forecast.health.failed
             self._plan.spare = [name for name in self._free if name not in failed]
+            self._top_up([name for name in may_top_up if name in robots])
         return self._plan
 
-    def _hold(self, robot: str) -> bool:
+    def _top_up(self, robots: Sequence[str]) -> None:
+        """Send the emptiest robots to spare chargers, or have one vacated for them."""
+        forecast, plan = self._forecast, self._plan
+        settled = {*self._holders.values(), *plan.to_charge, *plan.leaving}
+        low = [name for name in robots if forecast.battery(name) < self._config.top_up_below
+               and name not in settled and not forecast.is_full(name)]
+        for name in sorted(low, key=lambda name: (forecast.battery(name), name))[:AT_ONCE]:
+            if len(plan.to_charge) + len(plan.leaving) >= AT_ONCE:
+                return
+            if self._send(name, plan.spare):
+                plan.busy.discard(name)
+                plan.topping_up.add(name)
+            elif charger := forecast.best(name, self._clearing):
+                self._clearing.remove(charger)
+            elif charger := forecast.best(name, [
+                    charger for charger, holder in self._holders.items()
+                    if holder not in plan.busy and charger not in forecast.health.failed
+                    and forecast.node(holder) == forecast.node_at[charger]
+                    and should_yield(forecast, holder, name)]):
+                self._vacate(charger, self._holders[charger], name)
+
+    def _hold(self, robot: str, low: float) -> bool:
         """Note a robot that has a charger; return whether it can charge there."""
         forecast, record = self._forecast, self._state.robots[robot]
         charger = record.parking if record.parking in forecast.node_at else ''
@@ -155,7 +186,10 @@ class _Round:
         self._holders[charger] = robot
         if not forecast.may_use(robot, charger) or forecast.health.is_failing(robot):
             return False
-        if not self._has_enough(robot):
+        if robot in self._was_topping_up and not (
+                self._is_low(robot, low) or forecast.is_full(robot)):
+            self._plan.topping_up.add(robot)
+        elif not self._has_enough(robot):
             self._plan.busy.add(robot)
             if record.open is None and forecast.node(robot) != forecast.node_at[charger]:
                 self._plan.to_charge[robot] = charger  # traffic moved it away
@@ -194,12 +228,16 @@ class _Round:
         return record.open is not None and not record.lost
 
     def _send(self, robot: str, chargers: List[str]) -> bool:
-        charger = self._forecast.best(robot, chargers)
-        if charger:
+        ranked = self._forecast.ranked(robot, chargers)
+        if not ranked:
+            return False
+        charger = ranked[0] if self._plugins is None else self._plugins.choose(
+            'charger_chooser', robot, self._forecast.node(robot), ranked)
+        if charger:  # otherwise the plugin decides in the next round
             chargers.remove(charger)
             self._plan.to_charge[robot] = charger
-            self._plan.busy.add(robot)
-        return bool(charger)
+        self._plan.busy.add(robot)
+        return True
 
     def _make_room(self, robot: str, queue: _Queue) -> bool:
         """Have a charger vacated for a robot; return whether one is being vacated for it."""
@@ -233,6 +271,7 @@ class _Round:
         self._holders.pop(charger, None)
         self._charging_by_order.pop(charger, None)
         self._plan.to_charge.pop(holder, None)
+        self._plan.topping_up.discard(holder)
         self._plan.leaving[holder] = successor
 
     def _make_room_for_orders(self, wanted: Sequence[str]) -> None:

@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.assignment.batteries.charging import (
     AT_ONCE, ChargingPlan, plan_charging)
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast, UNMEASURED
 from robot_swarm_orch.coordinator.assignment.evacuation import Floor, name_at, way_to_refuge
+from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -41,10 +42,10 @@ class EnergyManager:
     """
 
     def __init__(self, parts: Context, state: FleetState, forecast: Forecast, command: Command,
-                 is_ready: Callable[[float, str], bool]):
+                 is_ready: Callable[[float, str], bool], plugins: PluginCalls):
         """Start without recalls; is_ready(now_s, robot): whether it can take a new command."""
         self._parts, self._state, self._forecast = parts, state, forecast
-        self._command, self._is_ready = command, is_ready
+        self._command, self._is_ready, self._plugins = command, is_ready, plugins
         self._reserve = parts.config.battery_reserve
         self.may_interrupt = False
         self.plan = ChargingPlan()
@@ -56,7 +57,7 @@ class EnergyManager:
         self._watch_s = -inf
 
     def decide(self, now_s: float, idle: Sequence[str], targets: Dict[str, float], needed: float,
-               wanted: Sequence[str]) -> List[object]:
+               wanted: Sequence[str], may_top_up: Sequence[str]) -> List[object]:
         """
         Make `plan` for idle and recalled robots; return the events about robots with orders.
 
@@ -75,7 +76,7 @@ class EnergyManager:
         robots = [name for name in idle if self.may_interrupt or state.robots[name].open is None
                   or state.robots[name].parking in forecast.node_at]
         self.plan = plan_charging(state, self._parts.config, forecast, robots + loaded, targets,
-                                  needed, wanted)
+                                  needed, wanted, may_top_up, self.plan.topping_up, self._plugins)
         self.plan.busy.update(name for name in self.plan.waiting if name in self._released
                               and not forecast.health.is_failing(name))
         for name, successor in list(self.plan.leaving.items()):

@@ -44,6 +44,7 @@ class Forecast:
         self.node_at = {name: parts.site.places[name].node for name in self.chargers}
         self._all_nodes = list(self.node_at.values())
         self._to_charger: Dict[str, float] = {}
+        self._chargers_of: Dict[str, Sequence[str]] = {}
         self._closed_nodes: FrozenSet[int] = frozenset()
         self._closed_lanes: Lanes = frozenset()
         self._now_s = self._queue_s = 0.0
@@ -141,8 +142,9 @@ class Forecast:
     def _trip(self, robot: str, by_way_of: Sequence[int]) -> float:
         """Return what a robot needs to visit some nodes and then reach a charger."""
         nodes = [self.node(robot), *by_way_of]
-        chargers = ([self.node_at[name] for name in self.health.usable(self.chargers, robot)]
-                    if self.health.failed else self._all_nodes)
+        chargers = ([self.node_at[name]
+                     for name in self.health.usable(self.chargers_of(robot), robot)]
+                    if self.health.failed or self._site.assigned else self._all_nodes)
         way_s = sum(self._way_s(robot, start, [goal]) for start, goal in zip(nodes, by_way_of))
         way_s += self._way_s(robot, nodes[-1], chargers) + self.to_node_s(robot)
         use = self.consumption(robot)
@@ -175,12 +177,23 @@ class Forecast:
 
     # Chargers
 
+    def chargers_of(self, robot: str) -> Sequence[str]:
+        """Return a robot's own and the shared chargers; all, if it would have none that works."""
+        if not self._site.assigned:
+            return self.chargers
+        if robot not in self._chargers_of:
+            self._chargers_of[robot] = [name for name in self.chargers
+                                        if self._site.may_rest_at(name, robot)]
+        own = self._chargers_of[robot]
+        return own if any(name not in self.health.failed for name in own) else self.chargers
+
     def may_use(self, robot: str, charger: str) -> bool:
         """Return whether a charger works or is worth trying, and a robot can get there."""
         node, report = self.node_at[charger], self.report(robot)
         if report is not None and report.goal == node and 'no_way' in report.errors:
             return False
         return (node not in self._site.barred_to(robot)
+                and (charger not in self._site.assigned or charger in self.chargers_of(robot))
                 and self._parts.reach.leads(self.node(robot), node)
                 and (charger in self.health.usable(self._reachable(robot), robot)
                      or self.health.is_due(self._now_s, charger)
@@ -188,21 +201,26 @@ class Forecast:
 
     def _reachable(self, robot: str) -> Sequence[str]:
         if not self.health.failed:
-            return self.chargers
+            return self.chargers_of(robot)
         start, barred = self.node(robot), self._site.barred_to(robot)
-        return [name for name, node in self.node_at.items()
-                if node not in barred and self._parts.reach.leads(start, node)]
+        return [name for name in self.chargers_of(robot) if self.node_at[name] not in barred
+                and self._parts.reach.leads(start, self.node_at[name])]
 
     def best(self, robot: str, chargers: Sequence[str]) -> str:
+        """Return the charger among these to which a robot should go, '' for none."""
+        return next(iter(self.ranked(robot, chargers)), '')
+
+    def ranked(self, robot: str, chargers: Sequence[str]) -> List[str]:
         """
-        Return the charger among these to which a robot should go, '' for none.
+        Return the chargers among these to which a robot may go, the best first.
 
         That is a failed one that is due for a trial, if the robot could still go on to a working
-        one; otherwise the nearest. It waits for a nearer one rather than run empty on the way.
+        one; otherwise the nearest, its own before shared ones. It waits for a nearer one rather
+        than run empty on the way.
         """
         allowed = [name for name in chargers if self.may_use(robot, name)]
         if not allowed:
-            return ''
+            return []
         table = self.routes(robot).from_node(self.node(robot))
         ways_s: Dict[str, float] = {name: table.item(node) for name, node in self.node_at.items()}
         working = self.health.usable(self._reachable(robot), robot)
@@ -212,7 +230,8 @@ class Forecast:
             name for name in allowed if ways_s[name] < inf and ways_s[name] <= limit_s and (
                 name in working or battery - _TRIAL - 0.5 * self._config.battery_reserve
                 > self._trip(robot, [self.node_at[name]]))]
-        return min(able, key=lambda name: (name in working, ways_s[name], name), default='')
+        return sorted(able, key=lambda name: (
+            name in working, not self._site.is_assigned(name, robot), ways_s[name], name))
 
     def note_clearing(self, chargers: Sequence[str]) -> List[str]:
         """Take in the chargers that robots are driving off; return those where it takes long."""

@@ -1,0 +1,104 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Lets busy robots compete with idle ones for waiting orders.
+
+A pair with a busy robot is only a plan: the order stays unassigned, and each round plans anew.
+Nothing of it is stored, so a new leader just makes its own plans.
+"""
+
+from typing import Collection, Dict, NamedTuple, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.coordinator.assignment.allocation import Tender
+from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+
+WAIT_WEIGHT = 0.3
+"""
+Seconds of empty travel that one second of waiting for a busy robot is worth, in a busy fleet.
+
+Both delay the order alike, but travel also keeps a robot from other orders. With robots to spare
+that does not matter, and the weight rises to 1.
+"""
+
+_IDLE_ROBOTS = (2, 8)  # from how few to how many the weight rises
+
+KEEP_S = 2.0
+"""A plan changes only for a gain of more than this, so that small errors do not flip it [s]."""
+
+TOPPING_UP_S = 20.0
+"""Extra cost of taking a robot off a charger while it tops up [s]."""
+
+_PATIENCE = 2.0  # horizons after which a planned order is left to the idle robots
+
+
+class Plan(NamedTuple):
+    """The order that a busy robot is to do next."""
+
+    order_id: str
+    lane: Lane
+    after: str  # its current order
+    why: str
+
+
+class LookAhead:
+    """The `plans` of one leadership, by robot."""
+
+    def __init__(self, state: FleetState, backlog: Backlog, horizon_s: float):
+        """Start without plans; horizon_s: the parameter `look_ahead_s`."""
+        self._state, self._backlog, self._patience_s = state, backlog, _PATIENCE * horizon_s
+        self.plans: Dict[str, Plan] = {}
+        self._since: Dict[str, Tuple[float, Lane]] = {}  # order id -> when it was first planned
+
+    def costs_s(self, now_s: float, ros_s: float, tender: Tender,
+                topping_up: Collection[str]) -> np.ndarray:
+        """Return the cost of each pair, before urgency; ros_s: the time of deadlines."""
+        idle = tender.idle_count
+        if idle == len(tender.robots) and not (self.plans or topping_up):
+            return np.asarray(tender.able_s)
+        column_of = {lane: column for column, lane in enumerate(tender.lanes)}
+        weight = np.interp(np.isfinite(tender.able_s[:idle]).any(axis=1).sum(), _IDLE_ROBOTS,
+                           (WAIT_WEIGHT, 1.0))
+        extra_s = weight * tender.free_in_s + [
+            TOPPING_UP_S * (robot.name in topping_up) for robot in tender.robots]
+        costs_s: np.ndarray = tender.able_s + extra_s[:, None]
+        pressing = [column_of[lane] for lane in self._backlog.pressing_lanes(ros_s)
+                    if lane in column_of]
+        if pressing:  # they get the earliest arrival, and wait only where that is clearly sooner
+            arrivals_s = tender.able_s[:, pressing] + tender.free_in_s[:, None]
+            is_later = arrivals_s[idle:] + KEEP_S >= arrivals_s[:idle].min(axis=0)
+            arrivals_s[idle:][is_later] = np.inf
+            costs_s[:, pressing] = arrivals_s
+        costs_s[idle:, [column_of[lane] for since_s, lane in self._since.values()
+                        if now_s - since_s > self._patience_s and lane in column_of]] = np.inf
+        for row, robot in enumerate(tender.robots):
+            plan = self.plans.get(robot.name)
+            if plan is not None and plan.lane in column_of:
+                costs_s[row, column_of[plan.lane]] -= KEEP_S
+        return costs_s
+
+    def revise(self, now_s: float, tender: Tender,
+               pairs: Sequence[Tuple[int, int, str]]) -> None:
+        """Replace the plans by the pairs (row, column, order id) of busy robots."""
+        before, self.plans = self.plans, {}
+        self._since = {order_id: since for order_id, since in self._since.items()
+                       if order_id in self._backlog}
+        nearest = tender.able_s[:tender.idle_count].argmin(axis=0)
+        for row, column, order_id in pairs:
+            if row < tender.idle_count:
+                continue
+            robot, lane, rival = tender.robots[row], tender.lanes[column], nearest[column]
+            after = self._state.robots[robot.name].order_id or before[robot.name].after
+            why = (f'it is planned for {robot.name}, which finishes order {after} in '
+                   f'{robot.free_in_s:.0f} s and is then {tender.times_s[row, column]:.0f} s away')
+            if tender.able_s[rival, column] < np.inf:
+                why += (f'; the nearest idle robot, {tender.robots[rival].name}, was '
+                        f'{tender.able_s[rival, column]:.0f} s away')
+            self.plans[robot.name] = Plan(order_id, lane, after, why)
+            self._since.setdefault(order_id, (now_s, lane))
+
+    def why(self, order_id: str) -> str:
+        """Return for which robot an order is planned, '' if for none."""
+        return next((plan.why for name, plan in self.plans.items() if plan.order_id == order_id
+                     and self._state.robots[name].order_id in (plan.after, '')), '')

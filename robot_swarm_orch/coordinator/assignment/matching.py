@@ -1,0 +1,73 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Matches robots with waiting orders: by a built-in allocator with look-ahead, or a plugin."""
+
+from math import inf
+from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
+
+from robot_swarm_orch.config import ALLOCATORS
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Tender
+from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Queues
+from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
+from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead
+from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
+from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungarian
+from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+
+_REPLAN_S = 1.0  # how often plans are revised while no order or idle robot comes or goes
+
+
+class Matching:
+    """The allocator of one leadership."""
+
+    def __init__(self, parts: Context, state: FleetState, backlog: Backlog, busy: BusyRobots,
+                 plugins: PluginCalls):
+        """Start without plans."""
+        self._parts, self._backlog, self._busy, self._plugins = parts, backlog, busy, plugins
+        self._strategy = ALLOCATORS.get(parts.config.allocator, hungarian)
+        self._ahead = LookAhead(state, backlog, parts.config.look_ahead_s)
+        self._unchanged: Hashable = None
+        self._unchanged_until_s = -inf
+        self._is_by_plugin = False
+        self.planned: List[str] = []  # ids of the orders that the last `match` left to busy robots
+
+    def match(self, now_s: float, now_ms: int, idle: Sequence[Candidate], queues: Queues,
+              topping_up: Collection[str],
+              has_time: Callable[[], bool]) -> Dict[str, Tuple[str, str]]:
+        """Return (idle robot, why that one) by the id of each order that should start now."""
+        parts, ahead, self.planned = self._parts, self._ahead, []
+        names = dict.fromkeys(robot.name for robot in idle)
+        situation = self._backlog.version, len(queues.bonus_s), tuple(names)
+        if (not idle or not queues.lanes or self._plugins.must_wait('allocator')
+                or situation == self._unchanged and now_s < self._unchanged_until_s):
+            return {}
+        ending = [robot for name in ahead.plans if name not in names
+                  for robot in self._busy.between_orders(now_s, name)]
+        # Beyond AT_ONCE robots, an allocation without Numba would no longer be optimal.
+        busy = self._busy.free_soon(now_s, now_ms, AT_ONCE - len(idle) - len(ending))
+        tender = Tender([*idle, *ending, *busy], queues, parts.travel, parts.reach)
+        pairs, by = self._plugins.allocate(tender, now_ms), f'chosen by {parts.config.allocator}: '
+        self._is_by_plugin = pairs is not None
+        if pairs is None:
+            pairs, by = tender.solve(self._strategy, ahead.costs_s(
+                now_s, parts.ros_time(), tender, topping_up), has_time), ''
+        reasons, starts = tender.reasons(pairs), {}
+        for row, _, order_id in pairs:
+            if row < len(idle):
+                plan = ahead.plans.get(idle[row].name)
+                planned = (f'planned while it did order {plan.after}; '
+                           if plan is not None and plan.order_id == order_id else '')
+                starts[order_id] = idle[row].name, by + planned + reasons.of(row)
+        ahead.revise(now_s, tender, pairs)
+        self.planned = [plan.order_id for plan in ahead.plans.values()]
+        is_settled = not starts and bool(ahead.plans or by)
+        self._unchanged = situation if is_settled else None
+        self._unchanged_until_s = now_s + _REPLAN_S
+        return starts
+
+    def why_waits(self, order_id: str) -> str:
+        """Return why an order did not get an idle robot that could do it, '' if unknown."""
+        return self._ahead.why(order_id) or (
+            f'the allocator plugin {self._parts.config.allocator} gave it no robot'
+            if self._is_by_plugin else '')
