@@ -345,6 +345,7 @@ parameters:
     bid_period_s: double, default 0.5, 0.0 to 60.0, read-only
     charge_below: double, default 0.3, 0.0 to 1.0, read-only
     charge_enough: double, default 0.6, 0.0 to 1.0, read-only
+    charger_chooser: string, default '', read-only
     chronicle_age_s: double, default 86400.0, 60.0 to 100000000.0, read-only
     chronicle_mib: integer, default 4096, 16 to 1073741824, read-only
     cluster_id: string, (given by the test), read-only
@@ -376,6 +377,7 @@ parameters:
     lease_s: double, default 1.0, 0.1 to 30.0, read-only
     lease_warn_s: double, default 0.3, 0.0 to 30.0, read-only
     log_format: string, default 'text', may change
+    look_ahead_s: double, default 90.0, 0.0 to 3600.0, read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
     nice: integer, default 0, 0 to 19, read-only
@@ -386,6 +388,7 @@ parameters:
     overruns_warn: double, default 0.01, 0.0 to 1.0, read-only
     park_after_s: double, default 3.0, 0.0 to 3600.0, read-only
     park_near_demand: bool, default True, read-only
+    parking_chooser: string, default '', read-only
     preempt_priority_gap: integer, default 100, 0 to 255, read-only
     qos_overrides./diagnostics.publisher.depth: integer, default 10, read-only
     qos_overrides./diagnostics.publisher.durability: string, default 'volatile', read-only
@@ -556,6 +559,7 @@ parameters:
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
     tick_s: double, default 0.01, 0.001 to 0.1, read-only
+    top_up_below: double, default 0.85, 0.0 to 1.0, read-only
     traffic_period_s: double, default 0.1, 0.01 to 1.0, read-only
     voters: string_array, (given by the test), read-only
   /edge:
@@ -1245,6 +1249,20 @@ parameters:
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
 types:
+  robot_swarm_orch/action/ExecuteOrder:
+  - string order_id
+  - string pick
+  - string drop
+  - string load_id
+  - uint8 priority 100
+  - TaskOrder order
+  - OrderTerms terms
+  - '---'
+  - string state
+  - TaskStatus status
+  - '---'
+  - string state
+  - TaskStatus status
   robot_swarm_orch/msg/ActiveStop:
   - string id
   - bool fleet
@@ -1876,6 +1894,8 @@ types:
   - uint8 CHANGE_SITE=24
   - uint8 ALARM=25
   - uint8 END_ALARM=26
+  - uint8 CONFIRM=27
+  - uint8 PRESS=28
   - uint8 verb
   - string robot_id
   - uint32 node
