@@ -162,7 +162,8 @@ def _why_no_allocation(answer: object, robots: Sequence[Robot]) -> str:
     """Return what is wrong with an allocator's answer, '' if nothing is."""
     if not isinstance(answer, dict):
         return f'it returned {answer!r:.80}, not a dict of order ids by robot name'
-    can_do, robot_of = {robot.name: robot.travel_s for robot in robots}, {}
+    can_do = {robot.name: robot.travel_s for robot in robots}
+    robot_of: Dict[str, str] = {}
     for name, order_id in answer.items():
         if name not in can_do:
             return f'{name!r:.80} is not the name of an offered robot'

@@ -24,8 +24,6 @@ _TEXT_MAX = 300
 def _load(target: str) -> Callable[..., object]:
     module, _, name = target.partition(':')
     function: Callable[..., object] = attrgetter(name)(import_module(module))
-    if inspect.isclass(function):
-        function = function()
     try:
         inspect.signature(function).bind(None, None)
     except TypeError as error:

@@ -82,8 +82,8 @@ class PluginCalls:
         ways_s = self._routes(name).from_node(node)
         nodes = [self._site.places[place].node for place in places]
         return self._host.choose(role, self._robot(name, node, 0.0, {}), [
-            plugins.Place(place, *self._site.xy[at].tolist(), ways_s.item(at))
-            for place, at in zip(places, nodes)])
+            plugins.Place(place, x_m, y_m, ways_s.item(at))
+            for place, at, (x_m, y_m) in zip(places, nodes, self._site.xy[nodes].tolist())])
 
     def _robot(self, name: str, node: int, free_in_s: float,
                travel_s: Mapping[str, float]) -> plugins.Robot:
