@@ -34,8 +34,8 @@ class PluginHost:
         """
         Load all plugins, or raise ConfigError; report(text) is called for every failure.
 
-        in_virtual_time: limit a plugin's CPU time instead of the time that the coordinator waits,
-        so that a busy machine does not change the result.
+        in_virtual_time: limit the time that a plugin itself takes, not the time that the
+        coordinator waits, so that a busy machine does not change the result.
         """
         self._config, self._report, self._in_virtual_time = config, report, in_virtual_time
         self._left_s = config.allocation_box_s
@@ -137,7 +137,7 @@ class PluginHost:
             reply = process.receive(HUNG_S)
             if reply is None:
                 raise PluginGone(f'it has not answered for {HUNG_S:g} s')
-            return None if reply.get('cpu_s', 0.0) > self._config.allocation_box_s else reply
+            return None if reply.get('took_s', 0.0) > self._config.allocation_box_s else reply
         reply = process.receive(self._left_s)
         self._left_s -= monotonic() - started_s
         if reply is None:

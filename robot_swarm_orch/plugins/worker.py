@@ -12,9 +12,10 @@ import inspect
 import json
 from operator import attrgetter
 import pickle
+from resource import getrusage, RUSAGE_THREAD
 import socket
 import sys
-from time import process_time
+from time import monotonic, process_time
 import traceback
 from typing import Callable, Dict, Mapping
 
@@ -40,7 +41,7 @@ def _describe(error: BaseException) -> str:
 
 
 def _call(function: Callable[..., object], arguments: tuple) -> Dict[str, object]:
-    started_s = process_time()
+    before, started_s, cpu_s = getrusage(RUSAGE_THREAD).ru_nvcsw, monotonic(), process_time()
     try:
         answer = function(*arguments)
         if isinstance(answer, Mapping) and all(
@@ -50,7 +51,10 @@ def _call(function: Callable[..., object], arguments: tuple) -> Dict[str, object
             return {'invalid': repr(answer)[:_TEXT_MAX]}
     except BaseException as error:  # noqa: B036: sys.exit() in a plugin is a failure like others
         return {'error': _describe(error)}
-    return {'answer': answer, 'cpu_s': process_time() - started_s}
+    # CPU time does not depend on other programs, but misses a sleep or a wait for I/O.
+    has_waited = getrusage(RUSAGE_THREAD).ru_nvcsw > before
+    return {'answer': answer,
+            'took_s': monotonic() - started_s if has_waited else process_time() - cpu_s}
 
 
 def main() -> None:

@@ -37,6 +37,9 @@ def slow(*_):
     end_s = time.process_time() + 0.05
     while time.process_time() < end_s: pass
     return {}
+def sleeps(*_):
+    time.sleep(0.04)
+    return {}
 def one_argument(robots): pass
 """
 SITE = ring(12, a=('station', 1), b=('station', 2), p1=('parking', 0), p2=('parking', 11),
@@ -75,7 +78,8 @@ def test_choosers_decide_where_robots_charge_and_park():
 def test_the_default_decides_when_plugins_fail():
     result = run(50, 0.2, True, allocator='mine:slow', charger_chooser='mine:unknown_place',
                  parking_chooser='mine:crashes')
-    assert result.passed and [robot.near for robot in result.robots] == ['p3', 'c1']
+    assert not result.passed and result.orders[0].state == 'DONE'
+    assert [robot.near for robot in result.robots] == ['p3', 'c1']
     for part in ('more than 30 ms', "'moon' is not the name", 'its process ended'):
         assert part in result.summary()
 
@@ -83,7 +87,8 @@ def test_the_default_decides_when_plugins_fail():
 @pytest.mark.parametrize('name, cause', [
     ('raises', r'ZeroDivisionError: division by zero at .*mine.py:\d+'), ('exits', 'SystemExit'),
     ('none', 'returned None, not a dict'), ('twice', 'to both r1 and r2'),
-    ('unknown_robot', "'r9' is not"), ('unknown_order', "gave 'o9' to r1")])
+    ('sleeps', 'more than 30 ms'), ('unknown_robot', "'r9' is not"),
+    ('unknown_order', "gave 'o9' to r1")])
 def test_three_failures_in_a_row_disable_a_plugin(name, cause):
     reports = []
     host = PluginHost(CoordinatorConfig(allocator=f'mine:{name}'), reports.append, True)

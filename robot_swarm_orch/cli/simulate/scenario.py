@@ -24,7 +24,8 @@ _HELP = """\
 Run a scenario file in virtual time: a site, robots, orders and timed events,
 on the real robot and coordinator code. The same file and seed give the same
 run. The exit status is 0 if all expectations are met and all invariants hold,
-1 if not, and 2 for an invalid file. See docs/reference/scenario_format.md."""
+1 if not or if a plugin fails, and 2 for an invalid file.
+See docs/reference/scenario_format.md."""
 
 _PICTURES = ('.png', '.svg', '.pdf')
 _TERMINAL_PERIOD_S, _LOG_PERIOD_S = 0.25, 10.0
@@ -42,7 +43,7 @@ def add_simulate(verbs: Subcommands) -> None:
     add('--save', type=Path, metavar='YAML',
         help='write the scenario with its site and seed into one file (default: none)')
     add('--allocator', action='append', default=[], metavar='NAME',
-        help='hungarian, auction, greedy or a plugin such as module:function (default: the '
+        help='use hungarian, auction, greedy or a plugin such as module:function (default: the '
         "file's); given several times, compare them in a table")
     add('--full', action='store_true', help='run until duration_s, even if the verdict is known')
     add_json(command)
@@ -102,7 +103,7 @@ def _compare(variants: Mapping[str, 'Scenario'], options: argparse.Namespace) ->
     else:
         print(comparison(results))
         for name, result in results.items():
-            if result.plugin_failures or not result.passed:
+            if not result.passed:
                 print(f'\n{name}: {result.summary()}')
     return 0 if all(result.passed for result in results.values()) else 1
 

@@ -88,8 +88,9 @@ class Result:
 
     @property
     def passed(self) -> bool:
-        """Return whether all expectations were met and no invariant was violated."""
-        return not self.violations and all(check.outcome == MET for check in self.checks)
+        """Return whether all expectations were met, all invariants held and no plugin failed."""
+        return not (self.violations or self.plugin_failures) and all(
+            check.outcome == MET for check in self.checks)
 
     def summary(self) -> str:
         """Return the verdict that `swarm simulate` prints."""
