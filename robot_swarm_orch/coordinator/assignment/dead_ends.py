@@ -21,7 +21,7 @@ from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.types import Nodes, OrderKind
 
 _CHANGE_LANES = 8.0
 """Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
@@ -52,11 +52,14 @@ class DeadEndLimits:
         self._site, self._routes, self._speed_mps = site, routes, speed_mps
         self._at = {name: dead_ends[place.node] for name, place in site.places.items()
                     if place.node in dead_ends}
+        self._has_loads = not self._at.keys().isdisjoint((*site.storage, *site.stations))
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
+        if order.kind == OrderKind.MOVE and not self._has_loads:
+            return ()
         return tuple({self._at[name]: None for name in places_left(order) if name in self._at})
 
     def count(self, now_ms: int, engaged: Iterable[OrderRecord],
