@@ -18,8 +18,8 @@ from robot_swarm_orch.util.spelling import did_you_mean
 
 __all__ = [
     'ALLOCATORS', 'check', 'check_choice', 'check_fleet', 'check_ranges', 'ConfigError',
-    'CoordinatorConfig', 'DEFAULT_SITE', 'did_you_mean', 'LAPSE_S', 'param', 'REPORTS_IN_A_LEASE',
-    'RobotConfig', 'safe_stop_bound_s', 'STILL_MPS', 'why_too_large']
+    'CoordinatorConfig', 'DEFAULT_SITE', 'did_you_mean', 'LAPSE_S', 'param', 'plugin_targets',
+    'REPORTS_IN_A_LEASE', 'RobotConfig', 'safe_stop_bound_s', 'STILL_MPS', 'why_too_large']
 
 DEFAULT_SITE = 'warehouse'
 """Id of the site that commands are about which name none: the demo's."""
@@ -341,8 +341,8 @@ def plugin_targets(config: CoordinatorConfig) -> Dict[str, str]:
                      for point in entry_points(group=f'robot_swarm_orch.{role}')}
         known = [*filter(None, built_in), *sorted(installed)]
         check(name in installed,
-              f'{role} {name!r} is not ' + (f'one of {", ".join(known)}, nor ' if known else '')
-              + 'a plugin of the form package.module:function' + did_you_mean(name, known))
+              f'{role} {name!r} is not a plugin of the form package.module:function'
+              + (f', nor one of {", ".join(known)}' if known else '') + did_you_mean(name, known))
         targets[role] = installed[name]
     return targets
 

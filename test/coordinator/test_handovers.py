@@ -22,7 +22,7 @@ class Hall:
 
     def __init__(self):
         self.handovers, self.now_s = Handovers(SITE, 3, CoordinatorConfig(), 0.0), 0.0
-        self.order = SimpleNamespace(order_id='o', leg=0, state=State.TO_DROP, place={
+        self.order = SimpleNamespace(order_id='o', leg=0, state=State.TO_DROP, wait_ms=0, place={
             'pick': 'shelf', 'drop': 'pack_1'}.get)
         self.seq = 0
 

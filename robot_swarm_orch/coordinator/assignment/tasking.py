@@ -45,8 +45,6 @@ _DEMANDING = 8
 _OFFERS = 3
 # Waiting orders whose cost is estimated anew in one decision, and how often that is checked [s].
 _REGROUPED, _ADAPT_S = 200, 1.0
-# How often the batteries of loaded robots are checked for a hand-over [s].
-_HAND_OVER_S = 0.5
 
 
 class Tasking:
@@ -82,7 +80,7 @@ class Tasking:
         self._reassignment = Reassignment(parts, state, reports, self._way_s)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
-        self._adapt_s = self._hand_over_s = -inf
+        self._adapt_s = -inf
         self._drop_places = DropPlaces(parts, state, self._rules.node_of,
                                        self._forecast.chargers_of)
         self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
@@ -213,10 +211,8 @@ class Tasking:
             if order_id in state.waiting:
                 self._put(state.live[order_id])
         decided = self._drop_places.decide(now_ms)
-        if now_s >= self._hand_over_s:
-            self._hand_over_s = now_s + _HAND_OVER_S
-            decided += hand_overs(state, parts.site, self._forecast, self.charging.may_interrupt,
-                                  self._drop_places.why_unusable)
+        decided += hand_overs(state, parts.site, self._forecast, self.charging.may_interrupt,
+                              self._drop_places.why_unusable)
         settled = [robot for robot in idle if robot.name not in state.pauses.newcomers]
         decided += self._plan_charging(now_s, now_ms, settled)
         given, about = self._reassign(now_s, idle)

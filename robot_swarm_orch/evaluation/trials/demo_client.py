@@ -59,8 +59,9 @@ class DemoClient:
                                        start_parameter_services=False, enable_rosout=False)
         guard = guard_of_user(self._wire)
         self._endpoints = Endpoints(self._node, site_id, Traffic(), guard)
+        is_storm = desk is not None and desk.workflows is not None
         # Action goals cannot be signed.
-        self._goals = ActionOrders(self._node, site_id) if desk.workflows and not guard else None
+        self._goals = ActionOrders(self._node, site_id) if is_storm and not guard else None
         self.clock = (FollowerClock(self._node, self._endpoints, self._wire, '/swarm_demo')
                       if simulation_time else SteadyClock())
         self._has_time = not simulation_time
@@ -68,7 +69,7 @@ class DemoClient:
             self._endpoints.frames = Frames(self._endpoints, self._node, self._wire, frame_groups)
         self._orders = self._endpoints.outlet(self._node, topics.ORDER)
         self._batches = self._endpoints.outlet(self._node, topics.ORDERS)
-        self._operate = desk.workflows and self._endpoints.caller(self._node, topics.OPERATE)
+        self._operate = is_storm and self._endpoints.caller(self._node, topics.OPERATE)
         (self._leases, self._views, self._statuses, self._diagnostics, self._reports,
          self._sites) = (self._endpoints.inbox(self._node, topic) for topic in (
              topics.LEASE, topics.FLEET_STATUS, topics.TASK_STATUS, topics.DIAGNOSTICS,
