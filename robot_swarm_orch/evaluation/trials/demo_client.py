@@ -108,7 +108,9 @@ class DemoClient:
                 self._operate.call(self._wire.write_operation(act))
         if self._goals is not None:
             self._goals.send(filter(_is_for_action, orders))
-            orders = [order for order in orders if not _is_for_action(order)]
+            # An open goal is not sent again, so the topic carries retries and the final audit.
+            orders = [order for order in orders if not _is_for_action(order)
+                      or order.order_id in self._desk.accepted]
         tied = tuple(order for order in orders if order.terms)
         if tied:
             self._batches.send(self._wire.write_batch(tied))
