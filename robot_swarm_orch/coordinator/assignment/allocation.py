@@ -1,9 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which idle robot carries out which waiting order.
+Which robot, idle or soon free (`look_ahead.py`), carries out which waiting order.
 
-All idle robots and all waiting orders are looked at together. What a pair costs is the robot's
+All those robots and all waiting orders are looked at together. What a pair costs is the robot's
 travel time to the order's first place, less the order's bonus (`backlog.py`). Travel times come
 from the robot's own bid, if there is a fresh one, else from one distance table per place
 (`routing/planning.py`), looked up for all robots at once; of a place whose table nobody has
