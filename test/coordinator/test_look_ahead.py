@@ -70,13 +70,13 @@ def chosen(costs_s, now_s=0.0, ahead=None, must_begin_s=np.inf, **order):
     backlog.put(record, must_begin_s=must_begin_s)
     state = SimpleNamespace(robots={'busy': SimpleNamespace(order_id='o0')})
     ahead, times_s = ahead or LookAhead(state, backlog, 60.0), np.array([[20.0], [costs_s[1]]])
-    tender = SimpleNamespace(
+    problem = SimpleNamespace(
         robots=[Candidate('idle', 0, 0.0), Candidate('busy', 0, 0.0, free_in_s=costs_s[0])],
         lanes=[Lane(1)], idle_count=1, able_s=times_s, times_s=times_s,
         free_in_s=np.array([0.0, costs_s[0]]))
-    row = int(ahead.costs_s(now_s, 1000.0, tender, ()).argmin())
-    ahead.revise(now_s, tender, [(row, 0, 'o1')])
-    return tender.robots[row].name, ahead
+    row = int(ahead.costs_s(now_s, 1000.0, problem, ()).argmin())
+    ahead.revise(now_s, problem, [(row, 0, 'o1')])
+    return problem.robots[row].name, ahead
 
 
 @pytest.mark.parametrize('order', [

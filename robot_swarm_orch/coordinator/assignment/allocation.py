@@ -140,13 +140,13 @@ def allocate(strategy, robots, queues, travel, has_time=None, reach=None):
     """
     if not robots or not queues.lanes:
         return []
-    tender = Tender(robots, queues, travel, reach)
-    given = tender.solve(strategy, tender.able_s, has_time)
-    whys = tender.reasons(given)
+    problem = Problem(robots, queues, travel, reach)
+    given = problem.solve(strategy, problem.able_s, has_time)
+    whys = problem.reasons(given)
     return [(robots[row].name, order_id, whys.of(row)) for row, _, order_id in given]
 
 
-class Tender:
+class Problem:
     """
     One allocation problem: robots are its rows, the idle ones first, and lanes its columns.
 

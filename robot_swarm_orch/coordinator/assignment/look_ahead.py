@@ -10,7 +10,7 @@ Nothing of it is stored, so a new leader just makes its own plans.
 from typing import Collection, Dict, NamedTuple, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.coordinator.assignment.allocation import Tender
+from robot_swarm_orch.coordinator.assignment.allocation import Problem
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 
@@ -51,50 +51,51 @@ class LookAhead:
         self.plans: Dict[str, Plan] = {}
         self._since: Dict[str, Tuple[float, Lane]] = {}  # order id -> when it was first planned
 
-    def costs_s(self, now_s: float, ros_s: float, tender: Tender,
+    def costs_s(self, now_s: float, ros_s: float, problem: Problem,
                 topping_up: Collection[str]) -> np.ndarray:
         """Return the cost of each pair, before urgency; ros_s: the time of deadlines."""
-        idle = tender.idle_count
-        if idle == len(tender.robots) and not (self.plans or topping_up):
-            return np.asarray(tender.able_s)
-        column_of = {lane: column for column, lane in enumerate(tender.lanes)}
-        weight = np.interp(np.isfinite(tender.able_s[:idle]).any(axis=1).sum(), _IDLE_ROBOTS,
+        idle = problem.idle_count
+        if idle == len(problem.robots) and not (self.plans or topping_up):
+            return np.asarray(problem.able_s)
+        column_of = {lane: column for column, lane in enumerate(problem.lanes)}
+        weight = np.interp(np.isfinite(problem.able_s[:idle]).any(axis=1).sum(), _IDLE_ROBOTS,
                            (WAIT_WEIGHT, 1.0))
-        extra_s = weight * tender.free_in_s + [
-            TOPPING_UP_S * (robot.name in topping_up) for robot in tender.robots]
-        costs_s: np.ndarray = tender.able_s + extra_s[:, None]
+        extra_s = weight * problem.free_in_s + [
+            TOPPING_UP_S * (robot.name in topping_up) for robot in problem.robots]
+        costs_s: np.ndarray = problem.able_s + extra_s[:, None]
         pressing = [column_of[lane] for lane in self._backlog.pressing_lanes(ros_s)
                     if lane in column_of]
         if pressing:  # they get the earliest arrival, and wait only where that is clearly sooner
-            arrivals_s = tender.able_s[:, pressing] + tender.free_in_s[:, None]
+            arrivals_s = problem.able_s[:, pressing] + problem.free_in_s[:, None]
             is_later = arrivals_s[idle:] + KEEP_S >= arrivals_s[:idle].min(axis=0)
             arrivals_s[idle:][is_later] = np.inf
             costs_s[:, pressing] = arrivals_s
         costs_s[idle:, [column_of[lane] for since_s, lane in self._since.values()
                         if now_s - since_s > self._patience_s and lane in column_of]] = np.inf
-        for row, robot in enumerate(tender.robots):
+        for row, robot in enumerate(problem.robots):
             plan = self.plans.get(robot.name)
             if plan is not None and plan.lane in column_of:
                 costs_s[row, column_of[plan.lane]] -= KEEP_S
         return costs_s
 
-    def revise(self, now_s: float, tender: Tender,
+    def revise(self, now_s: float, problem: Problem,
                pairs: Sequence[Tuple[int, int, str]]) -> None:
         """Replace the plans by the pairs (row, column, order id) of busy robots."""
         before, self.plans = self.plans, {}
         self._since = {order_id: since for order_id, since in self._since.items()
                        if order_id in self._backlog}
-        nearest = tender.able_s[:tender.idle_count].argmin(axis=0)
+        nearest = problem.able_s[:problem.idle_count].argmin(axis=0)
         for row, column, order_id in pairs:
-            if row < tender.idle_count:
+            if row < problem.idle_count:
                 continue
-            robot, lane, rival = tender.robots[row], tender.lanes[column], nearest[column]
+            robot, lane, rival = problem.robots[row], problem.lanes[column], nearest[column]
             after = self._state.robots[robot.name].order_id or before[robot.name].after
             why = (f'it is planned for {robot.name}, which finishes order {after} in '
-                   f'{robot.free_in_s:.0f} s and is then {tender.times_s[row, column]:.0f} s away')
-            if tender.able_s[rival, column] < np.inf:
-                why += (f'; the nearest idle robot, {tender.robots[rival].name}, was '
-                        f'{tender.able_s[rival, column]:.0f} s away')
+                   f'{robot.free_in_s:.0f} s and is then '
+                   f'{problem.times_s[row, column]:.0f} s away')
+            if problem.able_s[rival, column] < np.inf:
+                why += (f'; the nearest idle robot, {problem.robots[rival].name}, was '
+                        f'{problem.able_s[rival, column]:.0f} s away')
             self.plans[robot.name] = Plan(order_id, lane, after, why)
             self._since.setdefault(order_id, (now_s, lane))
 

@@ -6,7 +6,7 @@ from math import inf
 from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import ALLOCATORS
-from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Tender
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Queues
 from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead
@@ -46,20 +46,21 @@ class Matching:
                   for robot in self._busy.between_orders(now_s, name)]
         # Beyond AT_ONCE robots, an allocation without Numba would no longer be optimal.
         busy = self._busy.free_soon(now_s, now_ms, AT_ONCE - len(idle) - len(ending))
-        tender = Tender([*idle, *ending, *busy], queues, parts.travel, parts.reach)
-        pairs, by = self._plugins.allocate(tender, now_ms), f'chosen by {parts.config.allocator}: '
+        problem = Problem([*idle, *ending, *busy], queues, parts.travel, parts.reach)
+        pairs = self._plugins.allocate(problem, now_ms)
+        by = f'chosen by {parts.config.allocator}: '
         self._is_by_plugin = pairs is not None
         if pairs is None:
-            pairs, by = tender.solve(self._strategy, ahead.costs_s(
-                now_s, parts.ros_time(), tender, topping_up), has_time), ''
-        reasons, starts = tender.reasons(pairs), {}
+            pairs, by = problem.solve(self._strategy, ahead.costs_s(
+                now_s, parts.ros_time(), problem, topping_up), has_time), ''
+        reasons, starts = problem.reasons(pairs), {}
         for row, _, order_id in pairs:
             if row < len(idle):
                 plan = ahead.plans.get(idle[row].name)
                 planned = (f'planned while it did order {plan.after}; '
                            if plan is not None and plan.order_id == order_id else '')
                 starts[order_id] = idle[row].name, by + planned + reasons.of(row)
-        ahead.revise(now_s, tender, pairs)
+        ahead.revise(now_s, problem, pairs)
         self.planned = [plan.order_id for plan in ahead.plans.values()]
         is_settled = not starts and bool(ahead.plans or by)
         self._unchanged = situation if is_settled else None

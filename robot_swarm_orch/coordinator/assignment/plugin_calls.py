@@ -6,7 +6,7 @@ from math import inf
 from typing import Callable, List, Mapping, Optional, Protocol, Sequence, Tuple
 
 from robot_swarm_orch import plugins
-from robot_swarm_orch.coordinator.assignment.allocation import Tender
+from robot_swarm_orch.coordinator.assignment.allocation import Problem
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.site import Site
@@ -54,11 +54,11 @@ class PluginCalls:
         """Return whether a plugin should decide, but has to wait for the next round."""
         return self._host is not None and self._host.has(role) and not self._host.has_time
 
-    def allocate(self, tender: Tender, now_ms: int) -> Optional[List[Tuple[int, int, str]]]:
+    def allocate(self, problem: Problem, now_ms: int) -> Optional[List[Tuple[int, int, str]]]:
         """Return (row, column, order id) as the plugin allocates, or None for the default."""
         if self._host is None or not self._host.has('allocator'):
             return None
-        offered = tender.most_urgent(ORDERS_MAX)
+        offered = problem.most_urgent(ORDERS_MAX)
         if not offered:
             return []
         column_of = {order_id: column for order_id, column, _ in offered}
@@ -66,12 +66,12 @@ class PluginCalls:
             self._robot(robot.name, robot.node, robot.free_in_s, {
                 order_id: time_s for order_id, time_s in zip(column_of, times_s) if time_s < inf})
             for robot, times_s in zip(
-                tender.robots, tender.able_s[:, list(column_of.values())].tolist())]
+                problem.robots, problem.able_s[:, list(column_of.values())].tolist())]
         answer = self._host.allocate(robots, [
             self._order(order_id, urgency_s, now_ms) for order_id, _, urgency_s in offered])
         return None if answer is None else [
             (row, column_of[answer[robot.name]], answer[robot.name])
-            for row, robot in enumerate(tender.robots) if robot.name in answer]
+            for row, robot in enumerate(problem.robots) if robot.name in answer]
 
     def choose(self, role: str, name: str, node: int, places: Sequence[str]) -> str:
         """Return where a robot at a node goes, given the places by preference; '' for not yet."""
