@@ -9,6 +9,7 @@ Whole fleets run in virtual time. Half of the orders go from storage to a statio
 (`--inbound`). Saturated, as many orders wait as in the demo. At 60 % and 90 % of the baseline's
 saturated rate they arrive at random, the same for both. Empty travel includes trips to park and
 to charge. The baseline is the checkout of `--release`, or else this one without look-ahead.
+Queues settle slowly at 90 %, so those runs last twice as long as the others.
 """
 
 import argparse
@@ -100,9 +101,10 @@ def empty_m(fleet, duration_s):
     return total_m
 
 
-def measure(site, seed, inbound, per_hour, settings, options):
-    """Return the figures of one run; per_hour: 0 for saturation."""
+def measure(site, seed, inbound, per_hour, settings, options, share=1.0):
+    """Return the figures of one run; per_hour: 0 for saturation; share: of the duration."""
     drawing, robots, duration_s = SITES[site]
+    duration_s *= share
     rounds_s = []
     fleet, stream = make_fleet(
         drawing, robots, seed, inbound, lambda _: per_hour / 3600.0 or None, settings, **options,
@@ -146,7 +148,8 @@ def main():
             saturated = 0.0
             for load in (0.0, *chosen.loads):
                 runs = [[pool.submit(in_checkout, checkout, site, seed, chosen.inbound,
-                                     load * saturated, settings, options)
+                                     load * saturated, settings, options,
+                                     1.0 if load > 0.8 else 0.5)
                          for seed in chosen.seeds] for checkout, settings in sides]
                 old, new = ({key: np.mean([run.result()[key] for run in side])
                              for key in side[0].result()} for side in runs)
