@@ -339,7 +339,8 @@ def viz_process(plan: FleetPlan) -> ProcessSpec:
 def gateway_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that serves the fleet over HTTP."""
     return _process(plan, 'gateway', {
-        'nice': GATEWAY_NICE, **({'record_always': False} if plan.simulate else {})})
+        'nice': GATEWAY_NICE, **({'record_always': False} if plan.simulate else {}),
+        **({'data_dir': str(Path(plan.data_dir) / 'gateway')} if plan.data_dir else {})})
 
 
 def action_process(plan: FleetPlan) -> ProcessSpec:

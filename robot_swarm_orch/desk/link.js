@@ -81,7 +81,8 @@ export class Link extends EventTarget {
   }
 
   /**
-   * Send a request; returns the response if it is a good one, raises Refused.
+   * Send a request; returns the response if it is a good one, raises Refused. A Blob or File is
+   * sent unchanged, any other body as JSON.
    * @param {string} method @param {string} path @param {object} [body]
    * @param {Record<string, string>} [headers] @param {AbortSignal} [signal]
    */
@@ -89,11 +90,14 @@ export class Link extends EventTarget {
     /** @type {Record<string, string>} */
     const sent = { ...headers };
     if (this.token) sent.Authorization = `Bearer ${this.token}`;
-    if (body !== undefined) sent['Content-Type'] = 'application/json';
+    const isFile = body instanceof Blob;
+    if (body !== undefined) {
+      sent['Content-Type'] ??= isFile ? body.type || 'application/octet-stream' : 'application/json';
+    }
     let response;
     try {
       response = await fetch(path, {
-        method, headers: sent, signal, body: body === undefined ? undefined : JSON.stringify(body),
+        method, headers: sent, signal, body: body === undefined || isFile ? body : JSON.stringify(body),
       });
     } catch {
       throw new Refused({

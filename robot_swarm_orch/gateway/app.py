@@ -12,6 +12,7 @@ from dataclasses import replace
 import hashlib
 from pathlib import Path
 import re
+from tempfile import TemporaryDirectory
 import time
 from typing import Callable, Optional
 
@@ -83,7 +84,10 @@ class Gateway:
         `wall_clock` for the Gate.
         """
         self._site_word = site_word
-        config = replace(config, audience=config.audience or site.name)
+        # The node always names a data_dir. A gateway embedded without one stores nothing for long.
+        self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
+        config = replace(config, audience=config.audience or site.name,
+                         data_dir=self._scratch.name if self._scratch else config.data_dir)
         self.hub = Hub(config.events_kept, lambda status: tell_event(
             status, port.time_s()).model_dump())
         port.listen(self.hub)
@@ -151,6 +155,8 @@ class Gateway:
         await self.film.task.stop()
         await self.couriers.close()
         await self.gate.close()
+        if self._scratch:
+            self._scratch.cleanup()
 
 
 def add_refusals(app: FastAPI) -> None:

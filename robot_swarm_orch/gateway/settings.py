@@ -4,7 +4,10 @@
 
 from dataclasses import dataclass
 from ipaddress import ip_address
+import os
+from pathlib import Path
 
+from robot_swarm_orch.about import PACKAGE
 from robot_swarm_orch.config import check, check_ranges, param
 
 ROLES = ('viewer', 'operator', 'admin')
@@ -17,6 +20,11 @@ def is_loopback(address: str) -> bool:
         return ip_address(address).is_loopback
     except ValueError:
         return address == 'localhost'
+
+
+def default_data_dir(site_id: str) -> Path:
+    """Return the directory that an empty `data_dir` stands for."""
+    return Path(os.environ.get('ROS_HOME') or Path.home() / '.ros') / PACKAGE / site_id / 'gateway'
 
 
 @dataclass(frozen=True)
@@ -92,6 +100,9 @@ class GatewayConfig:
     record_always: bool = param(
         True, 'record the history and the heat map without viewers too; false saves CPU time, and '
         'is the default in simulated fleets')
+    data_dir: str = param(
+        '', 'directory for what the gateway stores, such as users, sessions and order templates; '
+        'empty: robot_swarm_orch/SITE/gateway in ROS_HOME (default ~/.ros)')
     webhooks_file: str = param(
         '', 'file that lists the webhook receivers of order events (docs/how_to/integrate.md); '
         'empty: none')

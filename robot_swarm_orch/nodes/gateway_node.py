@@ -8,6 +8,7 @@ web thread has an event loop of its own (`gateway/server.py`). Any number of gat
 fleet, and any of them any request: what must survive is in the coordinators' log.
 """
 
+from dataclasses import replace
 import sys
 import time
 
@@ -16,7 +17,7 @@ from robot_swarm_orch.client.desk import Desk, NEWS_S
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
-from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.params import declare
@@ -55,6 +56,8 @@ class GatewayNode(Host):
             from robot_swarm_orch.gateway.server import WebServer
         except ImportError as error:
             raise ConfigError(f'{HOW_TO_GET} ({error})') from error
+        if not self._config.data_dir:
+            self._config = replace(self._config, data_dir=str(default_data_dir(self.site_id)))
         self._node = self.open_io()
         clock = self.clock
         self._radio = Radio(self._node, self.context, self.endpoints, self.wire, clock.ros_ns,

@@ -148,6 +148,8 @@ class Gate:
     async def _read_and_handle(self, request: '_StrictRequest', route: 'GuardedRoute', handler):
         """Check the body of a request and call its handler; a large body waits for its turn."""
         body = await request.body()
+        if (route.openapi_extra or {}).get('x-file'):  # not JSON: the handler reads the bytes
+            return await handler(request)
         if len(body) <= LARGE_BYTES:
             await route.check_body(request)
             return await handler(request)

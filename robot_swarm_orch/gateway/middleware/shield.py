@@ -60,6 +60,9 @@ class Shield:
             allow_headers=['Authorization', 'Content-Type', 'Idempotency-Key', 'Last-Event-ID'],
             expose_headers=['Location', 'Retry-After', 'WWW-Authenticate', 'X-Request-Id']
         ) if config.origins else self._serve
+        # Routes that read a file of any media type: `needs(ROLE, **{'x-file': True})`.
+        self._file_paths = {route.path for route in getattr(app, 'routes', ())
+                            if (getattr(route, 'openapi_extra', None) or {}).get('x-file')}
         self._waiting = set()  # tasks of requests that have no answer yet
         share = max(BUFFERED_BYTES_MAX // 2, config.body_max_bytes)
         self._buffered = Slots(share, 2 * share)
@@ -196,7 +199,8 @@ class Shield:
         if body and scope['method'] in ('GET', 'HEAD'):
             raise Problem('malformed', f'a {scope["method"]} request must not have a body')
         kind, patches = _JSON(headers.get(b'content-type', b'')), scope['method'] == 'PATCH'
-        if body and (kind is None or kind[1] and not patches):
+        is_file = scope['path'] in self._file_paths
+        if body and not is_file and (kind is None or kind[1] and not patches):
             raise Problem('wrong-media-type', 'send Content-Type: application/json', headers={
                 'Accept-Patch' if patches else 'Accept': 'application/json'
                 + ', application/merge-patch+json' * patches})
