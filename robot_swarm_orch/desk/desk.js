@@ -14,6 +14,7 @@ import { Painter } from './painter.js';
 import { paletteOf } from './palette.js';
 import { Past } from './past.js';
 import { Pointer } from './pointer.js';
+import { Router } from './router.js';
 import { Simulation } from './simulation.js';
 
 /**
@@ -67,6 +68,10 @@ export class Desk {
     /** Where the keyboard goes when the texts are next shown. */
     this.lands = '';
     this.pointer = new Pointer(this);
+    this.router = new Router(this);
+    /** While set, a click on a place calls it instead of selecting the place.
+     * @type {((place: string) => void) | null} */
+    this.onPlacePicked = null;
     /** @type {Float32Array | null} */
     this.heat = null;
     this.heatAt = 0;
@@ -126,6 +131,7 @@ export class Desk {
     if ((choice || this.choice) && active?.matches('#list :focus-visible, #card :focus-visible, #sought')) {
       this.lands = choice ? 'card' : 'list';
     }
+    if (choice && this.router.name) this.router.go();
     this.choice = choice;
     this.why = null;
     this.page = null;
@@ -159,6 +165,11 @@ export class Desk {
   pick({ at: [x, y], touch }) {
     const reach = Math.max(1, (touch ? 24 : 12) / this.camera.scale);
     if (this.pointer.click(x, y, reach)) return;
+    if (this.onPlacePicked) {
+      const place = this.floor.placeAt.get(this.floor.nearest(x, y, reach));
+      if (place) this.onPlacePicked(place.place);
+      return;
+    }
     const robot = this.fleet.at(x, y, reach);
     const node = robot ? -1 : this.floor.nearest(x, y, reach);
     if (robot) this.choose({ robot: robot.name });
@@ -272,6 +283,7 @@ export class Desk {
   // -- showing ----------------------------------------------------------------------------------
 
   resize() {
+    if (!this.map.clientWidth) return;  // another page is shown
     const panel = byId('panel', HTMLElement);
     const isWide = panel.offsetWidth < 0.6 * this.map.clientWidth;
     this.camera.margin = isWide
@@ -301,7 +313,7 @@ export class Desk {
     this.past.step(now);
     this.camera.step(at);
     this.fleet.move(now, this.past.isPast ? 1 : this.simulation.pace);
-    this.painter.draw(this.fleet, this.scene());
+    if (!this.router.name) this.painter.draw(this.fleet, this.scene());
     if (!this.isDrawn && this.fleet.robots.length) performance.mark('robots');  // for who measures
     this.isDrawn ||= this.fleet.robots.length > 0;
     if (now - this.textAt < TEXT_PERIOD_S) return;

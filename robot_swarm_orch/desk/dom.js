@@ -84,6 +84,7 @@ function become(old, fresh) {
   }
   for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   old.onclick = fresh.onclick;
+  if (old instanceof HTMLInputElement && fresh instanceof HTMLInputElement) old.checked = fresh.checked;
   refill(old, [...fresh.childNodes]);
 }
 
@@ -126,4 +127,17 @@ export function meant(sought, names) {
 export function lasting(seconds) {
   if (seconds < 90) return `${Math.max(0, Math.round(seconds))} s`;
   return seconds < 5400 ? `${Math.round(seconds / 60)} min` : `${(seconds / 3600).toFixed(1)} h`;
+}
+
+/** Load a style sheet, once. @param {URL} url */
+export function useStyle(url) {
+  if ([...document.querySelectorAll('link')].some((link) => link.href === url.href)) return;
+  document.head.append(el('link', { rel: 'stylesheet', href: url.href }));
+}
+
+/** Save data as a file. @param {string} name @param {Blob} blob */
+export function download(name, blob) {
+  const href = URL.createObjectURL(blob);
+  el('a', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

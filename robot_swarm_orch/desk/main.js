@@ -6,8 +6,10 @@ import { Desk } from './desk.js';
 import { byId } from './dom.js';
 import { insist, signIn } from './entrance.js';
 import { Floor } from './floor.js';
+import { icon } from './icons.js';
 import { Link } from './link.js';
 import { Report } from './report.js';
+import { applyRole, watchRole } from './roles.js';
 
 /** Begin: who am I, what does the site look like, then listen and draw. */
 
@@ -15,14 +17,15 @@ const link = new Link();
 
 const [me, plan] = [await insist(link, '/me'), await insist(link, '/site')];
 byId('site', HTMLHeadingElement).textContent = plan.name;
-document.title = `${plan.name} – fleet`;
+byId('edit', HTMLAnchorElement).prepend(icon('edit'));
 const desk = new Desk(link, new Floor(plan));
 desk.acts.role = me.role;
-for (const id of ['stop', 'alarm']) byId(id, HTMLButtonElement).disabled = !desk.acts.may('operator');
+watchRole(desk.acts);
 desk.simulation.button.disabled = desk.simulation.choice.disabled = !desk.acts.may('operator');
 link.addEventListener('expired', async () => {
   await signIn(link, 'Your token has expired.');
   desk.acts.role = (await insist(link, '/me')).role;
+  applyRole(desk.acts);
   link.open();
 });
 // A gateway begins anew with each version of the site, and so does the page.
@@ -34,6 +37,7 @@ link.addEventListener('open', async () => {
 });
 link.open();
 desk.run();
+desk.router.start();
 new Report(link, () => desk.fleetTime);
 if (me.demo && desk.acts.may('admin')) offerFaults(desk.acts);
 Object.assign(window, { desk });  // for whoever looks under the bonnet

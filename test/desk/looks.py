@@ -2,8 +2,54 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a person does on the page again and again."""
 
+from pathlib import Path
+
 from playwright.sync_api import expect
+import pytest
 from virtual_fleet import SITE
+
+AXE = (Path(__file__).resolve().parents[2] / '.swarm' / 'desk' / 'node_modules' / 'axe-core'
+       / 'axe.min.js')
+# Text and controls that stick out of the window sideways, or out of a box that does not scroll.
+_CLIPPED = """() => [...document.querySelectorAll('body *')].filter((one) => {
+  const hasText = [...one.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
+  if (!(hasText || one.matches('button, input, select')) || !one.checkVisibility()
+      || one.closest('.unseen, option, svg')) return false;
+  const box = one.getBoundingClientRect();
+  if (box.width && (box.left < -1 || box.right > innerWidth + 1)) return true;
+  if (one.matches('button') && one.scrollWidth > one.clientWidth + 1) return true;
+  for (let outer = one.parentElement; outer; outer = outer.parentElement) {
+    const { overflowY, position } = getComputedStyle(outer);
+    const edge = outer.getBoundingClientRect();
+    if (overflowY !== 'visible' && box.right > edge.right + 1) return true;
+    if (['auto', 'scroll'].includes(overflowY) || position === 'fixed') return false;
+    if (overflowY !== 'visible' && box.bottom > edge.bottom + 1) return true;
+  }
+  return false;
+}).map((one) => one.outerHTML.slice(0, 120))"""
+
+
+def accessibility_findings(page):
+    """Return the serious and critical findings of axe-core in the page as it is now."""
+    if not AXE.is_file():
+        pytest.skip('axe-core is not installed: run .ci/browser')
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(AXE.read_text() + ';0')
+    told = page.evaluate("axe.run(document, {resultTypes: ['violations']})")
+    return [f'{one["id"]} ({one["impact"]}): {one["nodes"][0]["html"]:.160}'
+            for one in told['violations'] if one['impact'] in ('serious', 'critical')]
+
+
+def assert_accessible(page):
+    """Fail if axe-core has a serious finding."""
+    found = accessibility_findings(page)
+    assert not found, f'{page.url} at {page.viewport_size}: {found}'
+
+
+def assert_nothing_clipped(page):
+    """Fail if a text or control is cut off, or needs scrolling sideways."""
+    found = page.evaluate(_CLIPPED)
+    assert not found, f'{page.url} at {page.viewport_size}: {found[:5]}'
 
 
 def expect_leader(page):

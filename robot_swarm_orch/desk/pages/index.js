@@ -1,0 +1,14 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * The pages beside the map, in the order of the navigation. A page is loaded when it is first opened.
+ *
+ * @typedef {{show: (args: string[]) => unknown, hide: () => unknown, update: () => unknown}} Page
+ *   `args` are the decoded segments of the address after the page's name; `update` is called twice a second
+ * @typedef {{mount: (root: HTMLElement, desk: import('../desk.js').Desk) => Page}} PageModule
+ */
+
+/** @type {{name: string, title: string, load: () => Promise<PageModule>}[]} */
+export const PAGES = [
+];
