@@ -31,9 +31,14 @@ def check_name(path: str) -> None:
 def write_table(path: str, names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> None:
     """Write a table with a header into a new file, as CSV or XLSX by its name."""
     check_name(path)
-    data = _FORMS[Path(path).suffix.lower()](names, (_escaped(names, row) for row in rows))
+    data = table_bytes(Path(path).suffix.lower(), names, rows)
     with open(path, 'xb') as file:
         file.write(data)
+
+
+def table_bytes(suffix: str, names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> bytes:
+    """Return the content of a '.csv' or '.xlsx' file with a table."""
+    return _FORMS[suffix](names, (_escaped(names, row) for row in rows))
 
 
 def _escaped(names: Sequence[str], row: Sequence[Cell]) -> List[Cell]:
