@@ -1,4 +1,5 @@
-# Prometheus alert rules for robot_swarm_orch. Runbook: docs/how_to/monitor.md, "Alerts".
+# Prometheus alert rules for robot_swarm_orch. The descriptions are the runbook, which
+# `./swarm docs --generate` copies to docs/reference/metrics.md.
 groups:
   - name: fleet
     rules:
@@ -13,7 +14,7 @@ groups:
           severity: critical
         annotations:
           summary: 'The fleet{{ with $labels.site }} of {{ . }}{{ end }} has no leader'
-          description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
+          description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators; robots resume automatically. Silence this alert for a site you shut down, or it fires for a day.'
       - alert: TwoLeaders
         expr: sum by (site) (robot_swarm_consensus_is_leader) > 1
         for: 15s
@@ -29,7 +30,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ with $labels.instance }}{{ $labels.process }} at {{ . }} is down{{ else }}Prometheus has no fleet targets{{ end }}'
-          description: 'The process has exited or its metrics_port is unreachable. If there are no targets, check the target files.'
+          description: 'The process has exited or its metrics_port is unreachable: read its log. If there are no targets, check the target files.'
       - alert: RobotsLost
         expr: sum by (site) (robot_swarm_robots{mode="lost"}) > 0
         for: 10s
@@ -37,21 +38,21 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $value }} robots of {{ $labels.site }} are lost'
-          description: 'They are offline or not localized, and keep their reservations. Run `swarm why`; clear robots that were removed.'
+          description: 'They are offline or not localized, and keep their reservations. Check network and localization with `swarm why`; clear robots that were removed.'
       - alert: LeaseStops
         expr: sum by (site) (increase(robot_swarm_safe_stop_total{reason="lease"}[5m])) > 0
         labels:
           severity: warning
         annotations:
           summary: 'Robots of {{ $labels.site }} stopped because their lease expired'
-          description: 'There was no leader for longer than the lease, or messages between robots and leader were lost.'
+          description: 'There was no leader for longer than the lease, or messages between robots and leader were lost. Check Wi-Fi, and cpu_utilization and log_sync_seconds of the coordinators. Keep other work off their cores and disks.'
       - alert: FailoverSlow
         expr: histogram_quantile(0.99, sum by (site, le) (rate(robot_swarm_failover_seconds_bucket[1h]))) > 1
         labels:
           severity: warning
         annotations:
           summary: 'Failover in {{ $labels.site }} takes {{ $value | humanizeDuration }}'
-          description: 'A failover longer than the lease stops the fleet. Check cpu_utilization and log_sync_seconds of the coordinators.'
+          description: 'A failover longer than the lease stops the fleet. Check Wi-Fi, and cpu_utilization and log_sync_seconds of the coordinators. Keep other work off their cores and disks.'
 
   - name: orders
     rules:
@@ -62,7 +63,7 @@ groups:
           severity: warning
         annotations:
           summary: 'More than 10% of the orders of {{ $labels.site }} miss their deadline'
-          description: 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds.'
+          description: 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds, and add robots unless that shows congestion.'
       - alert: QueueFilling
         expr: sum by (site) (robot_swarm_queue_depth) > 0.8 * max by (site) (robot_swarm_queue_bound)
         for: 1m
@@ -70,14 +71,14 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $value }} orders of {{ $labels.site }} wait for a robot'
-          description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound.'
+          description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound. Add robots, unless authority_wait_seconds shows congestion.'
       - alert: OrdersFail
         expr: sum by (site) (increase(robot_swarm_orders_total{status=~"failed|in_doubt"}[10m])) > 0
         labels:
           severity: warning
         annotations:
           summary: 'Orders of {{ $labels.site }} failed or are in doubt'
-          description: 'See the log events order_failed and order_in_doubt. Resolve orders in doubt with `swarm settle`.'
+          description: 'See the log events order_failed and order_in_doubt, and search the logs by trace id. Resolve orders in doubt with `swarm settle`.'
       - alert: RobotsWaitLong
         expr: histogram_quantile(0.95, sum by (site, le) (rate(robot_swarm_authority_wait_seconds_bucket[10m]))) > 30
         for: 2m
@@ -110,7 +111,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The {{ $labels.loop }} loop of {{ $labels.process }} is running late'
-          description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine.'
+          description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine: host fewer robots per process, or dedicate a core.'
       - alert: ProcessHangs   # a separate thread serves metrics, so ProcessDown does not fire
         expr: rate(robot_swarm_ticks_total[1m]) == 0
         for: 15s
@@ -126,7 +127,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.kind }} decisions in {{ $labels.site }} take {{ $value | humanizeDuration }}'
-          description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning.'
+          description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning. Host fewer robots per process, or dedicate a core.'
       - alert: ProcessorFull
         expr: robot_swarm_cpu_utilization > 0.9
         for: 1m
@@ -134,7 +135,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.process }} uses {{ $value | humanizePercentage }} of a core'
-          description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster core.'
+          description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster or dedicated core.'
       - alert: LogDiskRefuses
         expr: robot_swarm_log_refused > 0
         for: 10s
@@ -142,7 +143,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.process }} cannot write its Raft log and has stopped voting'
-          description: 'The disk is full or faulty; see /diagnostics. The coordinator rejoins automatically once it can write.'
+          description: 'The disk is full or faulty; see /diagnostics. Free or repair it: the coordinator rejoins automatically once it can write. Another failure may lose quorum.'
       - alert: LogDiskSlow
         expr: histogram_quantile(0.99, sum by (site, process, le) (rate(robot_swarm_log_sync_seconds_bucket[5m]))) > 0.05
         for: 1m

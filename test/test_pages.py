@@ -11,6 +11,7 @@ from pathlib import Path
 import re
 
 import pytest
+from robot_swarm_orch.cli import main
 from robot_swarm_orch.insight.doctor import CHECKS
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -187,13 +188,16 @@ def test_ci_runs_the_test_command_of_the_readme():
     assert '\nexec ./swarm test ' in (ROOT / '.ci' / 'run').read_text('utf-8')
 
 
-def test_every_cause_and_check_is_explained():
+def test_every_cause_and_check_is_explained(capsys):
     """What `swarm why` and `swarm doctor` tell programs can be looked up."""
     page = (DOCS / 'how_to' / 'troubleshoot.md').read_text('utf-8')
     kinds = {kind for path in (PACKAGE / 'insight').glob('*.py')
              for kind in re.findall(r"Cause\(\s*'(\w+)'", path.read_text('utf-8'))}
-    checks = {check.name for check in CHECKS}
-    assert len(kinds) > 40 and not [word for word in kinds | checks if f'`{word}`' not in page]
+    assert len(kinds) > 40 and not [kind for kind in kinds if f'`{kind}`' not in page]
+    with pytest.raises(SystemExit):
+        main(['doctor', '--help'])
+    explained = re.findall(r'(?m)^  (\w+)  +\S', capsys.readouterr().out)
+    assert sorted(explained) == sorted(check.name for check in CHECKS)
 
 
 def test_every_page_and_heading_that_a_file_names_exists():

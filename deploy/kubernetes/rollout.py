@@ -7,6 +7,10 @@ Replace outdated coordinator and gateway pods one at a time, after `kubectl appl
 A pod is stopped only after all others of its StatefulSet have been ready for `minReadySeconds`,
 and by an eviction, which the API server refuses if the disruption budget is used up. The script
 keeps no state: interrupt it and run it again at any time. It needs only kubectl.
+
+`kubectl rollout restart` only marks pods as outdated. After --timeout without progress the script
+exits with 1: fix the manifests, apply them and run it again. If two coordinators are down, delete
+their pods yourself.
 """
 
 import argparse

@@ -1,12 +1,14 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The page of Prometheus metrics, from their table in the package."""
+"""The page of Prometheus metrics, from their table in the package, and of the alert rules."""
 
 from typing import Iterator
 
-from docs.generate.markdown import table, wrapped
+from docs.generate import ROOT
+from docs.generate.markdown import inline, table, wrapped
 from robot_swarm_orch.telemetry import families
 from robot_swarm_orch.types import Mode, OrderKind
+import yaml
 
 INTRODUCTION = f"""
 A node with a `metrics_port` serves these Prometheus metrics at `/metrics`. Every sample also has
@@ -36,3 +38,9 @@ def blocks() -> Iterator[str]:
     yield wrapped(NOTES)
     yield '## Label values'
     yield table(('Label', 'Values'), LABELS)
+    yield '## Runbook'
+    yield 'What to do when a rule of `deploy/alerts.yml` fires:'
+    groups = yaml.safe_load((ROOT / 'deploy' / 'alerts.yml').read_text('utf-8'))['groups']
+    yield table(('Alert', 'Meaning and action'), (
+        (rule['alert'], inline(rule['annotations']['description']))
+        for group in groups for rule in group['rules']))

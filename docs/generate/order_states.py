@@ -4,12 +4,17 @@
 
 from typing import Iterator
 
+from docs.generate.markdown import table
+from robot_swarm_orch.coordinator.state.saga import PUBLIC
 from robot_swarm_orch.coordinator.state.saga_diagram import BEGIN, diagram, END
 
 
 def blocks() -> Iterator[str]:
     """Yield the page."""
     yield '# Order state diagram'
-    yield ('Any other pair of state and event is rejected. [Orders](orders.md#state-machine) maps '
-           'these states to the public ones.')
+    yield 'Any other pair of state and event is rejected. See also [Orders](orders.md).'
     yield (BEGIN + diagram() + END).rstrip()
+    yield 'Clients see these states:'
+    yield table(('Public state (TaskStatus)', 'States'), (
+        (public.name, ', '.join(state.name for state in PUBLIC if PUBLIC[state] is public))
+        for public in dict.fromkeys(PUBLIC.values())))

@@ -11,6 +11,7 @@ from docs.generate.markdown import code, inline, sentence, table, wrapped
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.nodes.robot.settings import STRICTER
+from robot_swarm_orch.vda5050.options import VehicleOptions
 
 INTRODUCTION = """
 Every ROS parameter of every node, with its default. Set parameters in a `params_file`
@@ -19,6 +20,11 @@ rejects unknown names and values outside the range. Parameters are read-only whi
 except those marked *live*. The type is that of the default, so write `1.0` and not `1` for a
 floating-point parameter. QoS overrides are described under [Topics](topics.md).
 """
+VEHICLES = """
+These are not ROS parameters, but keys of a vehicle, or of `all`, in the `vehicles_file` of a
+`vda5050_node` ([Connect VDA 5050 vehicles](../how_to/vda5050.md)).
+"""
+COLUMNS = ('Default', 'Unit', 'Range', 'Description')
 # Sections of classes that several kinds of node share. Other classes are listed under their node.
 SHARED = {'HostParams': 'Common', 'HealthParams': 'Diagnostics', 'RobotConfig': 'Robot',
           'EdgeParams': 'Edge node', 'DetectorOptions': 'Camera model',
@@ -59,5 +65,8 @@ def blocks() -> Iterator[str]:
         yield wrapped('Nodes: ' + ', '.join(
             code(f'{name}_node') + (f' (with the prefix `{prefix}`)' if prefix else '')
             for name, prefix in users[owners[0]]) + '.')
-        yield table(('Parameter', 'Default', 'Unit', 'Range', 'Description'),
+        yield table(('Parameter', *COLUMNS),
                     (row(owner, item) for owner in owners for item in fields(owner)))
+    yield '## Keys of the vehicles file'
+    yield wrapped(VEHICLES)
+    yield table(('Key', *COLUMNS), (row(VehicleOptions, item) for item in fields(VehicleOptions)))

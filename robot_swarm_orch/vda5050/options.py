@@ -24,8 +24,8 @@ class VehicleOptions:
         2, 'maximum number of lanes released ahead of the vehicle, unless it needs more room to '
         'brake; if it loses the broker, it drives on to their end', 1, 20)
     deviation_m: float = param(
-        0.05, 'distance from a node within which the vehicle may count it as reached, and stop '
-        '[m]', 0.0, 1.0)
+        0.05, 'distance from a node within which the vehicle may count it as reached, and stop; '
+        'at most position_error_m [m]', 0.0, 1.0)
     state_old_s: float = param(
         3.0, 'position timeout: a moving vehicle that has not reported its position for this long '
         'is stopped and gets no new nodes [s]', 0.5, 5.0)
@@ -37,13 +37,14 @@ class VehicleOptions:
         35.0, 'offline timeout of a stationary vehicle; the standard allows 30 s between states '
         '[s]', 5.0, 600.0)
     repeat_s: float = param(
-        2.0, 'interval at which an order or action is resent until the state confirms it [s]',
-        0.2, 60.0)
+        2.0, 'first interval at which an order or action is resent until the state confirms it '
+        '[s]', 0.2, 60.0)
     obeys_max_speed: bool = param(
         False, 'the vehicle obeys the speed limits of edges although its factsheet does not list '
         'that parameter')
     actions: tuple = param(
-        (), 'vehicle-specific names of load actions, such as pick=liftLoad')
+        (), 'vehicle-specific names of load actions, such as pick=liftLoad; the defaults are '
+        + ', '.join(f'{action.name.lower()}={name}' for action, name in ACTIONS.items()))
     parameters: tuple = param(
         (), 'additional parameters of pick and drop actions, such as lhd=LHD1')
     maps: Tuple[MapSettings, ...] = param(
@@ -54,7 +55,8 @@ class VehicleOptions:
         False, 'send theta and orientation on sites without headings too, whatever the factsheet '
         'lists')
     global_orientation: bool = param(
-        False, "send an edge's orientation as an angle on the vehicle's map, not to the edge")
+        False, "send an edge's orientation as an angle on the vehicle's map, not to the edge, "
+        'as vda-5050-lib expects')
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

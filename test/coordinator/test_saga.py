@@ -5,6 +5,7 @@
 from itertools import product
 from pathlib import Path
 
+from docs.generate import page_text
 import pytest
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.saga import Event, next_state, RefusedEvent, State
@@ -109,11 +110,10 @@ def test_the_page_about_orders_shows_the_table():
 
 
 def test_the_page_about_orders_tells_every_public_state():
-    page = (Path(__file__).resolve().parents[2] / 'docs/reference/orders.md').read_text('utf-8')
+    page = page_text('order_states')
     rows = page.split('(TaskStatus) | States |\n')[1].split('\n\n')[0].splitlines()[1:]
     told = dict(row.strip('| ').split(' | ') for row in rows)
-    transient = {State.LEG_DONE, State.SET_DOWN}
     for state, public in saga.PUBLIC.items():
         rows = [states for names, states in told.items() if public.name in names.split(', ')]
         assert len(rows) == 1
-        assert state in transient or state.name in rows[0] or rows[0] == 'the same'
+        assert state.name in rows[0].split(', ')

@@ -21,7 +21,7 @@ tests:
           - exp_labels: {severity: critical, site: ring}
             exp_annotations: &no_leader_of_ring
               summary: 'The fleet of ring has no leader'
-              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
+              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators; robots resume automatically. Silence this alert for a site you shut down, or it fires for a day.'
       - eval_time: 60s
         alertname: TwoLeaders
         exp_alerts: []
@@ -60,14 +60,14 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: 'The fleet has no leader'
-              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators.'
+              description: 'Robots stop when their lease expires. Start or reconnect a majority of the coordinators; robots resume automatically. Silence this alert for a site you shut down, or it fires for a day.'
       - eval_time: 30s
         alertname: ProcessDown
         exp_alerts:
           - exp_labels: {severity: warning, job: robot_swarm_orch}
             exp_annotations:
               summary: 'Prometheus has no fleet targets'
-              description: &process_down 'The process has exited or its metrics_port is unreachable. If there are no targets, check the target files.'
+              description: &process_down 'The process has exited or its metrics_port is unreachable: read its log. If there are no targets, check the target files.'
 
   - name: a takeover, seen by scrapes that overlap, then a leader that was frozen
     interval: 5s
@@ -126,7 +126,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: '2 robots of ring are lost'
-              description: 'They are offline or not localized, and keep their reservations. Run `swarm why`; clear robots that were removed.'
+              description: 'They are offline or not localized, and keep their reservations. Check network and localization with `swarm why`; clear robots that were removed.'
 
   - name: a robot joins after five minutes, and loses its lease for the first time five minutes later
     interval: 5s
@@ -145,7 +145,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'Robots of ring stopped because their lease expired'
-              description: 'There was no leader for longer than the lease, or messages between robots and leader were lost.'
+              description: 'There was no leader for longer than the lease, or messages between robots and leader were lost. Check Wi-Fi, and cpu_utilization and log_sync_seconds of the coordinators. Keep other work off their cores and disks.'
 
   - name: the first takeover of a process takes four seconds, that of another site a fifth of one
     interval: 5s
@@ -166,7 +166,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'Failover in ring takes 4.97s'
-              description: 'A failover longer than the lease stops the fleet. Check cpu_utilization and log_sync_seconds of the coordinators.'
+              description: 'A failover longer than the lease stops the fleet. Check Wi-Fi, and cpu_utilization and log_sync_seconds of the coordinators. Keep other work off their cores and disks.'
 
   - name: a fifth of the orders is late at one site; at the other none came in, and those that wait are late
     interval: 5s
@@ -185,7 +185,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'More than 10% of the orders of ring miss their deadline'
-              description: &deadlines 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds.'
+              description: &deadlines 'There are too few robots, or traffic is congested. Compare queue_depth with authority_wait_seconds, and add robots unless that shows congestion.'
           - exp_labels: {severity: warning, site: hall}
             exp_annotations:
               summary: 'More than 10% of the orders of hall miss their deadline'
@@ -209,7 +209,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: '90 orders of ring wait for a robot'
-              description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound.'
+              description: 'The queue is over 80% full. New orders are rejected once it reaches queue_bound. Add robots, unless authority_wait_seconds shows congestion.'
 
   - name: the first order of a leader that fails, and orders of a program that is none of ours
     interval: 5s
@@ -226,7 +226,7 @@ tests:
           - exp_labels: {severity: warning, site: ring}
             exp_annotations:
               summary: 'Orders of ring failed or are in doubt'
-              description: 'See the log events order_failed and order_in_doubt. Resolve orders in doubt with `swarm settle`.'
+              description: 'See the log events order_failed and order_in_doubt, and search the logs by trace id. Resolve orders in doubt with `swarm settle`.'
 
   - name: one robot in ten waits for a minute, each time
     interval: 5s
@@ -312,7 +312,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, process: edge_1, loop: control}
             exp_annotations:
               summary: 'The control loop of edge_1 is running late'
-              description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine.'
+              description: 'More than 1% of its ticks overrun. Reduce the CPU load on that machine: host fewer robots per process, or dedicate a core.'
 
   - name: routes take too long; the leader's own decisions have no such budget
     interval: 5s
@@ -332,7 +332,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, kind: route}
             exp_annotations:
               summary: 'route decisions in ring take 99.5ms'
-              description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning.'
+              description: 'The latency budget is 10 ms for a control decision and 50 ms for route planning. Host fewer robots per process, or dedicate a core.'
 
   - name: a process with a full core, and one whose disk is full
     interval: 5s
@@ -350,7 +350,7 @@ tests:
           - exp_labels: {severity: warning, site: ring, process: edge_1}
             exp_annotations:
               summary: 'edge_1 uses 95% of a core'
-              description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster core.'
+              description: 'The main loop is single-threaded. Host fewer robots in this process, or use a faster or dedicated core.'
       - eval_time: 1m
         alertname: LogDiskRefuses
         exp_alerts: []
@@ -360,7 +360,7 @@ tests:
           - exp_labels: {severity: critical, site: ring, process: c1}
             exp_annotations:
               summary: 'c1 cannot write its Raft log and has stopped voting'
-              description: 'The disk is full or faulty; see /diagnostics. The coordinator rejoins automatically once it can write.'
+              description: 'The disk is full or faulty; see /diagnostics. Free or repair it: the coordinator rejoins automatically once it can write. Another failure may lose quorum.'
 
   - name: one write of the log in ten waits for a disk that somebody else keeps busy
     interval: 5s

@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 import re
 
+from docs.generate import page_text
 import pytest
 from robot_swarm_orch.telemetry import families
 from robot_swarm_orch.telemetry.families import BY_NAME, FAMILIES, family_of
@@ -112,9 +113,9 @@ def test_every_alert_fires_in_a_case_of_its_own_and_is_silent_in_another():
 def test_every_alert_is_explained():
     """The page says what to do."""
     groups = yaml.safe_load((ROOT / 'deploy' / 'alerts.yml').read_text())['groups']
-    page = (ROOT / 'docs/how_to/monitor.md').read_text('utf-8').partition('## Alerts')[2]
+    page = page_text('metrics').partition('## Runbook')[2]
     missing = [rule['alert'] for group in groups for rule in group['rules']
-               if rule['alert'] not in page]
+               if not re.search(rf'(?m)^\| {rule["alert"]} \| \S.+ \|$', page)]
     assert not missing
 
 

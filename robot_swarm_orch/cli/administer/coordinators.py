@@ -12,7 +12,11 @@ def add_coordinators(verbs) -> None:
     command = verbs.add_parser(
         'coordinators', help=help_of('coordinators'),
         description='Show the leader, the voters and replication lag; the exit status is 1 if '
-        'there is no leader. The subcommands change the cluster; see docs/how_to/operate.md.')
+        'there is no leader. The subcommands change the cluster; see docs/how_to/operate.md.',
+        epilog='A `learner` is still copying the log; `outside` means running but not a member. A '
+        'coordinator that is `catching up` started with an empty disk and cannot vote yet. '
+        '`silent` (2.5 s without a message), `no contact` (2 s without a valid reply to the '
+        'leader) and `disk failed` count as unavailable.')
     add_common(command)
     add_json(command)
     command.set_defaults(verb=_coordinators)

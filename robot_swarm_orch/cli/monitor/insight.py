@@ -2,9 +2,34 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line of `swarm why`, `swarm doctor` and `swarm top`."""
 
+import argparse
+
 from robot_swarm_orch.cli.arguments import a_positive
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+
+_CHECKS = """\
+checks, and what they find:
+  domain         invalid domain id, restricted discovery range, missing DDS
+                 profile or ROS_SUPER_CLIENT
+  multicast      no working multicast where discovery needs it
+  participants   80 (warning) or 100 (error) DDS participants on this machine;
+                 32 with range LOCALHOST
+  shared_memory  /dev/shm nearly full, or orphaned segments
+  fleet          wrong domain or site id; suggests the right one
+  disk           p99 sync latency of 50 ms (warning) or 150 ms (error: causes
+                 elections)
+  clocks         clock offset of 0.3 s (warning) or 1 s (error)
+  consensus      no leader; coordinators that are missing or cannot vote
+  one_fleet      duplicate site id
+  one_name       duplicate robot name
+  signatures     nodes with and without keys in one fleet
+  queue          order queue 80% full
+  robots         robots that need an operator
+  floor          obstacles, blocked nodes and lanes
+  cameras        failed cameras
+  crashes        crash reports
+  processes      warnings on /diagnostics"""
 
 
 def add_insight(verbs) -> None:
@@ -23,8 +48,9 @@ def add_insight(verbs) -> None:
     why.add_argument('subject', metavar='ROBOT|ORDER', nargs='?',
                      help='robot ID or order ID (default: list the stalls of the whole fleet)')
     why.add_argument('--order', action='store_true', help='treat the ID as an order ID')
-    doctor = add('doctor', _doctor, ' Each finding comes with a fix. The exit status is 1 if '
-                 'there are findings.')
+    doctor = add('doctor', _doctor, ' Each finding comes\nwith a fix. The exit status is 1 for '
+                 'anything more than a remark.')
+    doctor.epilog, doctor.formatter_class = _CHECKS, argparse.RawDescriptionHelpFormatter
     doctor.add_argument('--data', default='', metavar='DIR', help='data directory in which to '
                         "measure disk latency (default: the coordinators' if it is on this "
                         'machine, else the current folder)')

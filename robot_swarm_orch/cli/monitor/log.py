@@ -50,8 +50,9 @@ def add_log(verbs) -> None:
     command.set_defaults(verb=_log)
     export = command.add_subparsers(metavar='SUBCOMMAND').add_parser(
         'export', help='export the event log for Foxglove and ros2 bag',
-        description='Write the event log to an MCAP file: order and fleet statuses, movement '
-        'authorities and log lines, with their original timestamps. Needs the pip package mcap.')
+        description='Write the event log to an MCAP file: order and fleet statuses '
+        "(`task_status`, `status`), each robot's `authority`, and the log lines (`log`, "
+        '`/rosout`), with their original timestamps. Needs the pip package mcap.')
     _add_data(export)
     export.add_argument('--mcap', required=True, metavar='FILE', help='file to write; it must not '
                         'exist')

@@ -22,16 +22,52 @@ from robot_swarm_orch.util.spelling import is_id
 if TYPE_CHECKING:
     from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 
+_HELP = """\
+Read orders from a CSV or XLSX file, preview them, and submit them after
+confirmation. Importing the same file again creates no duplicates. See
+docs/how_to/spreadsheets.md for the column names."""
+_HEADERS_AND_LIMITS = """\
+The following also applies to `swarm occupy`, `swarm vacate` and
+`swarm map places`.
+
+examples of header synonyms (sheets/names.py has the full list):
+  order        Order No., ID, Task, Job, Auftragsnummer, N° de commande, Pedido
+  kind         Type, Art, Tipo
+  from         Source, Pick, Pickup, Origin, Von, De
+  to           Destination, Drop, Target, Nach, Ziel, À
+  priority     Prio, Priorität, Prioridad
+  deadline     Due date, Due by, Termin, Fällig bis, Échéance
+  load         Pallet, LPN, SSCC, Handling unit, Palette
+  mass         Weight, Gewicht, Poids, Peso
+  group        Wave, Gruppe, Welle
+  after        Predecessor, Vorgänger
+  not before   Earliest start, Frühestens
+  appointment  Rendezvous, Cita
+  place, name  Location, Bin, Slot, Lagerplatz, Emplacement, Ubicación (place
+               in an inventory, name in a list of places)
+  state        Status, Zustand
+  quantity     Qty, Menge
+  x, y         X [m], Y coordinate
+  node         Knoten, Nodo
+
+size limits:
+  file          32 MB
+  data rows     20,000; validation ends after 1,000 errors
+  used cell     8,192 characters; 100 for a number or date
+  CSV           4 million cells; 1 million characters per row
+  XLSX archive  10,000 parts; 64 MB unpacked; 2 MB of XML per row, text or
+                sheet list; no DTD
+  XLSX sheets   all visible ones together: about 900,000 filled cells, fewer if
+                sparse; 32 million characters
+  XLSX columns  256; a note reports any beyond that"""
 _SHOWN_ALWAYS = 6  # of COLUMNS; others only where an order has something there
 
 
 def add_import(verbs: Subcommands) -> None:
     """Add `swarm import`."""
     command = verbs.add_parser(
-        'import', help=help_of('import'),
-        description='Read orders from a CSV or XLSX file, preview them, and submit them after '
-        'confirmation. Importing the same file again creates no duplicates. See '
-        'docs/how_to/spreadsheets.md for the column names.')
+        'import', help=help_of('import'), description=_HELP, epilog=_HEADERS_AND_LIMITS,
+        formatter_class=argparse.RawDescriptionHelpFormatter)
     add_common(command)
     add = command.add_argument
     add('file', metavar='FILE', help='CSV or XLSX file with a header row')

@@ -26,6 +26,29 @@ Runs are deterministic. A failing seed is printed with its faults, the commit
 and the command that replays it, and the exit status is 1. See
 docs/concepts/verification.md for what is simulated and checked, and the limits
 of the method."""
+_RANGES = """\
+faults that a profile selects from:
+  coordinators       kills, freezes, power loss during writes, slow, full or
+                     wiped disks, replacement
+  network            partitions, one-way cuts; lost, duplicated and reordered
+                     messages; delays up to 60 s
+  robots             kills, freezes, sensor failures, duplicate ids
+  clocks             jumps, and drift up to 0.2 %
+  operations         site changes; repeated, canceled and amended orders; late
+                     or reordered emergency stops and releases; alarms (profile
+                     alarms)
+  VDA 5050 vehicles  reboots, rejections, fatal errors, lost connections
+                     (profile vehicles)
+
+what --sites generates:
+  families          trees, corridors with pockets, deep dead ends, loops,
+                    grids, mixed directions, floors with lifts
+  features          doors, restricted areas, diagonal or close lanes, stations
+                    on through lanes
+  sizes             nodes 1.5 to 20 m apart; 2 to 12 robots of 0.3 to 2 m/s,
+                    some VDA 5050; 1 to 3 chargers
+  every third seed  30 % message loss throughout; temporary kills, closures,
+                    pauses, stuck devices and dead chargers"""
 _ROBOTS = 10
 _FAILURES = Path('failed_seeds')
 
@@ -33,7 +56,7 @@ _FAILURES = Path('failed_seeds')
 def add_verify(verbs) -> None:
     """Add `swarm verify`."""
     command = verbs.add_parser(
-        'verify', help=help_of('verify'), description=_HELP,
+        'verify', help=help_of('verify'), description=_HELP, epilog=_RANGES,
         formatter_class=argparse.RawDescriptionHelpFormatter)
     add = command.add_argument
     add('--seeds', type=a_count, default=100, metavar='N',

@@ -38,6 +38,30 @@ an importable map: a MovingAI grid (.map), a Nav2 occupancy grid (map.yaml), a
 nav2_route graph (.geojson), a LIF layout (.json), an Open-RMF building map
 (building.yaml) or an openTCS plant model (.xml). See
 docs/reference/site_format.md for the formats and checks."""
+_IMPORT_FORMATS = """\
+formats, and what is imported:
+  nav2_map    Nav2 occupancy grid, map.yaml. Two-way lanes along walls and
+              through aisles, clear of occupied and unknown cells. Only the
+              largest connected part is kept, or the one around --inside X,Y.
+  nav2_route  nav2_route GeoJSON, in meters. Its nodes and directed edges. Node
+              metadata: kind (makes a place), yaw, level. Edge metadata:
+              vehicle_types, drive, door.
+  lif         VDMA Layout Interchange Format 1. What --vehicle-type (default:
+              each type) may use both loaded and unloaded. Stations become
+              chargers (startCharging), storage (only pick) or stations.
+  open_rmf    building.yaml. Levels, doors, lifts, mutex groups and places.
+              Each graph is a robot type: size it with --fleet graph_0=0.3, or
+              --fleet graph_0=FLEET_CONFIG.yaml.
+  opentcs     Plant model, XML. Points, paths, locations, park positions,
+              blocks, doors and vehicle sizes.
+  movingai    Benchmark .map or .map.pd. A four-connected grid. --scenario
+              turns starts into parking, and goals into storage and stations.
+
+Graphs keep their speed limits; Nav2's percentages refer to --max-speed. Edges
+between levels become lifts. Coincident nodes are merged, lanes are split at
+nodes they pass through, and self-loops are removed. LIF trajectories and
+GeoJSON polylines become curved lanes; malformed curves become straight. See
+docs/how_to/sites.md for what to check afterwards."""
 _NOTE_MAX = 500
 _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
                'add otherwise; with --scenario, use its first N robots (default: no such check)')
@@ -58,7 +82,8 @@ def add_map(verbs) -> None:
     show.add_argument('--out', default='map.png', metavar='IMAGE', help='image file to write '
                       '(default: %(default)s)')
     show.set_defaults(verb=_show)
-    take = acts.add_parser('import', help='convert a map to a site file')
+    take = acts.add_parser('import', help='convert a map to a site file', epilog=_IMPORT_FORMATS,
+                           formatter_class=argparse.RawDescriptionHelpFormatter)
     take.add_argument('--out', default='', metavar='YAML',
                       help='site file to write (default: standard output)')
     take.add_argument('--picture', default='', metavar='IMAGE',

@@ -186,10 +186,11 @@ def _add_clear(app, gate, names):
         """
         Release the nodes reserved by a robot that is switched off or removed.
 
-        The first call changes nothing. It returns the known `facts` and a `confirmation` to send
-        with the second call; if the facts change, you must confirm again. The facts include the
-        age of the robot's last report at this gateway, its position and its reserved nodes (null
-        if the gateway has no report). The request is rejected while the robot is online.
+        The first call changes nothing. It returns 409 with the known `facts` and a `confirmation`,
+        which the same caller must send with the second call within confirm_s; if the facts change,
+        you must confirm again. The confirmation is valid for this robot only. The facts include
+        the age of the robot's last report at this gateway, its position and its reserved nodes
+        (null if the gateway has no report). The request is rejected while the robot is online.
         """
         view = names.check_robot(robot)
         caller = request.state.caller

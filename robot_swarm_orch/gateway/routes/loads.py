@@ -80,7 +80,11 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
              openapi_extra=needs('viewer'))
     async def get_load(load_id: Annotated[str, Path(
             pattern=NAME, examples=['pallet 4711'])]) -> Response:
-        """Get the location and history of a load."""
+        """
+        Get the location and history of a load.
+
+        Case, spaces and leading zeros in the id are ignored. The data is at most one second old.
+        """
         page = await port.ask(LoadSearch(composed(load_id)))
         if not page.loads:
             raise Problem('not-found', f'unknown load {load_id!r}'

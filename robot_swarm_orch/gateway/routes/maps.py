@@ -57,6 +57,12 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
 
         The first frame is complete; the others contain changes. `oldest` is the time of the oldest
         stored frame, or null if there is none.
+
+        In a frame, `names` lists new robots; a robot's index counts all names so far. `places` has
+        five integers per moved robot: index, x and y (cm), heading (0.01 rad) and speed (cm/s).
+        `facts` has other changes, such as `mode`, `battery` or `held`. Nodes are indices into the
+        site's `nodes`; higher numbers are crossings without a position. If `is_full` is true,
+        replace all previous state.
         """
         await film.catch_up()
         frames = [film.frames.full()] if since is None else film.frames.since(
