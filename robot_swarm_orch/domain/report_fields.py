@@ -35,6 +35,9 @@ time of which the coordinator that keeps the sums saw nothing. What is behind it
 files of earlier releases get it when they are written to.
 """
 
+FIGURES: Tuple[str, ...] = (*SUMS, 'overdue')
+"""What a row of a report holds: the sums, and the overdue orders at the end of its span."""
+
 WORDS: Mapping[str, str] = MappingProxyType({
     'accepted': 'orders submitted and accepted',
     'done': 'orders completed',
@@ -60,6 +63,8 @@ WORDS: Mapping[str, str] = MappingProxyType({
     'silences': 'times that a robot went offline',
     'failed_steps': 'commands that robots failed to execute',
     'missing_s': 'time not covered by the data [s]',
+    'overdue': 'orders still open after their deadline, at the end of the period',
+    'late_total': 'all late orders: completed late, or overdue',
 })
 """The figures that people are told, in this order."""
 
@@ -106,7 +111,7 @@ def told(report: Report, spans: Sequence[int], group: str) -> Iterator[
     for row in report.rows:
         since, until = spans[row.span], spans[row.span + 1]
         hours = (min(until, report.newest) - max(since, report.oldest)) / HOUR_S
-        yield since, until, row.name, _figures(dict(zip(SUMS, row.sums)), hours, group)
+        yield since, until, row.name, _figures(dict(zip(FIGURES, row.sums)), hours, group)
 
 
 def _figures(sums: Mapping[str, int], hours: float, group: str) -> Dict[str, Optional[float]]:
@@ -123,6 +128,8 @@ def _figures(sums: Mapping[str, int], hours: float, group: str) -> Dict[str, Opt
         figures[name] = _ratio(sums[f'{name}_ms'], present_ms, 4)
     figures['lost'] = _ratio(sums['silent_ms'] + sums['doubt_ms'], present_ms, 4)
     figures['driven_km'] = sums['driven_m'] / 1000
+    figures['overdue'] = sums.get('overdue', 0)
+    figures['late_total'] = sums['late'] + sums.get('overdue', 0)
     figures['missing_s'] = sums['missing_ms'] / 1000
     return {name: figures[name] for name in columns(group)}
 

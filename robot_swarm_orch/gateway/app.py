@@ -28,8 +28,9 @@ from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.middleware.tokens import Verifier
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
-from robot_swarm_orch.gateway.routes.acts import add_act_routes
+from robot_swarm_orch.gateway.routes.acts import add_act_routes, notes_of
 from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
+from robot_swarm_orch.gateway.routes.audit import add_audit_routes
 from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
 from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
 from robot_swarm_orch.gateway.routes.loads import add_load_routes
@@ -106,6 +107,7 @@ class Gateway:
         @asynccontextmanager
         async def life(app):
             self.couriers.start()
+            notes_of(self.gate).start()
             with self.film:
                 yield
             await self.close()
@@ -124,6 +126,7 @@ class Gateway:
         add_alarm_routes(app, self.gate)
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         add_sight_routes(app, self.gate, names)
+        add_audit_routes(app, self.gate, site)
         add_report_routes(app, self.gate.port)
         add_stream_routes(app, self.gate, self.hub, site, self.film)
         add_webhook_routes(app, self.couriers)

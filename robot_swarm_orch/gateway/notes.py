@@ -5,17 +5,23 @@ Audit notes on their way into the fleet's log.
 
 A note of what was refused is said once, and so many of one client as a person would cause. A note
 of an emergency stop is kept and repeated until it is in the log, since a stop needs no leader and
-most matters when there is none; one that was said twice may stand there twice.
+most matters when there is none; one that was said twice may stand there twice. So is the
+reason for a command. Stops that others have sent are noted too (`audit/stop_watch.py`).
 """
 
 import asyncio
 from collections import deque
+from contextlib import suppress
+from dataclasses import replace
 import random
-from typing import Callable
+import time
+from typing import Callable, Tuple
 
 from robot_swarm_orch.client.retries import pause_s
+from robot_swarm_orch.domain.audit import REASON_FOR, StopNote
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.gateway.audit.stop_watch import StopWatch
 from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.supervision import LOG, Supervised
 
@@ -23,6 +29,7 @@ _NOTES_PER_S, _NOTES_BURST, _NOTES_OPEN_MAX = 0.2, 10, 32
 _NOTE_MAX = 250
 # Notes of stops that wait for a leader; how long until one is said again, at first and at most.
 KEPT_MAX, _AGAIN_S, _AGAIN_MAX_S = 500, 0.5, 10.0
+_WATCH_PERIOD_S = 0.25
 
 
 class Notes:
@@ -36,6 +43,13 @@ class Notes:
         self._kept = deque()
         self._keeper = Supervised('the audit note writer', self._write_kept, count)
         self._rng = random.Random()
+        self._all_written = asyncio.Event()
+        self._stops = StopWatch()
+        self._watcher = Supervised('the audit of emergency stops', self._watch, count)
+
+    def start(self) -> None:
+        """Begin to note the stops that others send."""
+        self._watcher.start()
 
     def add(self, subject: str, what: str, result: str) -> None:
         """Write a note if a leader takes it now, and not too many of one client."""
@@ -48,6 +62,48 @@ class Notes:
 
     def keep(self, subject: str, what: str, result: str) -> None:
         """Write a note, now or as soon as a leader takes it."""
+        stop = StopNote.of(what, result)
+        if stop is not None:
+            stop = replace(stop, time_ms=int(1000 * self._port.time_s()))
+            what, result = self._stops.sent(subject, stop, self._port.last_stops()).texts()
+        self._keep(subject, what, result)
+
+    async def add_reason(self, who: str, subject: str, reason: str) -> bool:
+        """
+        Note the reason for something (`domain/audit.py`), and wait briefly until it is logged.
+
+        Returns False if too many notes wait: half of the room is kept for stops.
+        """
+        if len(self._kept) >= KEPT_MAX // 2:
+            self._drop()
+            return False
+        self._note_stops(flush=True)  # a stop is logged before its reason
+        self._keep(who, REASON_FOR + subject, reason)
+        self._all_written.clear()
+        with suppress(asyncio.TimeoutError):
+            await asyncio.wait_for(self._all_written.wait(), _AGAIN_S)
+        return True
+
+    def unwritten(self) -> Tuple[AuditNote, ...]:
+        """Return the notes that wait for a leader, and those of stops that were just seen."""
+        self._look()
+        return (*self._kept, *(_note(who, *stop.texts()) for who, stop in self._stops.pending()))
+
+    async def _watch(self):
+        while True:
+            self._note_stops()
+            await asyncio.sleep(_WATCH_PERIOD_S)
+
+    def _look(self):
+        port = self._port
+        self._stops.look(self._clock(), port.time_s(), time.time(), port.last_stops(), port.view())
+
+    def _note_stops(self, flush=False):
+        self._look()
+        for who, stop in self._stops.due(self._clock(), flush):
+            self._keep(who, *stop.texts())
+
+    def _keep(self, subject, what, result):
         if len(self._kept) >= KEPT_MAX:
             self._drop()
             return
@@ -57,10 +113,11 @@ class Notes:
     @property
     def trouble(self) -> str:
         """Return the recent failure of the task that writes kept notes, '' for none."""
-        return self._keeper.trouble
+        return self._keeper.trouble or self._watcher.trouble
 
     async def close(self) -> None:
         """Give notes under way a moment; what is not written then is lost, and counted."""
+        await self._watcher.stop()
         tasks = list(self._tasks)
         await asyncio.gather(self._keeper.stop(0.2),
                              *([asyncio.wait(tasks, timeout=0.2)] if tasks else []))
@@ -98,6 +155,7 @@ class Notes:
             attempt = 0
             if not done:
                 self._drop()
+        self._all_written.set()
 
 
 def _note(subject, what, result):

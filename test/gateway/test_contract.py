@@ -46,7 +46,9 @@ def test_each_path_is_there_with_its_version_and_without(rig):
     assert len(paths) > 12
     for path in paths:
         old, new = rig.call('GET', path), rig.call('GET', VERSION + path)
-        assert (old.status_code, set(old.json())) == (new.status_code, set(new.json())), path
+        assert old.status_code == new.status_code, path
+        if 'json' in old.headers['content-type']:  # exports are files
+            assert set(old.json()) == set(new.json()), path
     assert rig.call('GET', '/v1x/orders').status_code == 404
     assert rig.call('GET', '/v1/v1/orders').status_code == 404
 

@@ -180,7 +180,7 @@ class HourlySums:
         """Add for an order; what it is (an OrderPlaced or OrderRecord) says for which rows."""
         self._add('', '', figure, value)
         self._add('kind', OrderKind(order.kind).name.lower(), figure, value)
-        self._add('station', _station(order, self.places), figure, value)
+        self._add('station', station_of(order, self.places), figure, value)
         if robot:
             self._add('robot', robot, figure, value)
 
@@ -310,7 +310,7 @@ def _doing(robot: RobotNow, is_paused: bool) -> str:
     return 'working_ms' if robot.order else ''
 
 
-def _station(order: Union[OrderRecord, events.OrderPlaced], places: Places) -> str:
+def station_of(order: Union[OrderRecord, events.OrderPlaced], places: Places) -> str:
     """Return the place that an order counts for: no storage, where it ends before it begins."""
     last = legs_of(order)[-1]
     drop = getattr(order, 'target', '') or last.drop

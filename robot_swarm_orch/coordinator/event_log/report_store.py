@@ -8,18 +8,24 @@ and the same again for each day of UTC, so that a year is summed up soon; `fold`
 log was folded, and what must be known to go on; `open_order` the orders that have not ended. All
 change in one transaction, so each entry counts once whatever happens between two. Where entries
 are missing, the fold goes on from the next snapshot, and counts the time between as missing.
+
+The audit trail (`audit_store.py`) and overdue orders (`overdue_orders.py`) have tables here too,
+which earlier releases ignore. `listed` says how far they are filled; `backlog` has the entries
+that only such a release has folded, which are listed a part at a time.
 """
 
+from contextlib import contextmanager
 from dataclasses import astuple
 from pathlib import Path
 from sqlite3 import Connection
-from typing import Iterable, List, Sequence, Tuple
+from typing import Dict, Iterable, Iterator, List, Optional, Sequence, Tuple
 
-from robot_swarm_orch.coordinator.event_log import chronicle_file
+from robot_swarm_orch.coordinator.event_log import audit_store, chronicle_file, overdue_orders
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import (
-    Applied, HourlySums, OpenOrder, Places, RobotNow)
+    Applied, HOUR_MS, HourlySums, OpenOrder, Places, RobotNow)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.audit import AuditQuery, AuditRecord, QUERY_MARK
 from robot_swarm_orch.domain.report_fields import GROUPS, HOUR_S, Report, Row, SUMS
 from robot_swarm_orch.util.codec import pack, unpack
 
@@ -40,6 +46,10 @@ CREATE TABLE open_order (order_id TEXT PRIMARY KEY, state INTEGER, since_ms INTE
                          waiting_ms INTEGER, driving_ms INTEGER, handling_ms INTEGER)
     WITHOUT ROWID;
 """
+_ADDED = audit_store.SCHEMA + overdue_orders.SCHEMA + """
+CREATE TABLE IF NOT EXISTS listed (one INTEGER PRIMARY KEY, upto INTEGER);
+CREATE TABLE IF NOT EXISTS backlog (upto INTEGER PRIMARY KEY, after INTEGER);
+"""
 _ADD = (f'INSERT INTO sums VALUES (?, ?, ?, ?{", ?" * len(SUMS)}) ON CONFLICT DO UPDATE SET '
         + ', '.join(f'{one} = {one} + excluded.{one}' for one in SUMS))
 _DAY = 24
@@ -57,6 +67,8 @@ class ReportStore:
         self._db = connection
         with chronicle_file.told(path):
             self._known = {one[1] for one in connection.execute('PRAGMA table_info(sums)')}
+        self._audit = audit_store.AuditStore(connection)
+        self._overdue = overdue_orders.OverdueOrders(connection)
 
     def _query(self) -> str:
         """Return the question for the sums of three stretches of time; what a file lacks is 0."""
@@ -99,27 +111,61 @@ class ReportStore:
             return Report(reason=f'group a report by one of {", ".join(GROUPS)}, and give a '
                           'start before the end')
         query, rows = self._query(), []
+        began_s, newest_ms = self._reach()
+        overdue = self._overdue_by_span(hours, newest_ms, group)
         for span, (first, last) in enumerate(zip(hours, hours[1:])):
             begin, end = -(-first // _DAY) * _DAY, last // _DAY * _DAY  # of the whole days in it
             if begin >= end:
                 begin = end = last
-            rows += [Row(span, name, sums) for name, *sums in self._rows(
-                query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last)]
+            sums = {name: found for name, *found in self._rows(
+                query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last)}
+            late = overdue.get(span, {})
+            rows += [Row(span, name, [*sums.get(name, [0] * len(SUMS)), late.get(name, 0)])
+                     for name in sorted({*sums, *late})]
             if len(rows) > ROWS_MAX:
                 return Report(reason=f'the report has more than {ROWS_MAX} rows: request a '
                               'shorter period, or days instead of hours')
         oldest = self._rows(
             "SELECT min(hour) FROM sums WHERE dimension = '' AND hours = 1")[0][0] or 0
-        began_s, newest_s = self._reach_s()
-        return Report(tuple(rows), oldest and max(oldest * HOUR_S, began_s), newest_s)
+        return Report(tuple(rows), oldest and max(oldest * HOUR_S, began_s), newest_ms // 1000)
 
-    def _reach_s(self) -> Tuple[int, int]:
-        """Return from and up to which ROS time [s] events are in the sums, 0: not known."""
+    def answer(self, bounds: Sequence[int], by: str) -> Report:
+        """Return a report, or for an `AuditQuery` in `by` a row for each record, as its name."""
+        if not by.startswith(QUERY_MARK):
+            return self.report(bounds, by)
+        try:
+            query = AuditQuery.from_text(by)
+        except ValueError as error:
+            return Report(reason=f'invalid audit query: {error}')
+        return Report(tuple(Row(0, record.to_json(), ()) for record in self.audit(query)))
+
+    def audit(self, query: AuditQuery) -> List[AuditRecord]:
+        """Return a page of the audit trail."""
+        with chronicle_file.told(self.path):
+            return self._audit.page(query) if self._has('audit') else []
+
+    def _has(self, table: str) -> bool:
+        return bool(self._rows('SELECT 1 FROM sqlite_master WHERE name = ?', table))
+
+    def _overdue_by_span(self, hours: Sequence[int], newest_ms: int,
+                         group: str) -> Dict[int, Dict[str, int]]:
+        """Return by span and name the open orders that were overdue at its end, or are now."""
+        ends_ms = [min(last * HOUR_MS - 1, newest_ms) for first, last in zip(hours, hours[1:])
+                   if first * HOUR_MS <= newest_ms]
+        found: Dict[int, Dict[str, int]] = {}
+        if ends_ms and self._has('due'):
+            with chronicle_file.told(self.path):
+                for (span, name), count in self._overdue.count(ends_ms, group).items():
+                    found.setdefault(span, {})[name] = count
+        return found
+
+    def _reach(self) -> Tuple[int, int]:
+        """Return from [s] and up to which ROS time [ms] events are in the sums, 0: not known."""
         found = self._rows('SELECT data FROM fold')
         if not found:
             return 0, 0
         _, newest_ms, _, _, *began_ms = unpack(found[0][0])
-        return sum(began_ms) // 1000, newest_ms // 1000
+        return sum(began_ms) // 1000, newest_ms
 
 
 class ReportWriter(ReportStore):
@@ -132,8 +178,13 @@ class ReportWriter(ReportStore):
         for one in (name for name in SUMS if name not in self._known):
             self._rows(f'ALTER TABLE sums ADD COLUMN {one} INTEGER NOT NULL DEFAULT 0')
             self._known.add(one)
-        self._places = places
+        self._places, self._pruned_hour = places, 0
         self._load()
+        with chronicle_file.told(path):
+            self._db.executescript(f'BEGIN; {_ADDED} COMMIT')
+        listed = self._rows('SELECT ifnull(max(upto), 0) FROM listed')[0][0]
+        if listed < self._upto:
+            self._rows('INSERT OR IGNORE INTO backlog VALUES (?, ?)', self._upto, listed)
 
     def _load(self) -> None:
         """Take up the fold where the file stands."""
@@ -147,13 +198,33 @@ class ReportWriter(ReportStore):
 
     def follow(self, chronicle: Chronicle) -> bool:
         """Fold some of what the event log holds beyond; return whether there is more."""
+        has_backlog = self._catch_up(chronicle)
         entries = chronicle.applied(self._upto, _AT_ONCE)
         if not entries:
-            return False
+            return has_backlog
         if entries[0].index != self._upto + 1:
-            return self._jump(chronicle)
+            return self._jump(chronicle) or has_backlog
         self.take(entries)
-        return len(entries) == _AT_ONCE
+        return len(entries) == _AT_ONCE or has_backlog
+
+    def _catch_up(self, chronicle: Chronicle) -> bool:
+        """List some entries that an earlier release has folded; return whether there were any."""
+        for upto, after in self._rows('SELECT upto, after FROM backlog ORDER BY upto LIMIT 1'):
+            entries = [one for one in chronicle.applied(after, _AT_ONCE) if one.index <= upto]
+            with self._transaction():
+                self._list(entries)
+                if entries:
+                    self._db.execute('UPDATE backlog SET after = ? WHERE upto = ?',
+                                     (entries[-1].index, upto))
+                else:
+                    self._db.execute('DELETE FROM backlog WHERE upto = ?', (upto,))
+                self._overdue.keep_only_open()
+            return True
+        return False
+
+    def _list(self, entries: Sequence[Applied]) -> None:
+        self._audit.add(entries)
+        self._overdue.add(entries, self._fold.places)
 
     def take(self, entries: Sequence[Applied]) -> None:
         """Fold entries that follow the last one, all or none of them."""
@@ -162,7 +233,7 @@ class ReportWriter(ReportStore):
             self._take_up(touched)
             for entry in entries:
                 self._fold.take(entry)
-            self._write(entries[-1].index, touched)
+            self._write(entries[-1].index, touched, entries)
         except BaseException:
             self._load()
             raise
@@ -174,9 +245,10 @@ class ReportWriter(ReportStore):
             snapshot = None if later is None else chronicle.snapshot_before(index)
             if later is not None and snapshot is not None:
                 state = FleetState.restore(snapshot.data)
+                seen_ms = self._fold.ros_time_ms
                 self._fold.miss(state, later.ros_time_ms - max(0, later.time_ms - state.time_ms))
                 known = {order_id for order_id, in self._rows('SELECT order_id FROM open_order')}
-                self._write(index, known)
+                self._write(index, known, gap=(seen_ms, state))
                 return True
         return False
 
@@ -186,35 +258,54 @@ class ReportWriter(ReportStore):
             for row in self._rows('SELECT * FROM open_order WHERE order_id = ?', order_id):
                 self._fold.orders[order_id] = OpenOrder(*row[1:])
 
-    def _write(self, upto: int, touched: Iterable[str]) -> None:
-        """Write the sums and where the fold stands, all or nothing; let go of the orders."""
+    def _write(self, upto: int, touched: Iterable[str], entries: Sequence[Applied] = (),
+               gap: Optional[Tuple[int, FleetState]] = None) -> None:
+        """
+        Write the sums and where the fold stands, all or nothing; let go of the orders.
+
+        gap: the ROS time [ms] from which entries were missed, and the state after them.
+        """
         fold = self._fold
         data = pack((fold.time_ms, fold.ros_time_ms, fold.is_paused, tuple(
             (name, astuple(robot)) for name, robot in fold.robots.items()), fold.began_ms))
+        with self._transaction():
+            self._db.executemany(_ADD, (
+                (group, hours, hour // hours * hours, name, *sums)
+                for (hour, group, name), sums in fold.sums.items() for hours in (1, _DAY)))
+            self._db.executemany('DELETE FROM open_order WHERE order_id = ?', (
+                (order_id,) for order_id in touched if order_id not in fold.orders))
+            self._db.executemany('INSERT OR REPLACE INTO open_order VALUES (?, ?, ?, ?, ?, ?, ?)',
+                                 ((order_id, *astuple(order))
+                                  for order_id, order in fold.orders.items()))
+            self._db.execute('INSERT OR REPLACE INTO fold VALUES (1, ?, ?)', (upto, data))
+            self._db.execute('INSERT OR REPLACE INTO listed VALUES (1, ?)', (upto,))
+            self._list(entries)
+            if gap is not None:
+                self._audit.add_gap(upto, gap[0], fold.ros_time_ms)
+                self._overdue.restart(gap[1], fold.ros_time_ms, fold.places)
+            self._forget(max((hour for hour, _, _ in fold.sums), default=0) - KEPT_HOURS)
+        self._upto = upto
+        fold.sums.clear()
+        fold.orders.clear()
+
+    @contextmanager
+    def _transaction(self) -> Iterator[None]:
         with chronicle_file.told(self.path):
             self._db.execute('BEGIN IMMEDIATE')
             try:
-                self._db.executemany(_ADD, (
-                    (group, hours, hour // hours * hours, name, *sums)
-                    for (hour, group, name), sums in fold.sums.items() for hours in (1, _DAY)))
-                self._db.executemany('DELETE FROM open_order WHERE order_id = ?', (
-                    (order_id,) for order_id in touched if order_id not in fold.orders))
-                self._db.executemany('INSERT OR REPLACE INTO open_order VALUES (?, ?, ?, ?, ?, ?, '
-                                     '?)', ((order_id, *astuple(order))
-                                            for order_id, order in fold.orders.items()))
-                self._db.execute('INSERT OR REPLACE INTO fold VALUES (1, ?, ?)', (upto, data))
-                self._forget(max((hour for hour, _, _ in fold.sums), default=0) - KEPT_HOURS)
+                yield
                 self._db.execute('COMMIT')
             except BaseException:
                 if self._db.in_transaction:
                     self._db.execute('ROLLBACK')
                 raise
-        self._upto = upto
-        fold.sums.clear()
-        fold.orders.clear()
 
     def _forget(self, before_hour: int) -> None:
         """Remove the hours and days before one."""
         self._db.executemany(
             'DELETE FROM sums WHERE dimension = ? AND hours = ? AND hour < ?', (
                 (group, hours, before_hour) for group in ('', *GROUPS) for hours in (1, _DAY)))
+        if before_hour > self._pruned_hour:
+            self._pruned_hour = before_hour
+            self._audit.forget(before_hour * HOUR_MS)
+            self._overdue.forget(before_hour * HOUR_MS)

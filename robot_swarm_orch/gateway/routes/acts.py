@@ -8,19 +8,21 @@ there too. What cannot be taken back needs an admin, and a second call.
 """
 
 import re
-from typing import Annotated
+from typing import Annotated, Optional
 
 from fastapi import Body, FastAPI, Path, Request
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
+from robot_swarm_orch.domain.audit import subject_of
 from robot_swarm_orch.domain.operator_commands import (
     Blockage, Clearance, Drain, Enrolment, Pause, Settlement, SlotWord, Stranding, Takeover,
     Unloading)
 from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
+from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.schemas.given import (
-    GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays, NAME, ROBOT_ID)
+    GivenClearance, GivenOutcome, GivenPlace, GivenReason, GivenSlot, GivenWays, NAME, ROBOT_ID)
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, tell_last_place, tell_pose, ToldAct, ToldConfirmation)
 from robot_swarm_orch.gateway.settings import ROLES
@@ -30,6 +32,7 @@ Area = Annotated[str, Path(
     pattern=NAME, description='name of an area in the site file', examples=['packing'])]
 Place = Annotated[str, Path(
     pattern=NAME, description='storage place', examples=['storage_01_1_01'])]
+Why = Annotated[Optional[GivenReason], Body()]
 _LIVE = tuple(state for state in OrderState
               if state.name.lower() not in ENDED and state != OrderState.UNKNOWN)
 _OPERATOR, _ADMIN = ROLES[1:]
@@ -50,9 +53,35 @@ def _route(app, path, role, **more):
                     openapi_extra=needs(role, **{'x-conflicts': True}), **more)
 
 
-async def operate(gate, request, act):
-    """Carry an act out; a refusal is a conflict, and noted."""
-    done, reason = await gate.port.operate(act)
+class WithReason:
+    """A port that adds a reason to the audit trail for each command that is done through it."""
+
+    def __init__(self, gate: Gate, reason: str):
+        """Wrap the port of a gate."""
+        self._gate, self._reason = gate, reason.strip()
+
+    def __getattr__(self, name):
+        """Return what the port has."""
+        return getattr(self._gate.port, name)
+
+    async def operate(self, act):
+        """Carry a command out as the port does."""
+        done, text = await self._gate.port.operate(act)
+        if done and self._reason:
+            await notes_of(self._gate).add_reason(act.operator_id, subject_of(act), self._reason)
+        return done, text
+
+
+def notes_of(gate: Gate) -> Notes:
+    """Return the audit notes of a gate."""
+    return gate._notes
+
+
+async def operate(gate, request, act, given=None):
+    """Carry an act out, for the reason in a body; a refusal is a conflict, and noted."""
+    if given is None and (await request.body()).strip() == b'null':
+        raise Problem('invalid', 'the body must be a JSON object: send none, or {}')
+    done, reason = await WithReason(gate, given.reason if given else '').operate(act)
     if not done:
         gate.note(request.state.caller, what_of(request), f'refused: {reason}')
         raise of_reason(reason or 'rejected by the leader', 'conflict')
@@ -82,30 +111,30 @@ def _add_pauses(app, gate, names):
     for verb in ('pause', 'resume'):
         @_route(app, f'/fleet/{verb}', _OPERATOR, name=f'{verb}_fleet',
                 summary=f'{verb.title()} the fleet')
-        async def fleet(request: Request):
+        async def fleet(request: Request, given: Why = None):
             """
             Pause or resume the fleet.
 
             Paused robots get no new reservations and stop within those they have.
             """
             return await operate(gate, request, Pause('', '', _ends_with(request, 'pause'),
-                                                      _who(request)))
+                                                      _who(request)), given)
 
         @_route(app, f'/areas/{{area}}/{verb}', _OPERATOR, name=f'{verb}_area',
                 summary=f'{verb.title()} the robots in an area')
-        async def area(request: Request, area: Area):
+        async def area(request: Request, area: Area, given: Why = None):
             """Pause or resume the robots in one area of the site."""
             names.check_area(area)
             return await operate(gate, request, Pause('', area, _ends_with(request, 'pause'),
-                                                      _who(request)))
+                                                      _who(request)), given)
 
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'{verb.title()} a robot')
-        async def one(request: Request, robot: Robot):
+        async def one(request: Request, robot: Robot, given: Why = None):
             """Pause or resume one robot."""
             names.check_robot(robot)
             return await operate(gate, request, Pause(robot, '', _ends_with(request, 'pause'),
-                                                      _who(request)))
+                                                      _who(request)), given)
 
 
 def _ends_with(request: Request, verb: str) -> bool:
@@ -117,15 +146,15 @@ def _add_robot_acts(app, gate, names):
     for verb in ('drain', 'undrain'):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'{verb.title()} a robot')
-        async def drain(request: Request, robot: Robot):
+        async def drain(request: Request, robot: Robot, given: Why = None):
             """Drain or undrain a robot: a drained one finishes its work and gets no new orders."""
             names.check_robot(robot)
             return await operate(gate, request, Drain(robot, _ends_with(request, 'drain'),
-                                                      _who(request)))
+                                                      _who(request)), given)
     for verb in ('manual', 'automatic'):
         @_route(app, f'/robots/{{robot}}/{verb}', _OPERATOR, name=f'{verb}_robot',
                 summary=f'Switch a robot to {verb} mode')
-        async def manual(request: Request, robot: Robot):
+        async def manual(request: Request, robot: Robot, given: Why = None):
             """
             Switch a robot to manual or automatic mode.
 
@@ -133,7 +162,7 @@ def _add_robot_acts(app, gate, names):
             """
             names.check_robot(robot)
             return await operate(gate, request, Takeover(robot, _ends_with(request, 'manual'),
-                                                         _who(request)))
+                                                         _who(request)), given)
 
     @_route(app, '/robots/{robot}/settle', _OPERATOR, summary='Resolve a load in doubt')
     async def settle_robot(request: Request, robot: Robot, given: GivenOutcome):
@@ -244,4 +273,4 @@ def _add_ways(app, gate, names):
             if not nodes and not edges:
                 raise Problem('invalid', 'specify `nodes` or `streets`')
             return await operate(gate, request, Blockage(
-                nodes, edges, _ends_with(request, 'block'), _who(request)))
+                nodes, edges, _ends_with(request, 'block'), _who(request)), given)

@@ -148,7 +148,16 @@ class GivenClearance(Given):
         max_length=100, description='the confirmation returned by the first call')] = None
 
 
-class GivenWays(Given):
+class GivenReason(Given):
+    """Why a command is given."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
+        'examples': [{'reason': 'oil spill in aisle 4'}]})
+
+    reason: Text = Field('', description='optional; shown in the audit trail')
+
+
+class GivenWays(GivenReason):
     """Nodes (or places), and lanes given as pairs of adjacent nodes."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
@@ -159,7 +168,7 @@ class GivenWays(Given):
                        Field(max_length=256)] = []
 
 
-class GivenAct(Given):
+class GivenAct(GivenReason):
     """
     A command for part of the site or several robots; exactly one field selects the target.
 

@@ -22,7 +22,7 @@ from robot_swarm_orch.client.port import (
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch
-from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
+from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import Lookout
@@ -51,7 +51,7 @@ def read_report(response) -> Report:
     places, width = {name: at for at, name in enumerate(response.figures)}, len(response.figures)
     return Report(tuple(
         Row(span, name, [int(response.sums[number * width + places[figure]])
-                         if figure in places else 0 for figure in SUMS])
+                         if figure in places else 0 for figure in FIGURES])
         for number, (span, name) in enumerate(zip(response.spans, response.names))),
         response.oldest, response.newest, response.reason)
 

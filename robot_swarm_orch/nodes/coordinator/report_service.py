@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The service that returns hourly fleet statistics.
+The service that returns hourly fleet statistics and the audit trail.
 
 A call reaches every coordinator; only who leads answers. The past needs no majority to confirm it:
 the sums are the same everywhere.
@@ -13,7 +13,7 @@ from typing import Union
 
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.report_store import ReportStore
-from robot_swarm_orch.domain.report_fields import Report, SPANS_MAX, SUMS
+from robot_swarm_orch.domain.report_fields import FIGURES, Report, SPANS_MAX
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.process.services import CallInbox
 from robot_swarm_orch.srv import GetReport
@@ -36,7 +36,8 @@ class ReportService:
         if isinstance(found, ChronicleRefused):
             found = Report(reason=str(found))
         self._calls.answer(ticket, GetReport.Response(
-            reason=found.reason, figures=SUMS, spans=[row.span for row in found.rows],
+            reason=found.reason, spans=[row.span for row in found.rows],
+            figures=FIGURES if all(row.sums for row in found.rows) else (),
             names=[row.name for row in found.rows],
             sums=list(chain.from_iterable(row.sums for row in found.rows)),
             oldest=found.oldest, newest=found.newest))
@@ -47,4 +48,4 @@ def _look(request: GetReport.Request, hours: ReportStore) -> Report:
     if len(request.bounds) > SPANS_MAX + 1:
         return Report(reason=f'a report has at most {SPANS_MAX} intervals: request a shorter time '
                       'range')
-    return hours.report(tuple(request.bounds), request.by)
+    return hours.answer(tuple(request.bounds), request.by)

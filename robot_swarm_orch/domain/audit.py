@@ -1,0 +1,172 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The audit trail: its records, how to ask for them, and the notes that add to it.
+
+Coordinators derive the trail from the log (`coordinator/event_log/audit_store.py`). Log events
+never change, so what they lack travels in notes (`AuditNote`), which every release can store: the
+reason for a command, and emergency stops, which bypass the log.
+"""
+
+from dataclasses import asdict, dataclass, field, replace
+import json
+import re
+from typing import Any, Dict, Optional, Sequence, Tuple
+
+from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover, Together
+
+COMMANDS = ('stops', 'closures', 'robots', 'orders', 'stock', 'site', 'rejected', 'other')
+"""Categories of operator commands."""
+ROUTINE = ('submissions', 'faults')
+"""Categories with many records, which are listed only on request and kept for a shorter time."""
+PAGE_MAX = 500
+QUERY_MARK = '~audit '
+"""Prefix of a query in `by` of GetReport.srv: services cannot get new fields."""
+REASON_FOR = 'reason for '
+"""Prefix of `what` in a note whose `result` is a reason; a subject follows."""
+FLEET = 'all robots'
+
+_STOP_WHAT = re.compile(r'(release of the )?emergency stop of (all robots|\w+)(?:: (.*))?',
+                        re.DOTALL).fullmatch
+_STOP_TAG = re.compile(r'(.*) \[at ([0-9]{1,10}\.[0-9]{3})(?: ([a-z]+-[0-9a-f]{12}))?\]',
+                       re.DOTALL).fullmatch
+_RESULT_MAX = 200
+
+Cursor = Tuple[int, int, int]
+"""Where a record is in the trail: (ROS time [ms], log index, position in the entry)."""
+
+
+@dataclass(frozen=True)
+class AuditRecord:
+    """
+    One record of the trail.
+
+    kind: the log event's name, or Stop, Release, Reason or Gap. details: the event's fields.
+    reasons: (who gave it, text) of each reason from a note.
+    """
+
+    time_ms: int
+    index: int
+    position: int
+    category: str
+    kind: str
+    who: str = ''
+    robot: str = ''
+    details: Dict[str, Any] = field(default_factory=dict)
+    reasons: Sequence[Sequence[str]] = ()
+
+    @property
+    def cursor(self) -> Cursor:
+        """Return its place in the trail."""
+        return self.time_ms, self.index, self.position
+
+    def to_json(self) -> str:
+        """Return it as `from_json` reads it."""
+        return json.dumps(asdict(self))
+
+    @classmethod
+    def from_json(cls, text: str) -> 'AuditRecord':
+        """Read a record; fields of later releases are ignored."""
+        return cls(**{name: value for name, value in json.loads(text).items()
+                      if name in cls.__dataclass_fields__})
+
+
+@dataclass(frozen=True)
+class AuditQuery:
+    """A page of records, newest first, from `since_ms` up to but excluding `before`."""
+
+    since_ms: int
+    before: Cursor
+    categories: Tuple[str, ...] = COMMANDS
+    robot: str = ''
+    who: str = ''
+    limit: int = PAGE_MAX
+
+    def to_text(self) -> str:
+        """Return it as `by` of a GetReport."""
+        return QUERY_MARK + json.dumps([self.since_ms, self.before, self.categories, self.robot,
+                                        self.who, self.limit])
+
+    @classmethod
+    def from_text(cls, text: str) -> 'AuditQuery':
+        """Read what `to_text` returns; raises ValueError."""
+        try:
+            since_ms, (time_ms, index, position), categories, robot, who, limit = json.loads(
+                text.removeprefix(QUERY_MARK))[:6]
+            return cls(int(since_ms), (int(time_ms), int(index), int(position)),
+                       tuple(one for one in (*COMMANDS, *ROUTINE) if one in categories),
+                       str(robot), str(who), max(1, min(int(limit), PAGE_MAX)))
+        except (TypeError, KeyError, OverflowError, RecursionError) as error:
+            raise ValueError(str(error)) from error
+
+
+@dataclass(frozen=True)
+class StopNote:
+    """
+    What a note says of an emergency stop or its release.
+
+    robot: '' for the fleet. time_ms: when it happened, which may be long before it was logged; 0:
+    not known.
+    """
+
+    is_release: bool
+    robot: str
+    reason: str = ''
+    result: str = ''
+    time_ms: int = 0
+    stop_id: str = ''
+
+    def texts(self) -> Tuple[str, str]:
+        """Return `what` and `result` of its note."""
+        what = f'{"release of the " * self.is_release}emergency stop of {self.robot or FLEET}'
+        tag = f'{0.001 * self.time_ms:.3f} {self.stop_id}'.strip()
+        return (f'{what}: {self.reason}' if self.reason else what,
+                f'{self.result[:_RESULT_MAX]} [at {tag}]')
+
+    @classmethod
+    def of(cls, what: str, result: str) -> Optional['StopNote']:
+        """Read a note, also of earlier releases; None if it is about something else."""
+        found = _STOP_WHAT(what)
+        if found is None:
+            return None
+        note = cls(bool(found[1]), '' if found[2] == FLEET else found[2], found[3] or '', result)
+        tag = _STOP_TAG(result)
+        return note if tag is None else replace(
+            note, result=tag[1], time_ms=round(1000 * float(tag[2])), stop_id=tag[3] or '')
+
+    def record(self, who: str, time_ms: int, index: int = 0, position: int = 0) -> AuditRecord:
+        """Return its record; `time_ms` counts if the note has no time."""
+        return AuditRecord(self.time_ms or time_ms, index, position, 'stops',
+                           'Release' if self.is_release else 'Stop', who, self.robot,
+                           {'why': self.reason, 'result': self.result, 'stop_id': self.stop_id})
+
+
+def subject_of(act: object) -> str:
+    """
+    Return how a note names the command that its reason is for; '' if it cannot have one.
+
+    A command for several robots is named by the first, with `+N` for the others.
+    """
+    if isinstance(act, Together):
+        return f'{subject_of(act.acts[0])} +{len(act.acts) - 1}'
+    if isinstance(act, Pause):
+        return f'{"pause" if act.is_paused else "resume"} of {act.robot or act.area or FLEET}'
+    if isinstance(act, Drain):
+        return f'{"drain" if act.is_drained else "undrain"} of {act.robot}'
+    if isinstance(act, Takeover):
+        return f'{"manual" if act.is_manual else "automatic"} mode of {act.robot}'
+    if isinstance(act, Blockage):
+        first = min(act.nodes) if act.nodes else min(act.edges, default=(0, 0))[0]
+        return (f'{"block" if act.is_blocked else "unblock"} of {len(set(act.nodes))} nodes and '
+                f'{len(set(act.edges))} lanes at node {first}')
+    return ''
+
+
+def stop_subject(stop_id: str) -> str:
+    """Return how a note names an emergency stop."""
+    return f'stop {stop_id}'
+
+
+def record_subject(record_id: str) -> str:
+    """Return how a note names a record, by its `INDEX.POSITION`."""
+    return f'record {record_id}'

@@ -1,0 +1,177 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The routes of the audit trail: who did what, when and why."""
+
+from dataclasses import dataclass
+from typing import Annotated, List, Literal, Optional
+
+from fastapi import FastAPI, Query, Request
+from fastapi.responses import Response
+from pydantic import BaseModel, ConfigDict, Field
+from robot_swarm_orch.domain.audit import (
+    AuditQuery, AuditRecord, COMMANDS, PAGE_MAX, record_subject, ROUTINE, stop_subject)
+from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
+from robot_swarm_orch.gateway.audit.trail import Found, read_trail
+from robot_swarm_orch.gateway.audit.wording import reason_of, Wording
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.acts import notes_of
+from robot_swarm_orch.gateway.schemas.given import Given, Name, ROBOT_ID, STOP_ID, TEXT
+from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
+from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
+from robot_swarm_orch.site import Site
+
+EXPORT_MAX = 20_000
+_FOR_EVER_MS = 1 << 62
+_CURSOR = r'^[0-9]{1,18}\.[0-9]{1,18}\.[0-9]{1,9}$'
+_RECORD_ID = r'^[0-9]{1,18}\.[0-9]{1,9}$'
+
+Since = Annotated[QueryMoment, Query(description='default: the oldest record',
+                                     examples=['2026-05-04T00:00:00Z'])]
+Until = Annotated[QueryMoment, Query(description='default: now',
+                                     examples=['2036-05-05T00:00:00Z'])]
+Categories = Annotated[List[Literal[(*COMMANDS, *ROUTINE)]], Query(  # type: ignore[valid-type]
+    max_length=20, description='default: all but `submissions` of orders and `faults` of robots')]
+OfRobot = Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])]
+Who = Annotated[str, Query(pattern=TEXT, description='only the actions of this user or client')]
+Search = Annotated[str, Query(
+    pattern=TEXT, description='words that must all occur in `who`, `text` or `reason`')]
+
+
+class ToldRecord(BaseModel):
+    """One record of the audit trail."""
+
+    record: Optional[str] = Field(
+        description='its id; null: an emergency stop or release that is not logged yet')
+    time: Optional[str]
+    who: str = Field(description='the user or client; empty: unknown, or nobody')
+    category: str
+    action: str = Field(description='for programs, such as stop, close or out_of_service')
+    target: str = Field(description='the robot, area, place or order; empty: the fleet, or many')
+    robot: str
+    text: str = Field(description='what was done')
+    reason: str
+    stop: Optional[str] = Field(description='id of the emergency stop, if it is one')
+
+
+class ToldTrail(BaseModel):
+    """A page of the audit trail, newest first."""
+
+    records: List[ToldRecord]
+    next: Optional[str] = Field(description='`before` of the next page; null: this is the last')
+    warning: str = Field(description='why records are missing; empty: they are not')
+
+
+class GivenLaterReason(Given):
+    """A reason for an earlier action: give either `record` or `stop`."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
+        'examples': [{'stop': 'fleet-0123456789ab', 'reason': 'oil spill in aisle 4'}]})
+
+    record: Optional[str] = Field(None, pattern=_RECORD_ID, description='from GET /audit/trail')
+    stop: Optional[str] = Field(None, pattern=STOP_ID, description='from GET /emergency-stop')
+    reason: Name
+
+
+@dataclass(frozen=True)
+class _Filter:
+    since_s: Optional[float]
+    until_s: Optional[float]
+    categories: List[str]
+    robot: Optional[str]
+    who: str
+    search: str
+
+
+def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
+    """Add the routes to an application."""
+    wording, notes = Wording(site), notes_of(gate)
+    viewer = needs('viewer', **{'x-many': ['category']})
+
+    def tell(record: AuditRecord) -> ToldRecord:
+        return ToldRecord(
+            record=f'{record.index}.{record.position}' if record.index else None,
+            time=moment(0.001 * record.time_ms), who=record.who, category=record.category,
+            robot=record.robot, reason=reason_of(record),
+            stop=record.details.get('stop_id') or None, **wording.of(record)._asdict())
+
+    async def find(wanted: _Filter, before: Optional[str], limit: int) -> Found:
+        since_ms = round(1000 * (wanted.since_s or 0.0))
+        end = _FOR_EVER_MS if wanted.until_s is None else round(1000 * wanted.until_s), 0, 0
+        if since_ms >= end[0]:
+            raise Problem('invalid', 'since must be before until')
+        if before:
+            time_ms, index, position = map(int, before.split('.'))
+            end = min(end, (time_ms, index, position))
+        words = _plain(wanted.search).split()
+
+        def matches(record: AuditRecord) -> bool:
+            text = _plain(f'{record.who} {wording.of(record).text} {reason_of(record)}')
+            return all(word in text for word in words)
+        return await read_trail(
+            gate.port, AuditQuery(since_ms, end, tuple(wanted.categories) or COMMANDS,
+                                  wanted.robot or '', wanted.who, limit),
+            notes.unwritten(), matches if words else None)
+
+    @app.get('/audit/trail', tags=['sights'], response_model=ToldTrail, openapi_extra=viewer)
+    async def read_audit_trail(
+            since: Since = None, until: Until = None, category: Categories = [],  # noqa: B006
+            robot: OfRobot = None, who: Who = '', search: Search = '',
+            before: Annotated[Optional[str], Query(
+                pattern=_CURSOR, description='`next` of the previous page',
+                examples=['2000000000000.1.0'])] = None,
+            limit: Annotated[int, Query(ge=1, le=PAGE_MAX)] = 100) -> Response:
+        """
+        Read the audit trail, newest first: who did what, when and why.
+
+        It has the commands from every interface, for 400 days and up to 200,000 records, plus the
+        newest 20,000 `submissions` and `faults`. Emergency stops from the command line or ROS are
+        recorded while a gateway runs, their releases without a name. Without a leader the answer
+        has only the stops that wait to be logged, and a `warning`.
+        """
+        found = await find(_Filter(since, until, category, robot, who, search), before, limit)
+        return answer(ToldTrail(
+            records=[tell(record) for record in found.records], warning=found.trouble,
+            next='.'.join(map(str, found.before)) if found.before else None))
+
+    @app.get('/audit/trail/export', tags=['sights'], response_class=Response, responses=RESPONSES,
+             openapi_extra=viewer)
+    async def export_audit_trail(
+            since: Since = None, until: Until = None, category: Categories = [],  # noqa: B006
+            robot: OfRobot = None, who: Who = '', search: Search = '', zone: QueryZone = 'UTC',
+            form: Format = 'csv') -> Response:
+        """Download up to 20,000 records of the audit trail as a spreadsheet."""
+        place = zone_named(zone)
+        found = await find(_Filter(since, until, category, robot, who, search), None, EXPORT_MAX)
+        if found.trouble:
+            raise Problem('no-consensus', found.trouble, 1.0, leader=gate.port.leader())
+        if found.before:
+            raise Problem('invalid', f'an export is limited to {EXPORT_MAX} records: choose a '
+                          'shorter time range')
+        until_s = gate.port.time_s() if until is None else until
+        since_s = since or (0.001 * found.records[-1].time_ms if found.records else until_s)
+        return await download(
+            f'audit_{range_name(local(since_s, place), local(until_s, place))}', form,
+            ('Time', 'Time zone', 'Who', 'What', 'Reason', 'Category', 'Robot'),
+            [(local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
+              reason_of(one), one.category, one.robot) for one in found.records])
+
+    @app.post('/audit/reasons', tags=['acts'], response_model=ToldAct,
+              openapi_extra=needs('operator'))
+    async def add_reason(request: Request, given: GivenLaterReason) -> ToldAct:
+        """
+        Add a reason to an emergency stop or another record. Earlier reasons are kept.
+
+        Needs no leader: the gateway keeps the reason until there is one.
+        """
+        if (given.record is None) == (given.stop is None) or not given.reason.strip():
+            raise Problem('invalid', 'give a `reason`, and either `record` or `stop`')
+        subject = stop_subject(given.stop) if given.stop else record_subject(given.record or '')
+        if not await notes.add_reason(request.state.caller.subject, subject, given.reason.strip()):
+            raise Problem('too-many-requests', 'too many records are waiting for the fleet: add '
+                          'the reason when it is available again', 5.0)
+        return ToldAct(done=True, text='Reason added')
+
+
+def _plain(text: str) -> str:
+    return text.casefold().replace('_', ' ')

@@ -1,0 +1,67 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A virtual fleet with the real event log, report sums and audit trail of its coordinators."""
+
+from pathlib import Path
+import tempfile
+
+from robot_swarm_orch.client.port import GetReport
+from robot_swarm_orch.coordinator.event_log import chronicle_file, report_store
+from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
+from robot_swarm_orch.coordinator.event_log.notes import Notebook
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.raft import NORMAL
+from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.util.codec import unpack
+from virtual_fleet import VirtualFleet
+
+
+class Recorded:
+    """Mix-in before a VirtualFleet: answers GetReport from all that was committed."""
+
+    def __init__(self, *given, **more):
+        """Start the fleet, and listen to its commits from the first one on."""
+        self._folder = tempfile.TemporaryDirectory()
+        self._state, self._notes = FleetState(), Notebook()
+        start, recorded = Cluster.start_replica, self
+
+        def start_replica(cluster, name):
+            if not hasattr(cluster, 'is_recorded'):
+                cluster.is_recorded, witness = True, cluster.judges.committed
+                cluster.judges.committed = lambda who, entry: (
+                    recorded._apply(entry), witness(who, entry))[1]
+            start(cluster, name)
+        Cluster.start_replica = start_replica
+        try:
+            super().__init__(*given, **more)
+        finally:
+            Cluster.start_replica = start
+
+    def _apply(self, entry):
+        if entry.index <= self._state.index:
+            return
+        if entry.kind != NORMAL:
+            self._state.skip(entry.index)
+            self._notes.other(entry, self._state)
+            return
+        batch = unpack(entry.data)
+        batch = type(batch)(batch.time_ms, batch.events,
+                            batch.ros_time_ms + int(1000 * getattr(self, 'epoch_s', 0.0)))
+        self._notes.batch(entry, batch, self._state.apply(entry.index, batch), self._state)
+
+    def call(self, number, question):
+        """Call the leader."""
+        if not isinstance(question, GetReport) or self.cluster.leader() is None:
+            super().call(number, question)
+            return
+        folder = Path(self._folder.name)
+        with ChronicleWriter(folder / chronicle_file.NAME, Bounds(reserve_bytes=0)) as log, \
+                report_store.ReportWriter(folder / report_store.NAME) as store:
+            log.write(self._notes.take())
+            while store.follow(log):
+                pass
+            self.desk.hear_answer(number, store.answer(question.bounds, question.group))
+
+
+class RecordedFleet(Recorded, VirtualFleet):
+    """A virtual fleet with records."""
