@@ -20,6 +20,7 @@ from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
+from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute
@@ -30,6 +31,7 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes.acts import add_act_routes, notes_of
 from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
+from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.audit import add_audit_routes
 from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
 from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
@@ -95,6 +97,8 @@ class Gateway:
         self.film = FrameProducer(port, self.hub, config, count)
         self.gate = Gate(config, trust(config), port, count=count, secret=shared_secret(config),
                          **clocks)
+        self.alerts = AlertMonitor(self.gate, notes_of(self.gate), lambda: self.film.is_rolling,
+                                   count)
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
@@ -107,6 +111,7 @@ class Gateway:
         @asynccontextmanager
         async def life(app):
             self.couriers.start()
+            self.alerts.start()
             notes_of(self.gate).start()
             with self.film:
                 yield
@@ -124,11 +129,12 @@ class Gateway:
         add_at_once_routes(app, self.gate, names)
         add_stop_routes(app, self.gate, names)
         add_alarm_routes(app, self.gate)
+        add_alert_routes(app, self.alerts)
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         add_sight_routes(app, self.gate, names)
         add_audit_routes(app, self.gate, site)
         add_report_routes(app, self.gate.port)
-        add_stream_routes(app, self.gate, self.hub, site, self.film)
+        add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)
         add_webhook_routes(app, self.couriers)
         add_map_routes(app, site, self.film, self.film.heat, self.gate.port, bool(config.demo_dir))
         add_demo_routes(app, config.demo_dir)
@@ -144,7 +150,8 @@ class Gateway:
     @property
     def trouble(self) -> str:
         """Return the problem of a background task, '' if there is none. Any thread may ask."""
-        return self.couriers.trouble or self.film.task.trouble or self.gate.trouble
+        return (self.couriers.trouble or self.film.task.trouble or self.gate.trouble
+                or self.alerts.trouble)
 
     def turn_away(self) -> None:
         """Let streams end, and answer requests that wait: this gateway closes."""
@@ -156,6 +163,7 @@ class Gateway:
         """Let streams end and notes be written."""
         self.turn_away()
         await self.film.task.stop()
+        await self.alerts.close()
         await self.couriers.close()
         await self.gate.close()
         if self._scratch:

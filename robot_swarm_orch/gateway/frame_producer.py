@@ -13,6 +13,7 @@ from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frames import Frames
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.supervision import Supervised
+from robot_swarm_orch.gateway.view_history import ViewHistory
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
 
 _FIRST_FRAME_S = 2.0
@@ -26,6 +27,7 @@ class FrameProducer:
         """Begin with nothing seen."""
         self.frames = Frames(config.history_s)
         self.heat = Heatmap(port.clock_s, lambda: age_scale(port.simulation()))
+        self.views = ViewHistory(port.time_s, config.history_s)
         self._port, self._hub = port, hub
         self._period_s = config.telemetry_period_s
         self._linger_s = config.history_s if config.desk else 0.0
@@ -35,6 +37,12 @@ class FrameProducer:
         self.task = Supervised('the frame recorder', self._turn, count)
         port.listen(self.frames)
         port.listen(self.heat)
+        port.listen(self.views)
+
+    @property
+    def is_rolling(self) -> bool:
+        """Return whether frames are being made, so that the robots' reports are received."""
+        return self._rolling.is_set()
 
     def __enter__(self) -> 'FrameProducer':
         """Be ready to film."""

@@ -9,7 +9,7 @@ each; role, term and indices are what each one says itself.
 """
 
 import json
-from typing import Dict, List, Optional, Set
+from typing import Dict, List, Optional, Set, Tuple
 
 _HEAD = ('coordinator', 'part', 'role', 'term', 'commit', 'applied', 'lag', 'last contact')
 _WIDTHS = (13, 13, 15, 7, 10, 10, 7, 0)
@@ -61,6 +61,12 @@ def in_contact(words: Dict[str, dict]) -> Set[str]:
     peers = (leader_of(words) or {'peers': {}})['peers']
     return {name for name, peer in peers.items()
             if peer['contact_s'] is not None and peer['contact_s'] <= CONTACT_S}
+
+
+def offline_voters(leader: dict) -> Tuple[str, ...]:
+    """Return the voters that do not answer a leader, by that leader's word."""
+    name = leader['node_id']
+    return tuple(sorted(set(leader['voters']) - {name} - in_contact({name: leader})))
 
 
 def is_discovered(words: Dict[str, dict]) -> bool:

@@ -38,10 +38,13 @@ class Answer:
     text: str
     causes: Tuple[Cause, ...]
     unheard: Tuple[str, ...] = ()
+    offline_coordinators: Tuple[str, ...] = ()
 
     def to_plain(self) -> dict:
         """Return the answer as values for JSON."""
+        offline = list(self.offline_coordinators)
         return {'subject': self.subject, 'text': self.text,
+                **({'offline_coordinators': offline} if offline else {}),
                 'person_needed': any(cause.remedy for cause in self.causes),
                 'causes': [{key: value for key, value in asdict(cause).items() if key != 'link'}
                            for cause in self.causes]}
@@ -78,7 +81,8 @@ def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
     return (stall, *causes), f'{sentence((stall,))}. At the moment, {sentence(causes)}'
 
 
-def explain_stalls(waits: Optional[Mapping[str, Wait]]) -> Answer:
+def explain_stalls(waits: Optional[Mapping[str, Wait]],
+                   offline_coordinators: Tuple[str, ...] = ()) -> Answer:
     """Return a line for each stall among the leader's waits; None: those were not received."""
     if waits is None:
         cause = Cause('no_answer', FLEET, 'cannot be checked for stalls: no diagnostics of a '
@@ -87,7 +91,7 @@ def explain_stalls(waits: Optional[Mapping[str, Wait]]) -> Answer:
         return Answer(FLEET, f'the {sentence((cause,))}', (cause,))
     causes = tuple(map(stall_cause, stalls_in(waits)))
     return Answer(FLEET, '\n'.join(sentence((cause,)) for cause in causes)
-                  or 'no robot is stalled', causes)
+                  or 'no robot is stalled', causes, (), offline_coordinators)
 
 
 def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:

@@ -20,6 +20,7 @@ from robot_swarm_orch.domain.audit import QUERY_MARK
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
+from robot_swarm_orch.insight.group import offline_voters
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
@@ -117,9 +118,10 @@ class VirtualFleet:
 
     def explain(self, number, robot, order_id) -> None:
         """Answer by what a listener knows."""
-        picture = self.cluster.picture()
+        picture, leader = self.cluster.picture(), self.cluster.leader()
+        offline = offline_voters(self.cluster.replicas[leader].group_word()) if leader else ()
         answer = (explain_order(picture, order_id) if order_id else
-                  explain(picture, robot) if robot else explain_stalls(picture.waits))
+                  explain(picture, robot) if robot else explain_stalls(picture.waits, offline))
         self.desk.hear_answer(number, answer.to_plain())
 
     def want_reports(self, wanted) -> None:

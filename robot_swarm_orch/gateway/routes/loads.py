@@ -20,7 +20,7 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (
-    tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldSlots)
+    tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldLoadSearch, ToldSlots, ToldStock)
 from robot_swarm_orch.gateway.schemas.told import answer, tell_places, ToldPlaces
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
@@ -90,6 +90,20 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
             raise Problem('not-found', f'unknown load {load_id!r}'
                           + did_you_mean(load_id, page.near))
         return answer(tell_load_page(page.loads[0], page.history, names.site))
+
+    @app.get('/stock', tags=['loads'], response_model=ToldStock, openapi_extra=needs('viewer'))
+    async def get_stock() -> Response:
+        """Get the occupied storage places and their loads; shorter than /places."""
+        return answer(ToldStock(occupied=await shelf.held()))
+
+    @app.get('/stock/search', tags=['loads'], response_model=ToldLoadSearch,
+             openapi_extra=needs('viewer'))
+    async def search_load(load_id: Annotated[str, Query(
+            pattern=NAME, examples=['A/B 12'])]) -> Response:
+        """Find a load by any name, also one with `/` or `%`, or else similar names."""
+        page = await port.ask(LoadSearch(composed(load_id)))
+        return answer(ToldLoadSearch(similar=list(page.near), load=tell_load_page(
+            page.loads[0], page.history, names.site) if page.loads else None))
 
     @app.post('/places/slots', tags=['acts'], response_model=ToldSlots, summary='Update stock',
               openapi_extra=needs('operator', **{'x-conflicts': True}))

@@ -14,7 +14,7 @@ from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.told import (
-    answer, moment, ToldCaller, ToldHeat, ToldMoment, ToldWait)
+    answer, moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
 from robot_swarm_orch.gateway.site_map import tell_site
 from robot_swarm_orch.gateway.static_content import StaticContent
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
@@ -63,12 +63,20 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
         `facts` has other changes, such as `mode`, `battery` or `held`. Nodes are indices into the
         site's `nodes`; higher numbers are crossings without a position. If `is_full` is true,
         replace all previous state.
+
+        With `since`, `fleet` lists the changes of the fleet status, as in /fleet but without
+        `robots`, each with its `time`.
         """
         await film.catch_up()
-        frames = [film.frames.full()] if since is None else film.frames.since(
-            since, min(since + PIECE_MAX_S, math.inf if until is None else until))
+        frames, fleet = [film.frames.full()] if since is None else [], ''
+        if since is not None:
+            until = min(since + PIECE_MAX_S, math.inf if until is None else until)
+            frames = film.frames.since(since, until)
+            fleet = '"fleet":%s,' % json.dumps([
+                {'time': round(time_s, 2), **tell_fleet(view, site).model_dump()}
+                for time_s, view in film.views.between(since, until)])
         oldest = film.frames.oldest_s
-        return Response(f'{{"oldest":{json.dumps(oldest)},"frames":['
+        return Response(f'{{"oldest":{json.dumps(oldest)},{fleet}"frames":['
                         f'{",".join(frame.text for frame in frames)}]}}',
                         media_type='application/json')
 

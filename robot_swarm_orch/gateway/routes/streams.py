@@ -15,11 +15,13 @@ from typing import Annotated, Optional
 from fastapi import FastAPI, Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
 from robot_swarm_orch.client.simulation import is_paused
+from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, needs, protocols
 from robot_swarm_orch.gateway.middleware.shield import refuse
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
+from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
 from robot_swarm_orch.gateway.schemas.given import EVENT_ID
 from robot_swarm_orch.gateway.schemas.told import tell_fleet, tell_robot
@@ -31,7 +33,8 @@ PROTOCOL = 'swarm.v1'
 TOO_SLOW, EXPIRED, CLOSING, ONLY_LISTENS = 4008, 4001, 1001, 1003
 
 
-def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProducer) -> None:
+def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProducer,
+                      alerts: AlertMonitor) -> None:
     """Add the routes to an application."""
     @app.get(EVENTS_PATH, tags=['streams'], response_class=StreamingResponse,
              responses={200: {'description': 'Server-sent events: order, leader, gap',
@@ -69,7 +72,7 @@ def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProdu
             await refuse(websocket.scope, websocket.receive, websocket.send, problem)
             return
         try:
-            await _Socket(websocket, gate, hub, site, film, wanted).run(
+            await _Socket(websocket, gate, hub, site, film, alerts, wanted).run(
                 caller.until_s - gate.wall_clock())
         finally:
             gate.streams.give_back(caller.subject)
@@ -99,7 +102,7 @@ async def _server_sent(hub, after, until_s, done):
         done()
 
 
-TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation')
+TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation', 'alerts')
 USUAL_TOPICS = TOPICS[:3]
 
 
@@ -117,13 +120,14 @@ def _wanted(websocket) -> tuple:
 class _Socket:
     """One WebSocket: says what happens, hears nothing but the end."""
 
-    def __init__(self, websocket, gate, hub, site, film, wanted):
+    def __init__(self, websocket, gate, hub, site, film, alerts, wanted):
         self._socket, self._hub, self._site, self._gate = websocket, hub, site, gate
         self._film, self._frame = film, -1  # number of the frame that was sent last
         self._topics, self._after = wanted
         self._reader = Reader(hub, self._after, self._topics - {'orders'})
         self._told_s = {}  # robot -> when it was told last [s]
         self._simulation = None  # (paused, speed, real-time factor) that was sent last
+        self._alerts, self._alerts_version = alerts, -1  # the version that was sent last
         self._ended = False
 
     async def run(self, until_s) -> None:
@@ -193,7 +197,7 @@ class _Socket:
         """Wait for news; robots whose turn is not yet are told later."""
         reader = self._reader
         period_s = self._gate.config.telemetry_period_s
-        polls = 'simulation' in self._topics
+        polls = not self._topics.isdisjoint(('simulation', 'alerts'))
         await reader.wait(period_s if reader.telemetry or polls else KEEP_ALIVE_S)
         if reader.telemetry and not reader.behind:
             await asyncio.sleep(min(period_s, 0.05))  # reports come one by one; tell many at once
@@ -218,6 +222,7 @@ class _Socket:
         if 'orders' not in self._topics:
             reader.at = ring.last
         await self._send_simulation()
+        await self._send_alerts()
         return await self._send_frame() or await self._send_telemetry() or sent
 
     async def _send_simulation(self) -> None:
@@ -229,6 +234,14 @@ class _Socket:
             self._simulation = shown
             data = tell_simulation(state, port.time_s()).model_dump_json() if state else 'null'
             await self._socket.send_text(f'{{"type":"simulation","data":{data}}}')
+
+    async def _send_alerts(self) -> None:
+        """Send the active alerts if they have changed."""
+        book = self._alerts.book
+        if 'alerts' in self._topics and book.version != self._alerts_version:
+            self._alerts_version = book.version
+            data = tell_alerts(self._alerts, book.active.values()).model_dump_json()
+            await self._socket.send_text(f'{{"type":"alerts","data":{data}}}')
 
     async def _send_frame(self) -> bool:
         """Send what has changed since the last frame; all, if it is not the one after that."""

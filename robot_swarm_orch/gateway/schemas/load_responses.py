@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Response models for loads."""
 
-from typing import Annotated, Iterable, List, Optional
+from typing import Annotated, Dict, Iterable, List, Optional
 
 from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadState
@@ -49,6 +49,21 @@ class ToldLoadPage(ToldLoad):
 
     text: str = Field(description='human-readable location')
     history: List[ToldLoad]
+
+
+class ToldLoadSearch(BaseModel):
+    """The result of a search for a load."""
+
+    load: Optional[ToldLoadPage] = Field(description='null: no load has this name')
+    similar: List[str] = Field(description='if there is no such load: names that may be meant')
+
+
+class ToldStock(BaseModel):
+    """What the storage places hold."""
+
+    occupied: Optional[Dict[str, str]] = Field(
+        description='the load at each occupied place, empty if it has no name; null: currently '
+        'unknown')
 
 
 def tell_load(one: LoadPlace, site: Site) -> ToldLoad:

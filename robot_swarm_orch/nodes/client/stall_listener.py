@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Receives the leader's stall reports from /diagnostics, and nothing else.
+Receives the leader's stall reports and offline coordinators from /diagnostics, and nothing else.
 
 Every open web UI asks for them continually. A `Lookout` would read the reports of all robots for
 that, on the thread that also publishes emergency stops.
@@ -10,10 +10,11 @@ that, on the thread that also publishes emergency stops.
 from contextlib import suppress
 from math import inf
 import time
-from typing import Mapping, Optional
+from typing import Mapping, Optional, Tuple
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
+from robot_swarm_orch.insight.group import offline_voters, read_word
 from robot_swarm_orch.insight.picture import Wait, waits_from_json
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import WAITS
@@ -33,7 +34,7 @@ class StallListener:
         self._inbox = Inbox(node, topics.DIAGNOSTICS.message, topics.DIAGNOSTICS.name(),
                             QoSProfile(depth=64, reliability=ReliabilityPolicy.BEST_EFFORT),
                             Traffic())
-        self._text, self._received_s = '', -inf
+        self._text, self._group, self._received_s = '', '', -inf
 
     def look(self) -> None:
         """Take in all that has arrived."""
@@ -44,14 +45,20 @@ class StallListener:
 
     def _receive(self, data: bytes) -> None:
         for status in message_of(data, topics.DIAGNOSTICS.message).status:
-            for pair in status.values if status.hardware_id == self._site_id else ():
-                if pair.key == WAITS:  # diagnostics come in real time
-                    self._text, self._received_s = pair.value, time.monotonic()
+            values = {pair.key: pair.value for pair in status.values}
+            if status.hardware_id == self._site_id and WAITS in values:
+                self._text, self._group = values[WAITS], values.get('group', '')
+                self._received_s = time.monotonic()  # diagnostics come in real time
 
     def waits(self) -> Optional[Mapping[str, Wait]]:
         """Return the leader's waits, stalls among them; None if it has sent none lately."""
         is_fresh = time.monotonic() - self._received_s < _FRESH_S
         return waits_from_json(self._text) if is_fresh else None
+
+    def offline_coordinators(self) -> Tuple[str, ...]:
+        """Return the voters that did not answer the leader when it sent its waits."""
+        word = read_word(self._group)
+        return offline_voters(word) if word is not None and word['role'] == 'leader' else ()
 
     def close(self) -> None:
         """Unsubscribe."""

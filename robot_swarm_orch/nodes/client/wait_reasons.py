@@ -61,7 +61,8 @@ class StallExplainer:
         waits = self._listener.waits() if self._numbers else None
         if not self._numbers or waits is None and now_s <= self._opened_s + LISTEN_S:
             return []
-        answer, numbers, self._numbers = explain_stalls(waits), self._numbers, []
+        answer = explain_stalls(waits, self._listener.offline_coordinators())
+        numbers, self._numbers = self._numbers, []
         return [(number, answer) for number in numbers]
 
     def close(self) -> None:

@@ -1,0 +1,99 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What raises an alert, and what the operator is told to do about it."""
+
+import re
+from typing import Iterable, Iterator, Optional
+
+from robot_swarm_orch.domain.alarm_text import NO_ESCAPE_ROUTES
+from robot_swarm_orch.gateway.alerts.book import Condition
+from robot_swarm_orch.stops.overview import HeldStop
+from robot_swarm_orch.types import FleetView, Mode, Reason, Report
+from robot_swarm_orch.util.documents import Document
+
+CRITICAL, WARNING = SEVERITIES = 'critical', 'warning'
+KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
+         COORDINATOR_OFFLINE) = (
+    'stop', 'alarm', 'no_quorum', 'robot_offline', 'queue_full', 'robot_fault', 'stall',
+    'coordinator_offline')
+
+# What passes by itself within this time, such as an election or one late scan, is no alert [s].
+_DELAY_S = 3.0
+_BATTERY_LOW = 0.1
+# What clients send for a stop without a reason.
+_NO_REASON = ('via the gateway', 'from the web UI')
+_RAISED = re.compile(r'(.*?), raised by (.*?)(?: (\d+) min ago)?(?:; |$)')
+_MAINTENANCE = 'Call maintenance if it does not recover.'
+_FAULTS = {
+    Reason.POSE: ('is unsure of its position', 'Check where it is, and move it onto its lane.'),
+    Reason.IN_DOUBT: ('has a load in doubt', 'Check where the load is, and confirm it.'),
+    Reason.FENCED: ('must rejoin the fleet', _MAINTENANCE),
+    Reason.STALE_ODOM: ('has no wheel data', _MAINTENANCE),
+    Reason.STALE_SCAN: ('has no laser scanner data', _MAINTENANCE),
+    Reason.STALE_CAMERA: ('has no camera image', _MAINTENANCE),
+    Reason.RIVAL: ('is commanded by a second controller', 'Call maintenance.'),
+    Reason.INACTIVE: ('is not active', 'Call maintenance.'),
+}
+
+QUORUM_LOST = Condition(
+    NO_QUORUM, '', CRITICAL, 'Fleet control is down',
+    'Call IT to restart the coordinators or repair the network.',
+    'Too few coordinators are reachable, so robots stop and no orders are accepted',
+    delay_s=_DELAY_S)
+
+
+def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:
+    """Yield one condition for each stop and its repeats."""
+    seen = set()
+    for held in stops:
+        stop = held.stop
+        for robot in ('',) if stop.is_fleet else held.robots:
+            identity = repr((robot, stop.source, stop.reason))
+            if identity not in seen:
+                seen.add(identity)
+                yield Condition(
+                    STOP, identity, CRITICAL, f'Emergency stop of {robot or "all robots"}',
+                    'Check on site that it is safe, then release the stop.',
+                    '' if stop.reason in _NO_REASON else stop.reason, robot,
+                    stop.source, 1e-9 * stop.sent_ns, stop_id=held.stop_id)
+
+
+def of_view(view: FleetView) -> Iterator[Condition]:
+    """Yield the alarms, offline robots and a full queue."""
+    alarm = view.alarm.removesuffix(f'; {NO_ESCAPE_ROUTES}')
+    for cause, source, _ in _RAISED.findall(alarm) or [(alarm, '', '')] * bool(alarm):
+        yield Condition(ALARM, source, CRITICAL, 'Alarm',
+                        'Follow the emergency plan of the site. End the alarm when all is safe.',
+                        cause, source=source)
+    for last in view.silent:
+        yield Condition(ROBOT_OFFLINE, last.robot, WARNING, f'{last.robot} is offline',
+                        'Check its power and Wi-Fi. It blocks its lane until it is back or '
+                        'removed.', robot=last.robot, delay_s=_DELAY_S)
+    if 0 < view.queue_bound <= view.orders_waiting:
+        yield Condition(QUEUE_FULL, '', WARNING, 'The order queue is full',
+                        'Find out why orders wait, or cancel some.', 'New orders are rejected',
+                        delay_s=_DELAY_S)
+
+
+def of_report(report: Report) -> Optional[Condition]:
+    """Return the fault of a robot, None if it has none."""
+    fault = None if report.mode == Mode.MANUAL else _FAULTS.get(report.safety)
+    if fault is None and report.battery < _BATTERY_LOW:
+        fault = 'has a low battery', 'Check that a charger is free and reachable.'
+    return fault and Condition(
+        ROBOT_FAULT, f'{report.robot} {fault[0]}', WARNING, f'{report.robot} {fault[0]}', fault[1],
+        robot=report.robot, delay_s=_DELAY_S)
+
+
+def of_explanation(why: Document) -> Iterator[Condition]:
+    """Yield the stalls and offline coordinators in the explanation of the whole fleet."""
+    for cause in why['causes']:
+        if cause['kind'] == 'stalled':
+            yield Condition(STALL, cause['who'], WARNING, f'{cause["who"]} is stuck',
+                            cause['remedy'], cause['text'].partition(', because ')[2],
+                            cause['who'])
+    for name in why.get('offline_coordinators', ()):
+        yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} is offline',
+                        'Call IT to restart it.',
+                        'The fleet keeps working, but another failure may stop it',
+                        delay_s=_DELAY_S)

@@ -1,0 +1,187 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Keeps a gateway's alerts up to date, stores them, and shares what operators add to them.
+
+Each gateway finds the alerts itself, so they need no leader. An acknowledgement or a reason is
+also an audit note, which the other gateways read from the log while they wait for one.
+"""
+
+import asyncio
+from dataclasses import replace
+from math import inf
+from pathlib import Path
+import re
+from typing import Callable, List, Optional, Sequence
+
+from robot_swarm_orch.client.port import FleetPort, GetLog, NoConsensus
+from robot_swarm_orch.client.simulation import age_scale, is_paused
+from robot_swarm_orch.domain.audit import REASON_FOR, stop_subject
+from robot_swarm_orch.gateway.alerts import conditions as found
+from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition, ID_PATTERN
+from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
+from robot_swarm_orch.gateway.frames import SILENT_S
+from robot_swarm_orch.gateway.middleware.gate import Gate
+from robot_swarm_orch.gateway.middleware.tokens import Caller
+from robot_swarm_orch.gateway.notes import Notes
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.schemas.told import object_in
+from robot_swarm_orch.gateway.supervision import Supervised, Trouble
+from robot_swarm_orch.types import LogLine
+
+_CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 2.0
+# A gateway that has just started needs this long to discover the fleet [s].
+_DISCOVERY_S = 15.0
+# How `what` of an audit note begins: before titles, with the alerts' ids as result; before an id.
+_ACKNOWLEDGED, _EXPLAINED = 'acknowledged: ', REASON_FOR + stop_subject('')
+_IDS_PER_NOTE = 8
+_LINES, _PAGES_MAX = 500, 4
+
+
+class AlertMonitor:
+    """Runs in the gateway's event loop. `book` is for reading."""
+
+    def __init__(self, gate: Gate, notes: Notes, is_watched: Callable[[], bool],
+                 count: Callable[[str], None]):
+        """Read the history. is_watched(): whether the gateway receives the robots' reports."""
+        self._gate, self._notes, self._is_watched = gate, notes, is_watched
+        self._port: FleetPort = gate.port
+        self._path = Path(gate.config.data_dir) / 'alerts.json'
+        self._started_s = gate.wall_clock()
+        self.book = AlertBook(read_alerts(self._path), self._started_s)
+        self.storage = Trouble('alert history')
+        self._explained: Optional[List[Condition]] = None
+        self._read_index: Optional[int] = None
+        self._saved, self._saving = 0, asyncio.Lock()
+        self._tasks = (Supervised('the alert monitor', self._check_forever, count),
+                       Supervised('the alert queries', self._ask_forever, count))
+
+    @property
+    def trouble(self) -> str:
+        """Return the recent failure of a task, '' for none."""
+        return self._tasks[0].trouble or self._tasks[1].trouble
+
+    def start(self) -> None:
+        """Start to watch the fleet."""
+        for task in self._tasks:
+            task.start()
+
+    async def close(self) -> None:
+        """Stop, and store what is new."""
+        for task in self._tasks:
+            await task.stop()
+        await self.save()
+
+    def check(self) -> None:
+        """Update the book from what is known now; nothing is asked of the fleet."""
+        port, now_s = self._port, self._gate.wall_clock()
+        view, simulation = port.view(), port.simulation()
+        present = list(found.of_stops(port.last_stops()))
+        reports = [report for report, age_s in map(port.last_report, port.enrolled() or ())
+                   if report is not None and age_s <= SILENT_S * age_scale(simulation)]
+        # A gateway that is cut off from everybody cannot know that a stop has ended.
+        checked = {found.STOP} if view or present or reports else set()
+        if view is not None:
+            present += found.of_view(view)
+            checked |= {found.ALARM, found.NO_QUORUM, found.ROBOT_OFFLINE, found.QUEUE_FULL}
+            if self._read_index is None or not self._awaits_notes():
+                self._read_index = view.commit_index
+        elif not is_paused(simulation) and (
+                port.last_view() is not None or now_s > self._started_s + _DISCOVERY_S):
+            present.append(found.QUORUM_LOST)
+        if reports:
+            present += filter(None, map(found.of_report, reports))
+            checked.add(found.ROBOT_FAULT)
+        if self._explained is not None:
+            present += self._explained
+            checked |= {found.STALL, found.COORDINATOR_OFFLINE}
+        self.book.update(present, checked, now_s)
+
+    async def acknowledge(self, alerts: Sequence[Alert], caller: Caller) -> None:
+        """Record that somebody has seen some alerts."""
+        now_s = self._gate.wall_clock()
+        fresh = [one for one in alerts if self.book.acknowledge(one, caller.subject, now_s)]
+        for first in range(0, len(fresh), _IDS_PER_NOTE):
+            some = fresh[first:first + _IDS_PER_NOTE]
+            self._gate.keep_note(
+                caller, _ACKNOWLEDGED + '; '.join(one.condition.title for one in some),
+                ' '.join(one.alert_id for one in some))
+        await self.save()
+
+    async def give_reason(self, alert: Alert, reason: str, caller: Caller) -> None:
+        """Record why a stop was made; raises Problem."""
+        if not await self._notes.add_reason(
+                caller.subject, stop_subject(alert.condition.stop_id), reason):
+            raise Problem('too-many-requests', 'too many records are waiting for the fleet: add '
+                          'the reason when it is available again', 5.0)
+        self.book.give_reason(alert, reason, caller.subject)
+        await self.save()
+
+    async def save(self) -> None:
+        """Store the book if it has changed; a failure is shown, and the next call tries again."""
+        async with self._saving:
+            version = self.book.version
+            if version == self._saved:
+                return
+            try:
+                await asyncio.to_thread(
+                    write_alerts, self._path, [replace(one) for one in self.book.alerts()])
+            except OSError as error:
+                self.storage.set(f'cannot be saved: {error}')
+            else:
+                self._saved = version
+                self.storage.set('')
+
+    async def ask(self) -> None:
+        """Ask the fleet for stalls, offline coordinators and the notes of other gateways."""
+        if self._port.view() is None or is_paused(self._port.simulation()):
+            self._explained = None
+            return
+        try:
+            why = await self._port.explain()
+            is_known = all(cause['kind'] == 'stalled' for cause in why['causes'])
+            self._explained = list(found.of_explanation(why)) if is_known else None
+            for _ in range(_PAGES_MAX):
+                if self._read_index is None or not self._awaits_notes():
+                    break
+                page = await self._port.ask(GetLog(self._read_index, _LINES))
+                self._read_index = page.next
+                for line in page.lines:
+                    if line.kind == 'Noted':
+                        self._take_note(line)
+                if len(page.lines) < _LINES // 2:
+                    break
+        except NoConsensus:
+            self._explained = None
+
+    def _awaits_notes(self) -> bool:
+        return any(not one.acknowledged_s or one.condition.kind == found.STOP
+                   for one in self.book.active.values())
+
+    def _take_note(self, line: LogLine) -> None:
+        note = object_in(line.json)
+        what, result = note['what'], note['result']
+        if what.startswith(_EXPLAINED):
+            for alert in self.book.alerts():
+                if what == _EXPLAINED + alert.condition.stop_id:
+                    self.book.give_reason(alert, result, line.who)
+        elif what.startswith(_ACKNOWLEDGED):
+            for alert in filter(None, self.book.find(re.findall(ID_PATTERN, result))):
+                self.book.acknowledge(alert, line.who, self._gate.wall_clock())
+
+    async def _check_forever(self) -> None:
+        loop, saved_s = asyncio.get_running_loop(), -inf
+        while True:
+            self.check()
+            if loop.time() >= saved_s + _SAVE_S and self.book.version != self._saved:
+                await self.save()
+                saved_s = loop.time()
+            await asyncio.sleep(_CHECK_S)
+
+    async def _ask_forever(self) -> None:
+        while True:
+            await asyncio.sleep(_ASK_S)
+            if self._is_watched():
+                await self.ask()
+            else:
+                self._explained = None

@@ -1,0 +1,47 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The file with a gateway's alerts."""
+
+from dataclasses import asdict, fields
+import json
+from pathlib import Path
+from typing import List, Sequence
+
+from robot_swarm_orch.gateway.alerts.book import Alert, Condition
+from robot_swarm_orch.gateway.supervision import LOG
+from robot_swarm_orch.util.atomic_files import write_whole
+
+VERSION = 1
+
+
+def read_alerts(path: Path) -> List[Alert]:
+    """Return the stored alerts. A file that cannot be used is renamed, never overwritten."""
+    try:
+        content = json.loads(path.read_bytes())
+        if content['version'] != VERSION:
+            raise ValueError(f'format version {content["version"]!r} is unknown')
+        alerts = [Alert(**{**row, 'condition': Condition(**row['condition'])})
+                  for row in content['alerts']]
+        for record in (*alerts, *(one.condition for one in alerts)):
+            for field in fields(record):
+                if not isinstance(getattr(record, field.name), field.type):  # type: ignore
+                    raise TypeError(f'{field.name} has the wrong type')
+        return alerts
+    except (FileNotFoundError, NotADirectoryError):
+        return []
+    except (KeyError, OSError, TypeError, ValueError) as error:
+        aside = path.with_name(f'{path.name}.unreadable')
+        LOG.warning('cannot read %s (%s): the alert history starts empty, and the file is kept '
+                    'as %s', path, error, aside.name)
+        try:
+            path.replace(aside)
+        except OSError as failure:
+            LOG.warning('cannot rename %s: %s', path, failure)
+        return []
+
+
+def write_alerts(path: Path, alerts: Sequence[Alert]) -> None:
+    """Replace the file; raises OSError."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    write_whole(path, json.dumps(
+        {'version': VERSION, 'alerts': [asdict(one) for one in alerts]}).encode())

@@ -1,0 +1,83 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Alert routes: list alerts, acknowledge them, and add the reason for a stop."""
+
+from typing import Annotated, Iterable, List, Sequence
+
+from fastapi import FastAPI, Path, Query, Request
+from fastapi.responses import Response
+from robot_swarm_orch.gateway.alerts.book import Alert
+from robot_swarm_orch.gateway.alerts.conditions import STOP
+from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.middleware.gate import needs
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.schemas.alerts import (
+    ALERT_ID, EXAMPLE_ID, GivenAlerts, GivenStopReason, ToldAlert, ToldAlerts)
+from robot_swarm_orch.gateway.schemas.told import answer, moment
+
+
+def add_alert_routes(app: FastAPI, monitor: AlertMonitor) -> None:
+    """Add the routes to an application."""
+    def find(alert_ids: Sequence[str]) -> List[Alert]:
+        monitor.check()
+        alerts = monitor.book.find(alert_ids)
+        if None in alerts:
+            raise Problem('not-found', f'unknown alert {alert_ids[alerts.index(None)]}: get the '
+                          'current list from /alerts')
+        return [one for one in alerts if one is not None]
+
+    @app.get('/alerts', tags=['sights'], response_model=ToldAlerts, openapi_extra=needs('viewer'))
+    async def list_alerts(ended: Annotated[bool, Query(
+            description='whether to include the last 1000 alerts that ended')] = False
+    ) -> Response:
+        """
+        List the active alerts, or the history too. Needs no leader.
+
+        Each gateway records what it sees while it runs. Robot faults, stalls and offline
+        coordinators are checked while it has a viewer, or always with `record_always`. The topic
+        `alerts` of /ws sends the active alerts whenever they change.
+        """
+        monitor.check()
+        book = monitor.book
+        return answer(tell_alerts(monitor, book.alerts() if ended else book.active.values()))
+
+    @app.post('/alerts/acknowledge', tags=['acts'], response_model=ToldAlerts,
+              openapi_extra=needs('operator', **{'x-may-be-gone': True}))
+    async def acknowledge_alerts(request: Request, given: GivenAlerts) -> Response:
+        """
+        Record that you have seen some alerts. This ends no alert and releases no stop.
+
+        The first acknowledgement counts. It goes into the audit log, and from there to the other
+        gateways.
+        """
+        alerts = find(given.alerts)
+        await monitor.acknowledge(alerts, request.state.caller)
+        return answer(tell_alerts(monitor, alerts))
+
+    @app.post('/alerts/{alert_id}/reason', tags=['acts'], response_model=ToldAlerts,
+              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    async def add_stop_reason(
+            request: Request, given: GivenStopReason,
+            alert_id: Annotated[str, Path(pattern=ALERT_ID, examples=[EXAMPLE_ID])]) -> Response:
+        """Add the reason for an emergency stop afterwards. The audit log keeps every version."""
+        (alert,) = find([alert_id])
+        if alert.condition.kind != STOP:
+            raise Problem('conflict', 'a reason can be added only to the alert of a stop')
+        await monitor.give_reason(alert, given.reason, request.state.caller)
+        return answer(tell_alerts(monitor, [alert]))
+
+
+def tell_alerts(monitor: AlertMonitor, alerts: Iterable[Alert]) -> ToldAlerts:
+    """Return some alerts as clients get them."""
+    return ToldAlerts(is_stored=not monitor.storage.text, alerts=[
+        _tell(one) for one in sorted(alerts, key=lambda one: -one.raised_s)])
+
+
+def _tell(alert: Alert) -> ToldAlert:
+    about = alert.condition
+    return ToldAlert(
+        alert_id=alert.alert_id, kind=about.kind, severity=about.severity, title=about.title,
+        cause=about.cause, action=about.action, robot=about.robot or None,
+        source=about.source or None, raised=moment(alert.raised_s), ended=moment(alert.ended_s),
+        acknowledged=moment(alert.acknowledged_s), acknowledged_by=alert.acknowledged_by or None,
+        reason=alert.reason or None, reason_by=alert.reason_by or None)
