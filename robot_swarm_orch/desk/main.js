@@ -8,6 +8,7 @@ import { insist, signIn } from './entrance.js';
 import { Floor } from './floor.js';
 import { icon } from './icons.js';
 import { Link } from './link.js';
+import { openOrderForm } from './pages/order_form.js';
 import { Report } from './report.js';
 import { applyRole, watchRole } from './roles.js';
 
@@ -38,6 +39,7 @@ link.addEventListener('open', async () => {
 link.open();
 desk.run();
 desk.router.start();
+byId('new-order', HTMLButtonElement).addEventListener('click', () => openOrderForm(desk));
 new Report(link, () => desk.fleetTime);
 if (me.demo && desk.acts.may('admin')) offerFaults(desk.acts);
 Object.assign(window, { desk });  // for whoever looks under the bonnet

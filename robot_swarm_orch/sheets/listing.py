@@ -40,15 +40,15 @@ class Listing:
 
     def __init__(self, path: str, words: Vocabulary, needed: Sequence[str],
                  numbers: AbstractSet[str] = frozenset(), sheet: str = '', encoding: str = '',
-                 lists: AbstractSet[str] = frozenset()):
+                 lists: AbstractSet[str] = frozenset(), data: Optional[bytes] = None):
         """
         Read a file; ConfigError says why it can't be such a table.
 
         needed: fields that must have a column. numbers: those that are no names, so that a number
         in them may be written in any way. lists: those with several names, on lines of their own.
-        sheet, encoding: see `reading.read_table`.
+        sheet, encoding, data: see `reading.read_table`.
         """
-        self._table = read_table(path, words.known, sheet, encoding)
+        self._table = read_table(path, words.known, sheet, encoding, data)
         self._header = words.header_of(self._table, path, needed)
         self._path, self._words, self._numbers, self._lists = path, words, numbers, lists
         self.head_row, self.columns = self._header.row, self._header.columns

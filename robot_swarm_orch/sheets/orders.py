@@ -53,6 +53,7 @@ class Understood(NamedTuple):
     orders: Tuple[Listed, ...]
     problems: Tuple[Problem, ...]
     remarks: Tuple[str, ...]
+    has_ids: bool = True  # false: they are made of the file name and row
 
 
 class Settings(NamedTuple):
@@ -69,13 +70,14 @@ class Settings(NamedTuple):
     ids: str = ''
 
 
-def read_orders(path: str, now: datetime, settings: Settings = Settings()) -> Understood:
+def read_orders(path: str, now: datetime, settings: Settings = Settings(),
+                data: Optional[bytes] = None) -> Understood:
     """
     Return the orders in a file; ConfigError says why it can't be one of orders.
 
-    now: local time, of whose day a deadline is that has none.
+    now: local time, of whose day a deadline is that has none. data: see `reading.read_table`.
     """
-    listing = Listing(path, ORDERS, (), _NUMBERS, settings.sheet, settings.encoding, _LISTS)
+    listing = Listing(path, ORDERS, (), _NUMBERS, settings.sheet, settings.encoding, _LISTS, data)
     if 'kind' not in listing.columns:
         listing.need('from', 'to')
     stem = settings.ids or _id_of(path)
@@ -132,7 +134,8 @@ class _Reader:
             if order is not None:
                 orders.append(Listed(row, order))
         return Understood(tuple(orders), tuple(self._listing.problems),
-                          tuple(self._remarks([item.order for item in orders])))
+                          tuple(self._remarks([item.order for item in orders])),
+                          'order' in self._columns)
 
     def _order(self, row: int, cells: Dict[str, str]) -> Optional[Order]:
         """Return the order of a row, None if something is wrong with it."""
@@ -250,17 +253,17 @@ def _parts(cell: str) -> Tuple[str, ...]:
 def rows_of(orders: Iterable[Order]) -> List[List[Cell]]:
     """Return orders as rows below `COLUMNS`, from which `read_orders` makes the same orders."""
     return [[order.order_id, order.kind.name.lower(), order.pick, order.drop, order.priority,
-             _local(order.deadline_s), order.load_id, order.load_mass_kg or None, order.robot,
+             local_cell(order.deadline_s), order.load_id, order.load_mass_kg or None, order.robot,
              '; '.join(order.tools), '; '.join(order.alternates), '; '.join(order.places),
-             order.group, '; '.join(order.after), _local(order.not_before_s),
-             _local(order.appointment_s), order.repeat, order.work.action,
+             order.group, '; '.join(order.after), local_cell(order.not_before_s),
+             local_cell(order.appointment_s), order.repeat, order.work.action,
              'yes' if order.work.repeatable else '',
              *(pairs_text(getattr(order.work, field.replace(' ', '_'))) for field in _PARAMETERS),
              pairs_text(tuple(asdict(order.work.confirm).items())) if order.work.confirm else '']
             for order in orders]
 
 
-def _local(time_s: float) -> Cell:
+def local_cell(time_s: float) -> Cell:
     """Return a local time; as text with its offset where that alone would be ambiguous."""
     if not time_s:
         return None

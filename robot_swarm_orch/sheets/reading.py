@@ -3,7 +3,7 @@
 """Reads a table from a CSV or XLSX file."""
 
 from itertools import islice
-from typing import List
+from typing import List, Optional
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
@@ -17,18 +17,17 @@ _OTHERS = {b'\xd0\xcf\x11\xe0': 'an old Excel file (.xls), or protected by a pas
            b'mimetypeapplication/vnd.oasis.': 'an OpenDocument file (.ods)'}
 
 
-def read_table(path: str, known: Known, sheet: str = '', encoding: str = '') -> Table:
+def read_table(path: str, known: Known, sheet: str = '', encoding: str = '',
+               data: Optional[bytes] = None) -> Table:
     """
     Return the table in a file; ConfigError says why there is none.
 
     known: how many names of columns it knows among the cells of a row. That finds the sheet that
     is meant, and how a CSV file is written. sheet, encoding: what people say of that, or ''.
+    data: the content of an uploaded file; `path` then only names it in messages.
     """
-    try:
-        with open(path, 'rb') as file:
-            data = file.read(FILE_MAX_BYTES + 1)
-    except OSError as error:
-        raise ConfigError(f'cannot read {path}: {error.strerror}') from error
+    if data is None:
+        data = _content(path)
     if len(data) > FILE_MAX_BYTES:
         raise ConfigError(f'{path} has more than {FILE_MAX_BYTES // 10 ** 6} MB: split it')
     other = next((words for start, words in _OTHERS.items() if start in data[:100]), '')
@@ -41,6 +40,14 @@ def read_table(path: str, known: Known, sheet: str = '', encoding: str = '') -> 
     if len(table.rows) > ROWS_MAX:
         raise ConfigError(f'{path} has more than {ROWS_MAX} rows: split it')
     return table
+
+
+def _content(path: str) -> bytes:
+    try:
+        with open(path, 'rb') as file:
+            return file.read(FILE_MAX_BYTES + 1)
+    except OSError as error:
+        raise ConfigError(f'cannot read {path}: {error.strerror}') from error
 
 
 def _sheets(data: bytes, path: str) -> List[Table]:

@@ -11,4 +11,5 @@
 
 /** @type {{name: string, title: string, load: () => Promise<PageModule>}[]} */
 export const PAGES = [
+  { name: 'orders', title: 'Orders', load: () => import('./orders.js') },
 ];

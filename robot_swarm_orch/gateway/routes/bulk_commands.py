@@ -1,19 +1,27 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Routes that list areas and apply one operator command to an area or several robots."""
+"""Routes that list parts of the site and apply one command to an area, robots or orders."""
 
+import asyncio
 from dataclasses import asdict
-from typing import List
+from typing import Annotated, Dict, List, Optional
 
 from fastapi import FastAPI, Request
 from fastapi.responses import Response
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.bulk_commands import carry_out, Misnamed, parts_now
+from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
+from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.schemas.given import GivenAct
+from robot_swarm_orch.gateway.routes.acts import WithReason
+from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, GivenAct, GivenChange
 from robot_swarm_orch.gateway.schemas.told import answer
+
+ORDERS_MAX = 200
+_ORDERS_AT_ONCE = 8  # the queues of the coordinators' services hold ten requests
 
 
 class ToldArea(BaseModel):
@@ -40,6 +48,30 @@ class ToldAtOnce(BaseModel):
     robots: List[str] = Field(description='the robots now in the area, or the selected robots')
 
 
+class ToldPlaceGroups(BaseModel):
+    """The place groups of the site."""
+
+    place_groups: Dict[str, List[str]] = Field(description='the places of each group')
+
+
+class GivenOrderCommand(Given):
+    """One command for several orders: either `cancel` or `change`."""
+
+    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
+        {'order_ids': ['wms-1', 'wms-2'], 'change': {'priority': 200}}]})
+
+    order_ids: Annotated[List[AnyOrderId], Field(min_length=1, max_length=ORDERS_MAX)]
+    cancel: bool = False
+    change: Optional[GivenChange] = None
+
+
+class ToldOrderCommand(BaseModel):
+    """The result of a command for several orders."""
+
+    done: List[str] = Field(description='the orders to which it was applied')
+    refused: Dict[str, str] = Field(description='the other orders, each with the reason')
+
+
 def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     @app.get('/areas', tags=['sights'], response_model=ToldAreas, openapi_extra=needs('viewer'))
@@ -52,6 +84,37 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         return answer(ToldAreas(areas=[ToldArea(**asdict(part))
                                        for part in parts_now(names.site, view)]))
 
+    @app.get('/place-groups', tags=['sights'], response_model=ToldPlaceGroups,
+             openapi_extra=needs('viewer'))
+    async def list_place_groups() -> Response:
+        """List the place groups, which a move order may name as its pick or drop."""
+        return answer(ToldPlaceGroups(place_groups={
+            name: list(places) for name, places in names.site.place_groups.items()}))
+
+    @app.post('/order-commands', tags=['orders'], response_model=ToldOrderCommand,
+              openapi_extra=needs('operator'))
+    async def command_orders(request: Request, given: GivenOrderCommand) -> Response:
+        """Cancel or change several orders. Each has its own result, and a retry is safe."""
+        if given.cancel == (given.change is not None):
+            raise invalid('give either cancel or change', 'body')
+        who, ids = request.state.caller.subject, list(dict.fromkeys(given.order_ids))
+        change = what_changes(gate.port, given.change) if given.change else None
+        told = ToldOrderCommand(done=[], refused={})
+        for start in range(0, len(ids), _ORDERS_AT_ONCE):
+            some = ids[start:start + _ORDERS_AT_ONCE]
+            results = await asyncio.gather(*(gate.port.operate(
+                Amendment(one, *change, who) if change else Cancellation(one, who))
+                for one in some))
+            for order_id, (done, reason) in zip(some, results):
+                if done:
+                    told.done.append(order_id)
+                else:
+                    told.refused[order_id] = words_of(reason)
+        if told.refused:
+            gate.note(request.state.caller, what_of(request),
+                      f'refused for {", ".join(told.refused)}')
+        return answer(told)
+
     @app.post('/acts', tags=['acts'], response_model=ToldAtOnce, summary='Send a bulk command',
               openapi_extra=needs('operator', **{'x-conflicts': True}))
     async def act_at_once(request: Request, given: GivenAct) -> Response:
@@ -63,7 +126,7 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """
         names.check_robots(given.robots, 'body/robots')
         try:
-            outcome = await carry_out(gate.port, names.site, given.value(),
+            outcome = await carry_out(WithReason(gate, given.reason), names.site, given.value(),
                                       request.state.caller.subject)
         except Misnamed as error:
             raise invalid(str(error), 'body/' + error.where.replace('is_all', 'all')) from error

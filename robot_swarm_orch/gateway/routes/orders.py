@@ -16,6 +16,8 @@ from robot_swarm_orch.gateway.order_submission import (
     check_order, hand_in_many, judge, places_for, what_changes)
 from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.routes.acts import operate
+from robot_swarm_orch.gateway.routes.order_plans import add_schedule_routes, add_template_routes
+from robot_swarm_orch.gateway.routes.order_sheets import add_sheet_routes
 from robot_swarm_orch.gateway.schemas.given import (
     ANY_ORDER_ID, GivenChange, Moment, NAME, ORDER_ID, ROBOT_ID)
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders, GivenWait, OneOrMany
@@ -42,6 +44,9 @@ def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     _add_press(app, gate, names)
     _add_change(app, gate)
     _add_cancel(app, gate)
+    add_template_routes(app, gate)
+    add_schedule_routes(app, gate)
+    add_sheet_routes(app, gate, names)
 
 
 def _add_hand_in(app, gate):

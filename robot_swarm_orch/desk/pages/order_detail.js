@@ -1,0 +1,165 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+import { button, el, refill } from '../dom.js';
+import { Refused } from '../link.js';
+import { ENDED } from '../orders.js';
+import { cancelOrders, changeDeadline, changePriority } from './order_actions.js';
+import { parametersText } from './order_fields.js';
+import { openOrderForm } from './order_form.js';
+import {
+  duration, lateness, orderLink, priorityLabel, ruleLabel, sentence, statePill, STATES, taskOf, when,
+} from './order_labels.js';
+
+/**
+ * The page of one order: what it asks for, why it waits, and its timeline.
+ *
+ * @typedef {import('./order_labels.js').Body} Body
+ * @typedef {{time: string | null, state: string, robot: string | null, reason: string, who: string,
+ *   kind: string}} Happening
+ */
+
+const PERIOD_MS = 2000;
+/** Events that say more than the state that they lead to. @type {Record<string, string>} */
+const EVENTS = {
+  OrderPlaced: 'Submitted', OrderAmended: 'Priority or deadline changed', DeadlinesMissed: 'Deadline missed',
+  TaskAssigned: 'Assigned', WaitConfirmed: 'Confirmed', WaitTimedOut: 'Nobody confirmed in time',
+  OrderRedirected: 'Sent to another destination', PlaceChosen: 'Place chosen', OrderRepeated: 'Due by its schedule',
+  TaskPreempted: 'Robot taken by a more urgent order', OrderCancelled: 'Cancellation requested' };
+const SECONDS = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
+
+/** An order as the form takes it, without what applies only once. @param {Body} order */
+export function reusable(order) {
+  const once = ['order_id', 'deadline', 'after', 'not_before', 'appointment', 'repeat'];
+  return Object.fromEntries(Object.entries(order).filter(([name]) => !once.includes(name)));
+}
+
+/** The entries of a history that say something new. @param {Happening[]} history */
+function milestones(history) {
+  return history.flatMap((one, index) => {
+    const before = history[index - 1];
+    const event = one.kind.split(', ').map((kind) => EVENTS[kind]).find(Boolean);
+    const reason = one.reason === before?.reason ? '' : one.reason;
+    if (!event && !reason && one.state === before?.state && one.robot === before.robot) return [];
+    const state = index ? STATES[one.state] ?? one.state : 'Submitted';
+    return [{ ...one, reason, title: ENDED.has(one.state) ? state : event ?? state }];
+  });
+}
+
+export class OrderDetail {
+  /** @param {import('../desk.js').Desk} desk */
+  constructor(desk) {
+    this.desk = desk;
+    this.id = '';
+    this.readAt = -Infinity;
+    this.element = el('div', { className: 'order-detail' });
+  }
+
+  /** @param {string} id */
+  show(id) {
+    this.id = id;
+    this.element.replaceChildren(this.head(), el('p', { className: 'empty' }, 'Loading …'));
+    this.read();
+  }
+
+  update() {
+    if (performance.now() - this.readAt > PERIOD_MS) this.read();
+  }
+
+  async read() {
+    const { id, desk: { link } } = this;
+    const path = `/orders/${encodeURIComponent(id)}`;
+    this.readAt = Infinity;  // one request at a time
+    try {
+      const page = await link.get(path);
+      const isOpen = !ENDED.has(page.status.state);
+      const why = isOpen ? await link.get(`${path}/why`).catch(() => null) : null;
+      if (id !== this.id) return;
+      this.draw(page, why);
+      if (isOpen) this.readAt = performance.now();
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      if (id !== this.id) return;
+      const isUnknown = [400, 404, 422].includes(error.problem.status);
+      if (!isUnknown) this.readAt = performance.now();
+      refill(this.element, [this.head(), el('p', { className: 'empty' },
+        isUnknown ? `There is no order “${id}”.` : sentence(error))]);
+    }
+  }
+
+  /** @param {...(Node | false)} more */
+  head(...more) {
+    return el('div', {}, el('a', { href: '#/orders' }, '← All orders'),
+      el('div', { className: 'page-head' }, el('h2', {}, this.id), ...more));
+  }
+
+  /** @param {any} page of GET /orders/{id} @param {import('../card.js').Why | null} why */
+  draw({ order, status, history }, why) {
+    const { desk } = this;
+    const isOpen = !ENDED.has(status.state);
+    const late = lateness(status, desk.fleetTime);
+    const operate = (/** @type {string} */ text, /** @type {() => unknown} */ act, className = '') => button(
+      text, async () => {
+        await act();
+        this.read();
+      }, { className, 'data-needs': 'operator' });
+    const explanation = why?.text ?? status.reason;
+    refill(this.element, [
+      this.head(
+        Boolean(status.wait) && operate('Confirm', () => desk.acts.confirm(status), 'main'),
+        isOpen && button('Show on map', () => desk.choose({ order: this.id })),
+        isOpen && operate('Priority …', () => changePriority(desk, [status])),
+        isOpen && operate('Deadline …', () => changeDeadline(desk, [status])),
+        Boolean(order) && operate('Copy', () => openOrderForm(desk, reusable(order))),
+        isOpen && operate('Cancel …', () => cancelOrders(desk, [status]))),
+      el('div', { className: 'sheet summary' }, statePill(status),
+        late > 0 && el('b', { className: 'late' }, `${duration(late)} late`),
+        explanation && el('span', {}, sentence(explanation))),
+      el('div', { className: 'columns' },
+        el('section', { className: 'sheet' }, el('h3', {}, 'Details'), this.facts(order ?? {}, status)),
+        el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline(history, status)))]);
+  }
+
+  /** @param {Body} order @param {import('../orders.js').Order} status */
+  facts(order, status) {
+    const { confirm, legs = [], after = [] } = order;
+    /** @type {[string, any][]} */
+    const rows = [
+      ['Task', legs.length ? el('ol', {}, ...legs.map((/** @type {Body} */ leg) => el('li', {}, taskOf(leg))))
+        : taskOf({ ...order, pick: status.pick ?? order.pick, drop: status.drop ?? order.drop })],
+      ['Progress', status.legs > 1 && !ENDED.has(status.state) && `step ${status.leg + 1} of ${status.legs}`],
+      ['Load', status.load_id ?? order.load_id], ['Mass', order.load_mass_kg && `${order.load_mass_kg.toFixed(1)} kg`],
+      ['Robot', status.robot ? el('a', { href: `#/robots/${status.robot}` }, status.robot) : order.robot],
+      ['Priority', priorityLabel(status.priority)], ['Deadline', when(status.deadline)],
+      ['Not before', when(order.not_before)], ['Appointment', when(order.appointment)],
+      ['Repeats', order.repeat && ruleLabel(order.repeat)],
+      ['After', after.length && el('span', {}, ...after.flatMap((/** @type {string} */ id) => [orderLink(id), ' ']))],
+      ['Other destinations', order.alternates?.join(', ')], ['Tools', order.tools?.join(', ')],
+      ['Confirmation', confirm && `${{ pick: 'At the pickup', drop: 'At the destination' }[String(confirm.at)]
+        ?? 'At both places'}${confirm.prompt && `: ${confirm.prompt}`}`],
+      ['Parameters', parametersText(order.parameters)], ['Pickup parameters', parametersText(order.pick_parameters)],
+      ['Drop parameters', parametersText(order.drop_parameters)], ['Group', order.group],
+      ['Submitted by', order.client]];
+    return el('dl', {}, ...rows.filter(([, value]) => value).flatMap(
+      ([name, value]) => [el('dt', {}, name), el('dd', {}, value)]));
+  }
+
+  /** @param {Happening[]} history @param {import('../orders.js').Order} status */
+  timeline(history, status) {
+    const entries = milestones(history);
+    if (!entries.length) return el('p', { className: 'faint' }, 'No history is stored for this order.');
+    const now = this.desk.fleetTime;
+    const times = entries.map(({ time }) => (time ? new Date(time) : null));
+    return el('ol', { className: 'timeline' }, ...entries.map(({ title, state, robot, reason, who, kind }, index) => {
+      const time = times[index];
+      const until = times[index + 1]?.getTime() ?? (ENDED.has(status.state) ? 0 : now);
+      const took = time ? (until - time.getTime()) / 1000 : 0;
+      const isNewDay = time?.toDateString() !== (times[index - 1] ?? new Date(now)).toDateString();
+      return el('li', { 'data-state': kind === 'DeadlinesMissed' ? 'failed' : state },
+        el('time', {}, time && isNewDay && el('span', {}, time.toLocaleDateString()), time && SECONDS.format(time)),
+        el('div', {}, el('b', {}, title), el('span', { className: 'faint' },
+          [robot, who && `by ${who}`, took >= 1 && `for ${duration(took)}`].filter(Boolean).map(
+            (part) => ` · ${part}`).join('')), reason && el('p', {}, sentence(reason))));
+    }));
+  }
+}

@@ -1,0 +1,58 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Runs the process that reads and writes spreadsheets of orders (`robot_swarm_orch.order_sheets`).
+
+A file can take seconds and much memory, which the process that serves emergency stops cannot
+spare. One worker runs at a time, and ends with its answer.
+"""
+
+import asyncio
+from concurrent.futures import ThreadPoolExecutor
+import pickle
+import subprocess
+import sys
+
+from robot_swarm_orch.bringup.site_worker_protocol import environment
+from robot_swarm_orch.gateway.order_tools import REJECTED
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.util.precedence import PRECEDENCE
+
+WAITING_MAX = 4
+_THREAD = ThreadPoolExecutor(1, 'gateway-sheets', PRECEDENCE.mark_bulk_thread)
+
+
+class SheetWorker:
+    """Queues the requests of one gateway."""
+
+    def __init__(self, memory_mb: int, within_s: float):
+        """Set the limits of each request."""
+        self._memory_mb, self._within_s, self._waiting = memory_mb, within_s, 0
+
+    async def run(self, task: str, time_zone: str, **arguments: object) -> bytes:
+        """Return the result of a task, for which local time is that of a zone; raise Problem."""
+        if self._waiting >= WAITING_MAX:
+            raise Problem('too-many-requests', 'other spreadsheets are being processed: retry in '
+                          'a moment', 2.0)
+        self._waiting += 1
+        try:
+            return await asyncio.get_running_loop().run_in_executor(
+                _THREAD, self._run, (task, time_zone, arguments))
+        finally:
+            self._waiting -= 1
+
+    def _run(self, request: object) -> bytes:
+        try:
+            done = subprocess.run(
+                [sys.executable, '-m', 'robot_swarm_orch.order_sheets', str(self._memory_mb)],
+                input=pickle.dumps(request), stdout=subprocess.PIPE, timeout=self._within_s,
+                env=environment(self._memory_mb))
+        except subprocess.TimeoutExpired as error:
+            raise Problem('invalid', f'this spreadsheet takes more than {self._within_s:g} s to '
+                          'process: use fewer rows') from error
+        if done.returncode == REJECTED:
+            raise Problem('invalid', done.stdout.decode('utf-8', 'replace'))
+        if done.returncode:
+            raise Problem('fault', 'the worker process for spreadsheets exited unexpectedly: see '
+                          "the gateway's log")
+        return done.stdout

@@ -1,0 +1,98 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Turns an uploaded spreadsheet into request bodies, and finds what the fleet would reject."""
+
+from dataclasses import asdict
+from datetime import datetime, timezone
+import json
+from typing import Any, Dict, List, Optional, Sequence, Tuple
+
+from pydantic import ValidationError
+from robot_swarm_orch.coordinator.intake import why_refused
+from robot_swarm_orch.domain.error_codes import faults_of
+from robot_swarm_orch.domain.orders import content_digest, Order
+from robot_swarm_orch.gateway.schemas.given import words_of
+from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
+from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
+from robot_swarm_orch.sheets.orders import read_orders, Settings
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.documents import Document
+
+_COLUMNS = {'order_id': 'order', 'pick': 'from', 'drop': 'to', 'load_id': 'load',
+            'load_mass_kg': 'mass'}
+# The options of `swarm import` in messages, and what the page offers instead.
+_OPTIONS = {'use --dates dmy or mdy': 'choose the date format under File options',
+            'choose one with --sheet,': 'enter one under File options:',
+            'specify --encoding': 'choose the encoding under File options',
+            'use another name or --ids': 'use another name'}
+
+
+def for_page(message: str) -> str:
+    """Return a message without options of the command line."""
+    for option, control in _OPTIONS.items():
+        message = message.replace(option, control)
+    return message
+
+
+def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]], now_s: float,
+            settings: Tuple[str, str, Optional[bool], str]) -> bytes:
+    """
+    Return JSON of `rows` and `notes`; ConfigError if the file is no table of orders.
+
+    A row has its number, `errors`, and if it could be read its `order` and that one's `content`
+    digest. What depends on the orders that exist already is left to the caller.
+    """
+    found = read_orders(name, datetime.fromtimestamp(now_s), Settings(*settings), data)
+    rows: Dict[int, Document] = {}
+    for row, column, words in found.problems:
+        rows.setdefault(row, {'row': row, 'errors': []})['errors'].append(
+            {'column': column, 'detail': for_page(words)})
+    notes, wrong = [for_page(remark) for remark in found.remarks], len(rows)
+    for row, order in found.orders:
+        if wrong >= PROBLEMS_MAX:  # suggestions for unknown names are slow
+            notes.append(f'orders from row {row} on were not checked: fix the other errors first')
+            break
+        rows[row] = {'row': row, **_checked(order, site, robots)}
+        wrong += bool(rows[row]['errors'])
+    return json.dumps({'rows': [rows[row] for row in sorted(rows)], 'notes': notes,
+                       'has_ids': found.has_ids}).encode()
+
+
+def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Document:
+    body = _body(order)
+    try:
+        submitted = GivenOrder.model_validate(body).value(order.order_id, '', '')
+    except ValidationError as error:
+        return {'order': body, 'errors': [
+            _error(str(one['loc'][0]) if one['loc'] else '', words_of(one))
+            for one in error.errors()[:3]]}
+    reason = why_refused(submitted, site, robots)
+    return {'order': body, 'content': str(content_digest(submitted)), 'errors': [
+        _error(where, words) for words, where in (faults_of(reason) if reason else ())]}
+
+
+def _error(where: str, words: str) -> Document:
+    field = where.partition('/')[0]
+    return {'column': _COLUMNS.get(field, field.replace('_', ' ')), 'detail': words}
+
+
+def _body(order: Order) -> Dict[str, Any]:
+    """Return an order as `POST /orders` takes it."""
+    work = order.work
+    lists: Dict[str, List[str]] = {
+        name: list(getattr(order, name)) for name in ('alternates', 'places', 'tools', 'after')}
+    fields = {
+        'order_id': order.order_id, 'kind': order.kind.name.lower(), **lists,
+        **{name: getattr(order, name) for name in (
+            'pick', 'drop', 'load_id', 'load_mass_kg', 'robot', 'group', 'repeat')},
+        **{name: _timestamp(getattr(order, f'{name}_s'))
+           for name in ('deadline', 'not_before', 'appointment')},
+        **{name: dict(getattr(work, name))
+           for name in ('parameters', 'pick_parameters', 'drop_parameters')},
+        'action': work.action, 'repeatable': work.repeatable,
+        'confirm': work.confirm and asdict(work.confirm)}
+    return {**{name: value for name, value in fields.items() if value}, 'priority': order.priority}
+
+
+def _timestamp(time_s: float) -> str:
+    return datetime.fromtimestamp(time_s, timezone.utc).isoformat() if time_s else ''
