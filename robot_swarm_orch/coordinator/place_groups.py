@@ -11,18 +11,39 @@ nearest suitable one. The fleet state checks each choice again, and reserves it 
 
 from collections import Counter
 from itertools import islice
-from typing import Callable, Dict, Iterable, List, Optional, Set, Tuple
+from typing import Callable, Dict, Iterable, List, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.orders import ALL_RESERVED, Leg
+from robot_swarm_orch.site import Site
 
 Promises = Dict[Tuple[str, str], int]
 """How many orders have yet to choose, by step ('pick' or 'drop') and place group."""
 
 _STEPS = ('pick', 'drop')
+# Limits of `pick_nodes`, which keep an allocation short: searches per decision, places per search.
+_SEARCHES, _SAMPLE = 4, 200
+
+
+class GroupPick(NamedTuple):
+    """All that decides which places of a group suit a pick."""
+
+    group: str
+    load_id: str = ''
+    mass_kg: float = 0.0
+    tools: Tuple[str, ...] = ()
+    drop: str = ''
+
+
+def group_pick(order: OrderRecord, site: Site) -> GroupPick:
+    """Return what the present leg of an order picks, without the fields that do not matter."""
+    leg = order.present
+    if leg.load_id or not site.load_kinds:
+        return GroupPick(leg.pick, leg.load_id)
+    return GroupPick(leg.pick, '', order.load_mass_kg, order.tools, leg.drop)
 
 
 class PlaceGroups:
@@ -34,14 +55,16 @@ class PlaceGroups:
         self._site, self._routes = parts.site, parts.travel.routes
         self._state, self._why_closed = state, why_closed
         self._tried: Dict[str, Set[str]] = {}            # order id -> places that it had before
-        self._index = -1                                 # of the state that the next two are for
+        self._index = -1                                 # of the state that the rest is for
         self._found: Dict[tuple, Tuple[str, ...]] = {}
         self._promised: Promises = Counter()
+        self._nodes: Dict[object, Tuple[int, ...]] = {}
+        self._slot_of: Optional[Dict[str, str]] = None   # load id -> the slot that holds it
 
     def refresh(self) -> None:
         """Forget what was worked out, because the state or what is closed may have changed."""
         state = self._state
-        self._index, self._found = state.index, {}
+        self._index, self._found, self._nodes, self._slot_of = state.index, {}, {}, None
         self._tried = {key: places for key, places in self._tried.items() if key in state.live}
         self._promised = Counter(
             key for order in map(state.live.__getitem__, state.engaged)
@@ -53,22 +76,58 @@ class PlaceGroups:
     def why_not_begin(self, order: OrderRecord, promises: Promises) -> str:
         """Return why a place group has no place for an order; promises: of this decision."""
         for step, group in open_choices(order):
-            count = len(self._suitable(order, order.present, step))
-            if count <= self._promised[step, group] + promises.get((step, group), 0):
+            count = len(set(self._suitable(order, order.present, step)) - set(_own(order)))
+            has_own_slot = step == 'pick' and self._slot_with(order.present.load_id)
+            if count <= (0 if has_own_slot else
+                         self._promised[step, group] + promises.get((step, group), 0)):
                 return self._why_none(order, step, count > 0)
         return ''
 
+    def pick_nodes(self, pick: GroupPick) -> Tuple[int, ...]:
+        """
+        Return the nodes at which a pick could happen now, to estimate how far robots are.
+
+        Of a large group it checks an even sample. After `_SEARCHES` different picks, it only
+        checks where loads are.
+        """
+        if self._index != self._state.index:
+            self.refresh()
+        if slot := self._slot_with(pick.load_id):
+            return (self._site.places[slot].node,)
+        rough = pick.group, bool(pick.load_id)  # any load that is in no slot is at a station
+        key = rough if pick.load_id else pick
+        if key not in self._nodes and len(self._nodes) >= _SEARCHES:
+            key = rough
+        if key not in self._nodes:
+            places = self._pick_candidates(pick.group, pick.load_id)
+            if not self._site.only:  # a sample could miss all places that one kind may use
+                places = places[::1 + len(places) // (_SAMPLE + 1)]
+            if key is pick or pick.load_id:
+                places = [place for place in places if not (
+                    self._why_closed(place, None) or self._why_no_pick(pick, place)
+                    or self._why_claimed('pick', place) or self._state.slots.why_reserved(place))
+                    ] or places
+            self._nodes[key] = tuple(self._site.places[place].node for place in places)
+        return self._nodes[key]
+
+    def _slot_with(self, load_id: str) -> str:
+        """Return the slot that holds a load, '' if none is known to."""
+        if not load_id:
+            return ''
+        if self._slot_of is None:
+            self._slot_of = {load: slot for slot, load in self._state.slots.loads.items()}
+        return self._slot_of.get(load_id, '')
+
     def _suitable(self, order: OrderRecord, leg: Leg, step: str) -> Tuple[str, ...]:
         """
-        Return places that suit a step of a leg now: at most one more than there are robots.
+        Return places that suit a step of a leg now: at most two more than there are robots.
 
         A station that is reserved counts for a drop, since it takes the next load soon.
         """
         if self._index != self._state.index:
             self.refresh()
         load = leg.load_id or order.found_load
-        key = ((step, leg.pick, leg.load_id, order.load_mass_kg, order.tools,
-                leg.drop if self._site.load_kinds else '') if step == 'pick'
+        key = ((step, group_pick(order, self._site)) if step == 'pick'
                else (step, leg.drop, self._site.kind_of_load(load)))
         if key not in self._found:
             slots = self._state.slots
@@ -77,7 +136,7 @@ class PlaceGroups:
                 if not (self._why_unsuitable(order, leg, step, place)
                         or self._why_claimed(step, place)
                         or step == 'pick' and slots.why_reserved(place))),
-                len(self._state.robots) + 1))
+                len(self._state.robots) + 2))
         return self._found[key]
 
     def _why_none(self, order: OrderRecord, step: str, is_promised: bool = False) -> str:
@@ -85,11 +144,13 @@ class PlaceGroups:
         group, leg, slots = order.place_group(step), order.present, self._state.slots
         if group not in self._site.place_groups:
             return f'the site no longer has the place group {group}'
-        key = 'why', step, leg, order.robot, order.load_mass_kg, order.tools
+        key = 'why', step, leg, _own(order), order.robot, order.load_mass_kg, order.tools
         if not is_promised and key not in self._found:
             places = list(islice(self._candidates(leg, step), 4 * len(self._state.robots) + 1))
             self._found[key] = tuple(
-                self._why_unsuitable(order, leg, step, place)
+                f'the order would pick and drop at {place}'
+                if place in _own(order) and place != order.place(step)
+                else self._why_unsuitable(order, leg, step, place)
                 or ('' if slots.why_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
                     or f'{order.robot} cannot use {place}') for place in places)
@@ -113,7 +174,7 @@ class PlaceGroups:
         place that it has. After a failure, places that it has had before come last.
         """
         site, slots, leg = self._site, self._state.slots, order.present
-        own = order.place('pick'), order.place('drop')
+        own = _own(order)
         places = [place for place in self._candidates(leg, step) if place not in own]
         tried = self._tried.setdefault(order.order_id, set())
         avoided = tried if order.attempts or reason else ()
@@ -149,14 +210,16 @@ class PlaceGroups:
 
     def _candidates(self, leg: Leg, step: str) -> List[str]:
         """Return the stations of a group, and its slots that have the load, or are empty."""
+        if step == 'pick':
+            return self._pick_candidates(leg.pick, leg.load_id)
+        return [place for place in self._members(leg.drop) if place not in self._state.slots.loads]
+
+    def _pick_candidates(self, group: str, load_id: str) -> List[str]:
         slots, loads = self._state.slots.places, self._state.slots.loads
-        members = self._members(getattr(leg, step))
-        if step == 'drop':
-            return [place for place in members if place not in loads]
-        if leg.load_id and leg.load_id in loads.values():  # then it is at no station
-            return [place for place in members if loads.get(place) == leg.load_id]
-        return [place for place in members
-                if place not in slots or place in loads and not leg.load_id]
+        members = self._members(group)
+        if load_id and load_id in loads.values():  # then it is at no station
+            return [place for place in members if loads.get(place) == load_id]
+        return [place for place in members if place not in slots or place in loads and not load_id]
 
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
         """Return why using a slot would take its load, or its space, from another order."""
@@ -167,23 +230,31 @@ class PlaceGroups:
 
     def _why_unsuitable(self, order: OrderRecord, leg: Leg, step: str, place: str,
                         node: Optional[int] = None) -> str:
-        site, slots = self._site, self._state.slots
         why_not = self._why_closed(place, node)
         if why_not:
             return why_not
-        if step == 'drop':
-            return '' if site.takes_load(place, leg.load_id or order.found_load) else (
-                f'{place} does not accept this kind of load')
+        if step == 'pick':
+            return self._why_no_pick(group_pick(order, self._site), place)
+        return '' if self._site.takes_load(place, leg.load_id or order.found_load) else (
+            f'{place} does not accept this kind of load')
+
+    def _why_no_pick(self, pick: GroupPick, place: str) -> str:
+        site, slots = self._site, self._state.slots
         if place in slots.places and place not in slots.loads:
             return f'{place} holds no load'
-        kind = None if leg.load_id or place not in slots.loads else site.kind_of_load(
+        kind = None if pick.load_id or place not in slots.loads else site.kind_of_load(
             slots.loads[place])
         if kind is None:
             return ''
-        if kind.mass_kg > order.load_mass_kg or not set(kind.tools) <= set(order.tools):
+        if kind.mass_kg > pick.mass_kg or not set(kind.tools) <= set(pick.tools):
             return f'{place} holds a {kind.name}: give the order its load_mass_kg and tools'
-        return '' if any(map(kind.takes, site.place_groups.get(leg.drop, (leg.drop,)))) else (
-            f'{place} holds a {kind.name}, which {leg.drop} does not accept')
+        return '' if any(map(kind.takes, site.place_groups.get(pick.drop, (pick.drop,)))) else (
+            f'{place} holds a {kind.name}, which {pick.drop} does not accept')
+
+
+def _own(order: OrderRecord) -> Tuple[str, str]:
+    """Return the pick and the drop place that an order has; it cannot choose either of them."""
+    return order.place('pick'), order.place('drop')
 
 
 def open_choices(order: OrderRecord) -> List[Tuple[str, str]]:

@@ -11,6 +11,7 @@ from robot_swarm_orch.domain.operator_commands import Takeover
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, Judges
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.verification.trial import ROBOT
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop, Mode, Motion, Order, OrderKind, OrderState, Pause
@@ -87,6 +88,18 @@ def test_an_order_fails_with_place_and_cause(fault, why):
     status = fleet.finish()
     assert status.state == OrderState.FAILED and 'pick_started' not in fleet.events
     assert 'docking at shelf failed' in status.reason and why in status.reason
+
+
+def test_a_failed_docking_at_the_drop_is_named():
+    run = Run(load_scenario({
+        'site': DRAWING, 'robots': 1, 'step_s': 0.05, 'duration_s': 300,
+        'coordinator': {'drop_wait_s': 20},
+        'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk'}],
+        'expect': [{'state': 'failed'}]}))
+    run.fleet.world.docking_faults['desk'] = 'dock'
+    assert run.finish().passed
+    assert 'times to drop at desk: docking at desk failed (the dock was not detected)' in (
+        run.fleet.statuses['o'].reason)
 
 
 @pytest.mark.slow

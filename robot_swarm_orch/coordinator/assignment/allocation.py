@@ -21,6 +21,7 @@ from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401: also here
     ALLOCATORS, warm_up)
 from robot_swarm_orch.coordinator.state import bars
+from scipy.spatial.distance import cdist
 
 LANES_AT_ONCE = 1024
 """Lanes that one allocation looks at, those with the most urgent orders; bounds its time."""
@@ -114,6 +115,32 @@ class TravelTimes:
                 result[row] = table[nodes]
         return result
 
+    def to_nearest(self, goals, robots, reach=None):
+        """
+        Return the travel times [s] of Candidates to the nearest goal at which their kind may be.
+
+        They are as the crow flies once the decision has searched enough. reach: see `allocate`.
+        """
+        site, nodes = self._planner.site, np.array([robot.node for robot in robots])
+        rows_of, result = {}, np.full(len(robots), np.inf)
+        for row, robot in enumerate(robots):
+            rows_of.setdefault(robot.kind if site.only else '', []).append(row)
+        for kind, rows in rows_of.items():
+            own = [goal for goal in goals if kind in site.only.get(goal, (kind,))]
+            if not own:
+                continue
+            table = self.routes.within_budget(*own)
+            result[rows] = table[nodes[rows]] if table is not None else cdist(
+                site.xy[nodes[rows]], site.xy[own]).min(axis=1) / self._planner.robot.speed_mps
+            apart = None if reach is None else reach.parts(nodes[rows].tolist(), own)
+            if apart is not None:
+                result[np.array(rows)[apart.all(axis=1)]] = np.inf
+        return result
+
+    def is_open_to_all(self, node):
+        """Return whether robots of every kind may be at a node."""
+        return node not in self._planner.site.only
+
     def for_battery(self, costs_s):
         """Return route costs [s] cut to the longest drive: their penalties use no charge."""
         return np.minimum(costs_s, self.routes.longest_s)
@@ -156,15 +183,18 @@ class Problem:
     def __init__(self, robots, queues, travel, reach=None):
         """Look up the travel times of some Candidates to some waiting orders; see `allocate`."""
         chosen = np.argsort(-queues.heads_s(), kind='stable')
-        travel.admit([queues.lanes[lane].goal for lane in chosen if queues.lanes[lane].goal >= 0])
         self.robots, self._queues = robots, queues
         self._chosen = _some(chosen, np.diff(queues.first), len(robots))
         self.lanes = [queues.lanes[lane] for lane in self._chosen.tolist()]
-        costs_s = _route_costs(robots, self.lanes, travel)
-        self.times_s = _own_times(robots, self.lanes, costs_s)
+        lanes, choices = _locate_picks(self.lanes, queues.pick_nodes, travel)
+        travel.admit([lane.goal for lane in lanes if lane.goal >= 0])
+        costs_s = _route_costs(robots, lanes, travel)
+        for goals, columns in choices.items():
+            costs_s[:, columns] = travel.to_nearest(goals, robots, reach)[:, None]
+        self.times_s = _own_times(robots, lanes, costs_s)
         if not all(isnan(robot.range_s) for robot in robots):
             costs_s = travel.for_battery(costs_s)
-        self.able_s = allowed(robots, self.lanes, self.times_s, reach, costs_s)
+        self.able_s = allowed(robots, lanes, self.times_s, reach, costs_s)
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
 
@@ -202,6 +232,22 @@ def _some(lanes, lengths, robots):
     """Return the first lanes: at least LANES_AT_ONCE, and such that robots have a choice."""
     enough = int(np.searchsorted(np.cumsum(lengths[lanes]), 2 * robots)) + 1
     return lanes[:max(LANES_AT_ONCE, enough)]
+
+
+def _locate_picks(lanes, pick_nodes, travel):
+    """
+    Return (lanes, {nodes: columns}) with the places at which picks from groups could happen now.
+
+    A lane with one such place gets it as its goal, and the others are listed by their nodes.
+    """
+    lanes, choices = list(lanes), {}
+    for column, lane in enumerate(lanes):
+        goals = pick_nodes(lane.pick) if lane.pick else ()
+        if len(goals) == 1 and travel.is_open_to_all(goals[0]):
+            lanes[column] = lane._replace(goal=goals[0])
+        elif goals:
+            choices.setdefault(goals, []).append(column)
+    return lanes, choices
 
 
 def travel_times(robots, lanes, travel):
@@ -251,8 +297,8 @@ def allowed(robots, lanes, times_s, reach=None, costs_s=None):
     if asks:
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:
-            limits.setdefault(lanes[index]._replace(goal=0, tail_s=0.0, step_s=0.0, dead_ends=()),
-                              []).append(index)
+            limits.setdefault(lanes[index]._replace(
+                goal=0, tail_s=0.0, step_s=0.0, dead_ends=(), pick=None), []).append(index)
         for lane, columns in limits.items():
             may_not = [row for row, robot in enumerate(robots) if not robot.may(lane)]
             if may_not:

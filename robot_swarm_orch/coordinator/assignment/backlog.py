@@ -16,6 +16,7 @@ missed, goes before all that have not waited for a day.
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.coordinator.place_groups import GroupPick
 
 AGE_WEIGHT = 0.5
 """Seconds of travel that one second of waiting is worth."""
@@ -35,6 +36,7 @@ APPOINTMENT_S = 86_400.0
 NORMAL_PRIORITY = 100
 
 _ROOM = 256
+_SPARE_LANES = 4096  # lanes without orders that are kept
 
 
 def bonus_s(now_ms, now_s, placed_ms, priority, deadline_s, must_begin_s=np.inf):
@@ -61,6 +63,7 @@ class Lane(NamedTuple):
     -inf: the goal is a charger, so that no battery is too low for it. kinds: of robots that may be
     at all of its places, None: any. step_s: the tail of the first of several legs, after which a
     robot could charge; inf for a single leg. dead_ends: those that its orders queue for.
+    pick: set if they begin at a place of a group that is still to be chosen; `goal` is -1 then.
     """
 
     goal: int
@@ -72,15 +75,16 @@ class Lane(NamedTuple):
     kinds: Optional[FrozenSet[str]] = None
     step_s: float = np.inf
     dead_ends: Tuple[Tuple[int, ...], ...] = ()
+    pick: Optional[GroupPick] = None
 
 
 class Backlog:
     """Waiting orders by lane; `lane_of(order)` says in which an OrderRecord belongs."""
 
-    def __init__(self, lane_of, orders=()):
-        """Begin with some OrderRecords."""
-        self._lane_of = lane_of
-        self.lanes = []  # Lane by number; those without orders stay
+    def __init__(self, lane_of, orders=(), pick_nodes=None):
+        """Begin with some OrderRecords; pick_nodes: see `PlaceGroups.pick_nodes`."""
+        self._lane_of, self.pick_nodes = lane_of, pick_nodes
+        self.lanes = []  # Lane by number; those without orders stay for a while
         self.version = 0  # counts changes
         self._numbers = {}
         self._ids, self._rows = [], {}
@@ -129,6 +133,10 @@ class Backlog:
             self._ids[row], self._rows[last_id] = last_id, row
             for column in self._columns():
                 column[row] = column[last]
+        if len(self.lanes) > 2 * last + _SPARE_LANES:  # each load id makes a lane of its own
+            used, self._lane[:last] = np.unique(self._lane[:last], return_inverse=True)
+            self.lanes = [self.lanes[number] for number in used.tolist()]
+            self._numbers = {lane: number for number, lane in enumerate(self.lanes)}
 
     def order_ids(self) -> list:
         """Return the ids of all orders."""
@@ -222,11 +230,11 @@ class Queues:
     the one with the smaller id goes first.
     """
 
-    __slots__ = ('lanes', 'bonus_s', 'first', '_rows', '_ids')
+    __slots__ = ('lanes', 'bonus_s', 'first', 'pick_nodes', '_rows', '_ids')
 
     def __init__(self, backlog, rows, lane, bonuses_s):
         """Sort the orders into lanes."""
-        self._ids = backlog._ids
+        self._ids, self.pick_nodes = backlog._ids, backlog.pick_nodes
         in_order = np.lexsort((-bonuses_s, lane))
         self._rows, self.bonus_s = rows[in_order], bonuses_s[in_order]
         numbers, lengths = np.unique(lane, return_counts=True)

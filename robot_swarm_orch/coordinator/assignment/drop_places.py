@@ -71,6 +71,16 @@ class DropPlaces:
         """Chargers at which no order may charge now, and why."""
         self._wait_ms = int(parts.config.drop_wait_s * 1000.0)
         self.groups = PlaceGroups(parts, state, self._why_closed)
+        self._failures = {}  # order id -> (misses, cause) of its last failure after the pick
+
+    def applied(self, order_id):
+        """Note why an order has just failed at its drop place; its next step erases the reason."""
+        order = self._state.live.get(order_id)
+        if order is None or not order.misses:
+            self._failures.pop(order_id, None)
+        elif order.misses != self._failures.get(order_id, (0,))[0]:
+            is_fresh = order.state == State.AT_DROP and not order.reason.startswith(NO_PLACE)
+            self._failures[order_id] = order.misses, order.reason if is_fresh else ''
 
     # Before the pick
 
@@ -244,7 +254,10 @@ class DropPlaces:
             return self._drop_place(order, '', chosen, now_ms)
         why_not = self.why_unusable(order, place)
         if not why_not and order.misses >= MISSES:
-            why_not = f'{order.robot} failed {order.misses} times to reach {place}'
+            cause = self._failures.get(order.order_id, (0, ''))[1]
+            why_not = f'{order.robot} failed {order.misses} times to ' + (
+                f'drop at {place}: {cause}' if cause else
+                f'drop at {place}' if order.state == State.AT_DROP else f'reach {place}')
         if not why_not:
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else []
         if order.place_group('drop'):

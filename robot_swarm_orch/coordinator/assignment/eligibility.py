@@ -10,6 +10,7 @@ from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.place_groups import GroupPick
 from robot_swarm_orch.coordinator.state import bars
 from robot_swarm_orch.coordinator.state.bars import Bar
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -21,10 +22,11 @@ class Eligibility:
     """The rules of one leadership; `charging` are the robots that charge and get no order."""
 
     def __init__(self, parts: Context, state: FleetState, forecast: Forecast, bids: BidBook,
-                 why_not_begin: Callable[[float, str], Optional[Bar]]):
+                 why_not_begin: Callable[[float, str], Optional[Bar]],
+                 pick_nodes: Callable[[GroupPick], Tuple[int, ...]]):
         """Take why_not_begin(now_s, robot): what keeps a robot from a new command."""
         self._parts, self._state, self._forecast, self._bids = parts, state, forecast, bids
-        self._why_not_begin = why_not_begin
+        self._why_not_begin, self._pick_nodes = why_not_begin, pick_nodes
         self._no_device_until_s: Dict[str, float] = {}
         self.charging: Collection[str] = frozenset()
 
@@ -100,6 +102,9 @@ class Eligibility:
             return bar
         robot = self.for_orders(self.candidate(now_s, name))
         bar = robot.why_not(lane)
+        goals = self._pick_nodes(lane.pick) if lane.pick else ()
+        if bar is None and goals and self._parts.site.barred_to(name).issuperset(goals):
+            bar = bars.BARRED
         if bar is None and not self.can_go(robot.node, lane):
             bar = bars.CUT_OFF
         if bar is None and not robot.lasts(self.to_goal_s(robot.node, lane), lane):
@@ -123,10 +128,16 @@ class Eligibility:
 
     def can_go(self, node: int, lane: Lane) -> bool:
         """Return whether a robot at a node can get to where a lane's orders begin."""
+        if lane.pick and (goals := self._pick_nodes(lane.pick)):
+            return any(self._parts.reach.leads(node, goal) for goal in goals)
         return lane.goal < 0 or self._parts.reach.leads(node, lane.goal)
 
     def to_goal_s(self, node: int, lane: Lane) -> float:
         """Return how far it is from a node to where a lane's orders begin [s]."""
+        if lane.pick and (goals := self._pick_nodes(lane.pick)):
+            table = self._parts.travel.routes.within_budget(*goals)
+            return table.item(node) if table is not None else min(
+                float(self._parts.travel.least_s(goal, node)) for goal in goals)
         return 0.0 if lane.goal < 0 else float(self._parts.travel.least_s(lane.goal, node))
 
     def node_of(self, name: str) -> Optional[int]:

@@ -9,6 +9,7 @@ from typing import Callable, FrozenSet, Iterable, List, Optional
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
+from robot_swarm_orch.coordinator.place_groups import group_pick
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -35,21 +36,22 @@ class OrderStarts:
         return begun + [self._command(name, kind, place, order.order_id)] if place else begun
 
     def lane_of(self, order: OrderRecord) -> Lane:
-        """Return the Lane of an order; one that picks from a place group begins anywhere."""
+        """Return the Lane of an order."""
         first = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
         legs = legs_of(order)[order.leg:]
         # A battery has to last until the robot charges, and no longer.
         once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
         nodes = self._nodes_along(once)
         goal = self._site.places[first].node if first else -1
-        start = nodes[0] if once and nodes and order.place_group('pick') and not first else goal
+        pick = group_pick(order, self._site) if order.place_group('pick') and not first else None
+        start = nodes[0] if once and nodes and pick else goal
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
                     self._energy.tail_s((start, *nodes[1:])) if once else -inf,
                     self._kinds(order, goal, legs),
                     self._energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
-                    () if order.only_robot else self._dead_ends.of(order))
+                    () if order.only_robot else self._dead_ends.of(order), pick)
 
     def nodes_of(self, order: OrderRecord) -> List[int]:
         """Return the nodes to which the remaining legs of an order lead, in turn."""

@@ -66,7 +66,8 @@ class Tasking:
         self._batteries = batteries
         self._forecast = Forecast(parts, state, reports, batteries)
         self._bids = BidBook(term, parts.config.bid_period_s)
-        self._rules = Eligibility(parts, state, self._forecast, self._bids, why_not_begin)
+        self._rules = Eligibility(parts, state, self._forecast, self._bids, why_not_begin,
+                                  self._pick_nodes)
         self._plugins = PluginCalls(parts.plugins, parts.site, state, self._forecast.battery,
                                     self._forecast.routes)
         self.charging = EnergyManager(parts, state, self._forecast, command,
@@ -91,7 +92,7 @@ class Tasking:
         self._call = None
         self._later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
                                       parts.ros_time, self._starts.nodes_of)
-        self._backlog = Backlog(self._starts.lane_of)
+        self._backlog = Backlog(self._starts.lane_of, pick_nodes=self._pick_nodes)
         self._matching = Matching(parts, state, self._backlog, self._busy, self._plugins)
         for order_id in state.waiting:
             self._put(state.live[order_id])
@@ -105,6 +106,7 @@ class Tasking:
         """Follow what an entry of the log did to orders (records.Effects)."""
         for order_id in effects.orders:
             self._busy.applied(order_id)
+            self._drop_places.applied(order_id)
             if order_id in self._state.waiting:
                 self._put(self._state.live[order_id])
             else:
@@ -374,6 +376,10 @@ class Tasking:
         begun = {order.order_id for order in given.values()}
         lanes = [queues.lanes[lane] for lane in (-queues.heads_s()).argsort()[:_DEMANDING].tolist()
                  if queues.order_ids(lane, 1)[0] not in begun]
+        # A battery that lasts for one place of a group lasts for the nearest.
+        lanes = [lane._replace(goal=goals[0], pick=None)
+                 if lane.pick and (goals := self._pick_nodes(lane.pick)) else lane
+                 for lane in lanes]
         return charge_targets(lanes, idle, forecast, self._parts.travel, self._rules.can_go,
                               lambda name: robots[name].parking in forecast.node_at)
 
@@ -414,6 +420,9 @@ class Tasking:
 
     def _way_s(self, now_s, name, order):
         return self._rules.way_s(now_s, name, self._starts.lane_of(order))
+
+    def _pick_nodes(self, pick):
+        return self._drop_places.groups.pick_nodes(pick)
 
     def _robots_at(self):
         """Return the nodes where the robots of the fleet are."""
