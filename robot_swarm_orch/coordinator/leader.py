@@ -106,6 +106,7 @@ class Leader:
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
+        self._alarm_ms = 0  # log time at which an alarm was last active
         self._take_over()
 
     def _new_tasking(self):
@@ -353,8 +354,10 @@ class Leader:
             decided += self.tasking.decide(
                 now_s, now_ms, self.tasking.idle(now_s, set(lost)), self.devices.closed,
                 self.handovers.out_of_order(now_s))
-        if not self.state.alarms:
-            decided += timed_out(self.state, now_ms)
+        if self.state.alarms:
+            self._alarm_ms = now_ms
+        else:
+            decided += timed_out(self.state, now_ms, self._alarm_ms)
         return decided + self.housekeeping(now_ms)
 
     def _evacuate(self, now_s):

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.buttons import PressQueue
+from robot_swarm_orch.domain.operator_commands import Alarm, AlarmEnd
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
@@ -80,6 +81,19 @@ def test_after_a_time_out_an_order_fails_or_continues(at, then, state, drops):
                    }], 1, expect=[{'state': state}])
     assert run.finish().passed
     assert run.fleet.judges.order.dropped.get('o', (None,))[0] == drops
+
+
+def test_after_an_alarm_a_wait_has_its_full_time_again():
+    run = run_of([{'order_id': 'o', 'kind': 'go', 'drop': 'station_01',
+                   'confirm': {'timeout_s': 10}}], 1)
+    until_wait(run, 1)
+    answers = []
+    for command, steps in ((Alarm('fire'), 1500), (AlarmEnd(), 500)):
+        run.fleet.command(command, answers.append)
+        run._advance(steps)
+    assert answers == ['', ''] and run.fleet.statuses['o'].state == OrderState.ASSIGNED
+    run.finish()
+    assert run.fleet.statuses['o'].state == OrderState.FAILED
 
 
 @pytest.mark.parametrize('trigger_s, is_confirmed, state', [
