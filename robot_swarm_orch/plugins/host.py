@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, Mapping, Optional, Sequence
 from robot_swarm_orch.config import CoordinatorConfig, plugin_targets
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.plugins import Order, Place, Robot
-from robot_swarm_orch.plugins.process import PluginGone, PluginProcess
+from robot_swarm_orch.plugins.process import PluginGone, PluginProcess, Runner
 from robot_swarm_orch.util.documents import Document
 
 FAILURES_MAX = 3
@@ -30,17 +30,18 @@ class PluginHost:
     """
 
     def __init__(self, config: CoordinatorConfig, report: Callable[[str], None],
-                 in_virtual_time: bool = False):
+                 in_virtual_time: bool = False, start: Callable[[str], Runner] = PluginProcess):
         """
         Load all plugins, or raise ConfigError; report(text) is called for every failure.
 
         in_virtual_time: limit the time that a plugin itself takes, not the time that the
-        coordinator waits, so that a busy machine does not change the result.
+        coordinator waits, so that a busy machine does not change the result. start: runs the
+        plugin `module:name`.
         """
         self._config, self._report, self._in_virtual_time = config, report, in_virtual_time
-        self._left_s = config.allocation_box_s
-        self._processes: Dict[str, PluginProcess] = {}
-        self._disabled: Dict[str, PluginProcess] = {}
+        self._start, self._left_s = start, config.allocation_box_s
+        self._processes: Dict[str, Runner] = {}
+        self._disabled: Dict[str, Runner] = {}
         self._late_since_s: Dict[str, float] = {}
         self._in_a_row: Counter[str] = Counter()
         self.failures: Dict[str, str] = {}
@@ -52,7 +53,7 @@ class PluginHost:
             raise
 
     def _load(self, role: str, target: str) -> None:
-        self._processes[role] = PluginProcess(target)
+        self._processes[role] = self._start(target)
         try:
             reply = self._processes[role].receive(_LOAD_S)
             error = f'it took more than {_LOAD_S:g} s' if reply is None else reply.get('error')

@@ -9,7 +9,7 @@ import socket
 import subprocess
 import sys
 from time import monotonic
-from typing import Optional
+from typing import Callable, Optional, Protocol
 from weakref import finalize
 
 from robot_swarm_orch.bringup import tether
@@ -20,6 +20,23 @@ _REPLY_MAX = 1 << 20
 
 class PluginGone(Exception):
     """The process has ended, or cannot be used any more."""
+
+
+class Runner(Protocol):
+    """What runs one plugin: a `PluginProcess`, or its stand-in in `swarm verify`."""
+
+    def send(self, arguments: tuple) -> None:
+        """Queue a call."""
+
+    def receive(self, timeout_s: float) -> Optional[Document]:
+        """Return the next reply, or None if it does not come in time; raises PluginGone."""
+
+    def kill(self) -> None:
+        """End the plugin without waiting for it."""
+
+    @property
+    def close(self) -> Callable[[], object]:
+        """Return the function that ends the plugin and waits for it."""
 
 
 class PluginProcess:

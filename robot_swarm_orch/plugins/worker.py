@@ -40,7 +40,8 @@ def _describe(error: BaseException) -> str:
     return f'{type(error).__name__}: {str(error)[:_TEXT_MAX]}{where}'
 
 
-def _call(function: Callable[..., object], arguments: tuple) -> Dict[str, object]:
+def call(function: Callable[..., object], arguments: tuple) -> Dict[str, object]:
+    """Call a plugin, and return the reply for the coordinator."""
     before, started_s, cpu_s = getrusage(RUSAGE_THREAD).ru_nvcsw, monotonic(), process_time()
     try:
         answer = function(*arguments)
@@ -72,7 +73,7 @@ def main() -> None:
     reply({})
     with connection.makefile('rb') as requests:
         while requests.peek(1):
-            reply(_call(function, pickle.load(requests)))
+            reply(call(function, pickle.load(requests)))
 
 
 if __name__ == '__main__':

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
-from typing import Mapping, Optional
+from typing import Callable, Mapping, Optional
 
 from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
@@ -26,6 +26,7 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.errors import StorageError, SwarmError
 from robot_swarm_orch.plugins.host import PluginHost
+from robot_swarm_orch.plugins.process import PluginProcess, Runner
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.panel import Judges
@@ -64,6 +65,7 @@ class ClusterOptions:
     step_s: float = STEP_S    # or COARSE_STEP_S, which is faster, and rounds delays up to that
     # Robots whose settings differ from `robot`, which is all that the coordinators know.
     own: Mapping[str, RobotConfig] = field(default_factory=dict, hash=False)
+    start_plugin: Callable[[str], Runner] = PluginProcess
 
     def __post_init__(self):
         """Check relations."""
@@ -126,7 +128,7 @@ class Cluster:
         self.hosts, self.replicas = {}, {}
         self.plugin_failures = []  # (time [s], text)
         self.plugins = PluginHost(options.coordinator, lambda text: self.plugin_failures.append(
-            (self.now_s, text)), in_virtual_time=True)
+            (self.now_s, text)), in_virtual_time=True, start=options.start_plugin)
         self.judges = judges(self)
         for index, name in enumerate(self.world.robots):
             self.robots[name] = self._boot(name, index)

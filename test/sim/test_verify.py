@@ -12,8 +12,10 @@ import sys
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
 from robot_swarm_orch.sim.verification.faults import (
     ASKED_FOR, draw_schedule, FaultOptions, KINDS, PROFILES)
+from robot_swarm_orch.sim.verification.faulty_plugins import FaultyPlugins
 from robot_swarm_orch.sim.verification.injector import Injector
 from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, Trial
 from robot_swarm_orch.sim.verification.verify import (
@@ -35,6 +37,29 @@ def test_a_seed_of_each_kind_passes(seed, profile):
     outcome = run_trial(Trial(seed, 6, replace(QUICK, profile=profile)))
     assert outcome.violations == [], failure_text(outcome, VerifyOptions(robots=6), 'test')
     assert outcome.faults >= 3 and outcome.orders_done + outcome.orders_cancelled >= 5
+
+
+@pytest.mark.parametrize('runs', [1, pytest.param(2, marks=pytest.mark.slow)])
+def test_a_seed_with_plugins_passes_and_replays_exactly(runs):
+    first, *others = (run_trial(Trial(19, 4, QUICK)) for _ in range(runs))
+    assert first.violations == [] and all(other.digest == first.digest for other in others)
+    assert first.plugin_faults and first.features['plugin_starts']
+
+
+def test_a_plugin_failure_that_is_not_reported_is_a_violation():
+    plugins = FaultyPlugins(1)
+    plugins.faults = 2
+    assert not plugins.violations(2) and 'but 1 failures' in plugins.violations(1)[0]
+
+
+@pytest.mark.slow
+def test_the_seeds_exercise_every_dispatch_feature():
+    missing = set(FEATURES)
+    for seed in (19, 4, 9, 14, 29):
+        missing -= {name for name, count in run_trial(Trial(seed)).features.items() if count}
+        if not missing:
+            break
+    assert not missing
 
 
 @pytest.mark.slow

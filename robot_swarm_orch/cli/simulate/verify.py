@@ -18,6 +18,10 @@ The first phase checks safety: eight invariants at every step. Then all faults
 are removed and liveness is checked: there is a leader, all robots move, and
 every accepted order ends within a time limit.
 
+Without --profile, seeds that end in 4 or 9 add place groups, confirmations and
+buttons. Those that end in 8 or 9 add plugins that choose at random, raise,
+answer nonsense, overrun, hang and crash. The summary counts what was exercised.
+
 With --sites, each seed also generates the site, fleet and orders. It fails on
 a stall, an empty battery, a violated invariant, or a fleet that is slower than
 one robot alone.

@@ -15,6 +15,7 @@ from robot_swarm_orch.raft import NORMAL, Role, Vote, VoteReply
 from robot_swarm_orch.sim.checkers.checks import (
     AckJudge, CommandJudge, CommitJudge, HushJudge, LeaseJudge, LimiterJudge, LossJudge,
     MandateJudge, OwnerJudge, RestJudge, SentReports, SequenceChecker, VoteJudge)
+from robot_swarm_orch.sim.checkers.feature_counts import FeatureCounts
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.types import Mode, OrderState
 from robot_swarm_orch.util.codec import unpack
@@ -45,6 +46,7 @@ class StrictJudges(Judges):
         self.hush = HushJudge(SILENT_S * (1.0 - drift) - _SLACK_S)
         self.limiter = LimiterJudge(robot.odometry_stale_s, robot.scan_stale_s,
                                     robot.scan_required)
+        self.features = FeatureCounts()
         self.leaders = []     # (term, id) in the order in which they began to lead
         self._leading = {}    # coordinator -> (term, boot) that was judged
         self._contact_s = {}  # coordinator -> when it could last exchange words with a majority
@@ -72,6 +74,7 @@ class StrictJudges(Judges):
                 if kind == 'OrderPlaced':
                     self.ack.place(event.order_id, entry.index, entry.term)
         self.owner.feed(entry.index, events)
+        self.features.feed(events, self.cluster.site.chargers)
 
     def spoke(self, name, outputs):
         """Look at what leaves a coordinator."""

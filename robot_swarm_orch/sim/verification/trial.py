@@ -27,6 +27,7 @@ from robot_swarm_orch.sim.shelves import with_shelves
 from robot_swarm_orch.sim.verification import workers
 from robot_swarm_orch.sim.verification.customers import Customers
 from robot_swarm_orch.sim.verification.faults import draw_schedule, FaultOptions, Schedule
+from robot_swarm_orch.sim.verification.faulty_plugins import FaultyPlugins
 from robot_swarm_orch.sim.verification.injector import Injector
 from robot_swarm_orch.sim.verification.stop_operators import StopOperators
 from robot_swarm_orch.sim.verification.vehicle_faults import FaultyVehicles
@@ -46,6 +47,7 @@ _SIZES_EVERY = 4    # one seed in so many has robots of two sizes
 _BACKWARDS_EVERY = 4  # one seed in so many has robots that can drive backwards
 _STOPS_EVERY = 5    # one seed in so many has emergency stops, besides those of these profiles
 _WORKERS_EVERY = 5  # one seed in so many has place groups, confirmations and buttons
+_PLUGIN_DIGITS = (8, 9)  # seeds that end in these have plugins; half of them have workers too
 _WITH_STOPS = ('stops', 'vehicles')
 _SMALL = 'r00[1-4]'
 _SETTLE_S = 2.0     # what a person needs to look at a load in doubt [s]
@@ -97,6 +99,8 @@ class Outcome:
     violations: list = field(default_factory=list)
     log: list = field(default_factory=list)
     schedule: str = ''
+    features: dict = field(default_factory=dict)  # see `feature_counts.py`
+    plugin_faults: int = 0
 
 
 class Ground:
@@ -162,6 +166,10 @@ class Run:
             scans=lasers, disks=True, drift_ratio=trial.faults.drift_ratio,
             coordinator=self._coordinator(rng),
             coordinator_network=NetworkOptions(delay_s_mean=rng.choice((0.0005, 0.002))))
+        self.plugins = FaultyPlugins(seed)
+        if not trial.faults.profile and seed % 10 in _PLUGIN_DIGITS:
+            options = replace(options, coordinator=self.plugins.configure(options.coordinator),
+                              start_plugin=self.plugins.start)
         fleet = self.ground.site, trial.robots, seed, options, self.ground.planner
         has_vehicles = self.schedule.profile == 'vehicles'
         self.cluster = (FaultyVehicles(*fleet, (trial.faults.start_s, self.schedule.heal_s))
@@ -354,6 +362,8 @@ class Run:
             for name in customers.amended_in_vain()] + outcome.violations
         if cluster.leader() is not None:
             outcome.violations += customers.broken_series(cluster.replicas[cluster.leader()].state)
+        outcome.violations += self.plugins.violations(len(cluster.plugin_failures))
+        outcome.features, outcome.plugin_faults = judges.features.counts, self.plugins.faults
         outcome.virtual_s, outcome.faults = cluster.now_s, self.injector.count
         outcome.leader_changes = max(0, len(judges.leaders) - 1)
         outcome.orders_done = len(done)

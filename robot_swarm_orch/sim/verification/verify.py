@@ -18,6 +18,7 @@ from typing import Optional
 
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
 from robot_swarm_orch.sim.verification.faults import FaultOptions
 from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, summary_fields, Trial
 from robot_swarm_orch.util import ray_pool
@@ -142,6 +143,10 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
         f'limits: a leader within {bounds.leader_s:.1f} s and all orders ended within '
         f'{max(outcome.bounds.orders_s for outcome in outcomes):.0f} s of the last fault; robots '
         f'stopped within {bounds.rest_s:.2f} s of losing quorum',
+        'exercised: ' + ', '.join(
+            f'{label} {sum(outcome.features.get(name, 0) for outcome in outcomes)}'
+            for name, label in FEATURES.items())
+        + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '
         f'{wall_s:.0f} s on {options.workers} '

@@ -22,6 +22,7 @@ SITE = {'place_groups': {'racks': 'storage_*', 'stations': 'station_*'},
         'buttons': {'call': {'order': {'kind': 'go', 'drop': BENCH}}, 'done': {'confirms': BENCH}}}
 """What workers need in the site file."""
 
+_IGNORED = ('w0', 'w3')  # only the button ends their waits, so that some time out
 _ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 
 
@@ -88,7 +89,7 @@ class Workers:
             self.waits.feed(status)
             if self._states.get(name) not in _ENDED:
                 self._states[name] = status.state
-            if wait is not None and (name, wait) not in self._seen:
+            if wait is not None and name not in _IGNORED and (name, wait) not in self._seen:
                 self._seen.append((name, wait))
 
     def _committed(self, entry: Entry) -> None:
