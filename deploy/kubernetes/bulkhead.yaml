@@ -15,7 +15,7 @@ metadata:
 spec:
   hard:
     requests.cpu: '6'
-    limits.cpu: '12'
+    limits.cpu: '14'
     requests.memory: 6Gi
     limits.memory: 12Gi
     requests.storage: 62Gi

@@ -1,5 +1,5 @@
-# The coordinators and gateways of one site; see docs/how_to/deploy.md. Copy this folder for each
-# site, set the site here and in the parameter files, then run: kubectl apply -k .
+# The coordinators, gateways and action servers of one site; see docs/how_to/deploy.md. Copy this
+# folder for each site, set the site here and in the parameter files, then run: kubectl apply -k .
 # After a change, also run: python3 rollout.py
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -14,11 +14,14 @@ resources:
   - bulkhead.yaml
   - coordinators.yaml
   - gateways.yaml
+  - actions.yaml
 configMapGenerator:                    # a change marks the pods that use it as outdated for rollout.py
   - name: coordinator
     files: [coordinator.yaml]          # add site.yaml if site_file names it
   - name: gateway
     files: [gateway.yaml]              # likewise
+  - name: action
+    files: [action.yaml]               # likewise
   - name: domain
     literals: [ROS_DOMAIN_ID=0]        # the ROS domain of this site's robots
 patches:                               # machines in the network of the site's robots

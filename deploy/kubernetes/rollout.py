@@ -2,7 +2,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Replace outdated coordinator and gateway pods one at a time, after `kubectl apply -k`.
+Replace outdated coordinator, gateway and action pods one at a time, after `kubectl apply -k`.
 
 A pod is stopped only after all others of its StatefulSet have been ready for `minReadySeconds`,
 and by an eviction, which the API server refuses if the disruption budget is used up. The script
@@ -20,7 +20,7 @@ import sys
 import time
 from typing import Any, Dict, List, NamedTuple, Optional
 
-STATEFUL_SETS = ('coordinator', 'gateway')
+STATEFUL_SETS = ('coordinator', 'gateway', 'action')
 POLL_S = 0.5
 
 

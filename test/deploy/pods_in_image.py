@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs inside the image for test_image.py: starts the containers of two pods, and probes them."""
+"""Runs inside the image for test_image.py: starts the containers of the pods, and probes them."""
 
 import json
 import subprocess
@@ -48,7 +48,7 @@ def main():
     wait_for(gateway, 8080, '/desk/', 200)
     coordinator = start(containers['coordinator'], '--param', 'voters:=[c1]')
     wait_for(gateway, 8080, '/health/ready', 200)
-    for process in (gateway, coordinator):
+    for process in (start(containers['action']), gateway, coordinator):
         process.terminate()
         assert process.wait(60.0) == 0
 

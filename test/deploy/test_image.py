@@ -62,7 +62,7 @@ def test_the_image_runs_as_its_user_and_has_no_compiler(run_in_image):
 def test_the_commands_and_probes_of_the_pods_work_in_the_image(run_in_image, tmp_path):
     """With a shared secret that is mounted as the kubelet does it for `fsGroup`."""
     containers = {}
-    for name in ('coordinator', 'gateway'):
+    for name in ('coordinator', 'gateway', 'action'):
         *_, workload = yaml.safe_load_all((DEPLOY / f'kubernetes/{name}s.yaml').read_text())
         containers[name], = workload['spec']['template']['spec']['containers']
     keys = tmp_path / 'keys.json'

@@ -10,6 +10,7 @@ from robot_swarm_orch.telemetry.probes import LIVE, READY
 import yaml
 
 FOLDER = Path(__file__).resolve().parents[2] / 'deploy' / 'kubernetes'
+WORKLOADS = ('coordinator', 'gateway', 'action')
 UNITS = {'Ki': 2 ** 10, 'Mi': 2 ** 20, 'Gi': 2 ** 30, 'm': 0.001}
 
 
@@ -41,7 +42,7 @@ def test_every_manifest_is_as_its_schema_says(manifests, judge, tmp_path, versio
     rendered = tmp_path / 'manifests.yaml'
     rendered.write_text(manifests)
     said = judge('kubernetes-validate', '--strict', '-k', version, rendered, FOLDER / 'disks.yaml')
-    assert said.count(' passed ') == 19
+    assert said.count(' passed ') == 23
 
 
 def test_a_wrong_manifest_is_noticed(manifests, judge, tmp_path):
@@ -60,10 +61,13 @@ def test_each_pod_is_one_of_the_voters(found):
 def test_probes_ask_where_the_processes_answer(found):
     """A replica is asked itself, and by paths that there are."""
     ports = {'coordinator': {'metrics': parameters('coordinator.yaml')['metrics_port']},
+             'action': {'metrics': parameters('action.yaml')['metrics_port']},
              'gateway': {'metrics': parameters('gateway.yaml')['metrics_port'],
                          'http': parameters('gateway.yaml')['port']}}
-    for kind, name in (('StatefulSet', 'coordinator'), ('StatefulSet', 'gateway')):
-        container, = found[kind, name]['spec']['template']['spec']['containers']
+    numbers = [port for own in ports.values() for port in own.values()]
+    assert len(set(numbers)) == len(numbers)  # the pods share the network of their machine
+    for name in WORKLOADS:
+        container, = found['StatefulSet', name]['spec']['template']['spec']['containers']
         assert {port['name']: port['containerPort'] for port in container['ports']} == ports[name]
         asked = {probe: container[f'{probe}Probe']['httpGet']
                  for probe in ('startup', 'liveness', 'readiness')}
@@ -97,8 +101,8 @@ def test_the_image_of_the_pods_is_the_one_that_the_manual_pushes(found):
 def test_a_site_fits_into_its_bulkhead(found):
     """With one pod to spare, as while somebody looks around."""
     used = dict.fromkeys(('requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'), 0.0)
-    for kind, name in (('StatefulSet', 'coordinator'), ('StatefulSet', 'gateway')):
-        spec = found[kind, name]['spec']
+    for name in WORKLOADS:
+        spec = found['StatefulSet', name]['spec']
         container, = spec['template']['spec']['containers']
         for entry in used:
             which, what = entry.split('.')

@@ -16,6 +16,7 @@ TOOLS = ROOT / '.swarm' / 'deploy' / 'bin'
 MACHINES = ['machine-1', 'machine-2', 'machine-3']
 COORDINATORS = ['coordinator-1', 'coordinator-2', 'coordinator-3']
 GATEWAYS = ['gateway-1', 'gateway-2']
+PODS = ['action-1', 'action-2', *COORDINATORS, *GATEWAYS]
 IN_SITE = ('--namespace', 'fleet-warehouse')
 
 
@@ -64,7 +65,7 @@ class Site:
 
     def replace(self, name):
         """Wait until a pod is the only one being stopped; end it, and make its successor ready."""
-        everyone = {*COORDINATORS, *GATEWAYS}
+        everyone = set(PODS)
         assert until(lambda: everyone - set(self.running()), f'{name} is stopped') == {name}
         self.plane.kubectl(*IN_SITE, 'delete', 'pod', name, '--force', '--wait=false',
                            '--grace-period=0')
@@ -93,7 +94,7 @@ class Site:
 
 @pytest.fixture(scope='module')
 def site(tmp_path_factory):
-    """Return a site whose five pods were all scheduled before any was ready."""
+    """Return a site whose pods were all scheduled before any was ready."""
     if not (TOOLS / 'kube-apiserver').exists():
         pytest.skip('kube-apiserver is not installed: .ci/deploy')
     folder = tmp_path_factory.mktemp('cluster')
@@ -101,8 +102,9 @@ def site(tmp_path_factory):
         plane.start()
         site = Site(plane, folder / 'site')
         site.change('gateways.yaml', 'minReadySeconds: 5', 'minReadySeconds: 1')
-        until(lambda: sorted(site.running()) == COORDINATORS + GATEWAYS, 'five scheduled pods')
-        for name in COORDINATORS + GATEWAYS:
+        site.change('actions.yaml', 'minReadySeconds: 5', 'minReadySeconds: 0')
+        until(lambda: sorted(site.running()) == PODS, 'seven scheduled pods')
+        for name in PODS:
             site.report(name, True)
         yield site
 
@@ -110,7 +112,8 @@ def site(tmp_path_factory):
 def test_each_pod_gets_a_machine_and_a_disk_of_its_kind(site):
     pods, claims = site.get('pods'), site.get('persistentvolumeclaims')
     assert sorted(pods[name]['spec']['nodeName'] for name in COORDINATORS) == MACHINES
-    assert sorted(claims[f'data-{name}']['spec']['volumeName'] for name in pods) == [
+    assert sorted(claims[f'data-{name}']['spec']['volumeName']
+                  for name in COORDINATORS + GATEWAYS) == [
         'fleet-disk-1', 'fleet-disk-2', 'fleet-disk-3', 'fleet-gateway-disk-1',
         'fleet-gateway-disk-2']
     assert [pods[name]['metadata']['labels']['apps.kubernetes.io/pod-index']
@@ -137,6 +140,11 @@ def test_no_second_coordinator_is_stopped_while_one_is_down(site):
 def test_a_change_for_gateways_restarts_no_coordinator(site):
     site.change('gateway.yaml', 'log_format: json', 'log_format: text')
     site.roll('gateway-2', 'gateway-1')
+
+
+def test_action_servers_are_replaced_one_at_a_time(site):
+    site.change('action.yaml', 'log_format: json', 'log_format: text')
+    site.roll('action-2', 'action-1')
 
 
 def test_a_rollout_ends_at_a_pod_that_does_not_become_ready(site):
