@@ -34,7 +34,7 @@ class HttpTransport:
     def __init__(self, urls: Sequence[str], token: Token = None,
                  tls: Optional[ssl.SSLContext] = None):
         """Prepare connections to the gateways of one fleet."""
-        self._urls = [url.rstrip('/').removesuffix('/v1') for url in urls]
+        self._urls = list(dict.fromkeys(url.rstrip('/').removesuffix('/v1') for url in urls))
         self._url, self._token = self._urls[0], token
         # A proxy from the environment cannot reach this machine's loopback interface.
         is_local = all(urlsplit(url).hostname in _LOOPBACK for url in urls)

@@ -79,6 +79,10 @@ class OrderCalls:
     async def confirm(self, order_id: str, wait: int) -> None:
         """Return once the end of an order's wait for a person is committed."""
         _check(order_id)
+        if type(wait) is not int or wait < 1:
+            raise rejection(coded(
+                Refusal.INVALID, f'wait is {wait!r:.40}: it must be the number of a wait, from 1; '
+                '`wait_in` returns None while the order is not waiting', 'wait'))
         await retrying(lambda: self._transport.confirm(order_id, wait),
                        f'confirm order {order_id}', self._retry_s)
 

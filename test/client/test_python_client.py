@@ -6,8 +6,10 @@ import asyncio
 from dataclasses import fields
 import json
 
+import httpx
 import pytest
-from robot_swarm_orch.api import Client, EventsLost, Leg, new_order, Order, OrderKind, Work
+from robot_swarm_orch.api import (
+    Client, EventsLost, Leg, new_order, Order, OrderKind, Rejected, Work)
 from robot_swarm_orch.client import event_feed
 from robot_swarm_orch.client.http_json import write_order
 from robot_swarm_orch.client.port import LogPage
@@ -72,3 +74,21 @@ def test_events_resume_inside_an_entry_and_never_skip_a_gap(monkeypatch, cursor,
 def test_a_wrong_address_or_option_is_refused_at_once(address, more):
     with pytest.raises(ConfigError):
         Client(address, **more)
+
+
+@pytest.mark.parametrize('wait', [None, 0, '1'])
+def test_a_confirmation_without_a_number_is_rejected_before_it_is_sent(monkeypatch, wait):
+    monkeypatch.delattr(httpx.AsyncClient, 'request')
+    with Client('http://127.0.0.1:1', retry_s=0.0) as client:
+        with pytest.raises(Rejected, match='number of a wait'):
+            client.confirm('o', wait)
+
+
+def test_two_spellings_of_one_gateway_do_not_stop_the_failover(monkeypatch):
+    async def request(self, method, url, **more):
+        if not url.startswith('http://127.0.0.1:2/'):
+            raise httpx.ConnectError('refused')
+        return httpx.Response(200, json={'commit_index': 7})
+    monkeypatch.setattr(httpx.AsyncClient, 'request', request)
+    with Client(['http://127.0.0.1:1', 'http://127.0.0.1:1/v1', 'http://127.0.0.1:2']) as client:
+        assert client.cursor() == '7'
