@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Fleet checks of `swarm doctor`: quorum, names, clocks, queue, robots, authentication."""
 
+import re
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
 
@@ -25,6 +26,9 @@ _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
 _OVERLOADED = ('ticks were late', 'CPU usage is')  # as telemetry/health.py writes it
 _RELIEVE = ('the process is short of CPU time: if this persists, stop other programs on its '
             'machine, give it a dedicated core, or host fewer robots per process')
+_has_plugin_failure = re.compile(r'\b(allocator|\w+_chooser) plugin \S+ failed: ').search
+_FIX_PLUGIN = ('correct the plugin or remove its parameter, then restart the coordinators one by '
+               'one (docs/how_to/write_an_allocator.md)')
 
 
 # -- who is heard --------------------------------------------------------------------------------
@@ -247,7 +251,9 @@ def processes(facts: Facts) -> List[Finding]:
                   if not is_obstacle(word) and not word.startswith(NO_PROGRESS)]
         if process.level > 0 and (others or not words):
             text = '; '.join([state, *others])
-            remedy = _RELIEVE if any(sign in text for sign in _OVERLOADED) else 'see its log'
+            # A plugin comes first, because a slow one makes ticks late.
+            remedy = (_FIX_PLUGIN if _has_plugin_failure(text) else
+                      _RELIEVE if any(sign in text for sign in _OVERLOADED) else 'see its log')
             found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: {text}',
                                  remedy))
     return found

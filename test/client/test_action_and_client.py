@@ -30,6 +30,7 @@ from robot_swarm_orch.action import ExecuteOrder  # noqa: E402
 from robot_swarm_orch.api import (  # noqa: E402
     AsyncClient, Client, Confirm, new_order, OrderIdReused, OrderNotFound, OrderState, Rejected,
     Unavailable, wait_in, WaitTimeout, Work)
+from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 
@@ -164,6 +165,19 @@ def test_the_client_confirms_a_wait(fleet, over):
         wait = next(filter(None, (wait_in(one.reason) for one in client.watch(order.order_id))))
         client.confirm(order.order_id, wait)
         assert client.wait(order.order_id, PATIENCE_S).state == OrderState.DONE
+
+
+def test_swarm_robots_shows_the_order_that_awaits_a_confirmation(fleet, monkeypatch, capsys):
+    order = new_order(drop='desk', order_id='held-up', work=Work(confirm=Confirm(prompt='Take')))
+    monkeypatch.setenv('ROS_DOMAIN_ID', str(fleet.domain))
+    with connect(fleet, 'http') as client:
+        client.submit(order)
+        next(one for one in client.watch(order.order_id) if wait_in(one.reason))
+        try:
+            assert main(['robots', '--site', 'ring', '--timeout', str(PATIENCE_S)]) == 0
+        finally:
+            client.confirm(order.order_id)
+    assert 'held-up (waits for confirmation 1 at desk: Take)' in capsys.readouterr().out
 
 
 def test_a_lost_response_and_overload_create_one_order(fleet, monkeypatch):

@@ -3,12 +3,20 @@
 """Several sites from one file: what it may say, and that they share nothing."""
 
 from pathlib import Path
+import signal
+import subprocess
+import sys
+import time
 
+from free_domains import free_domain
 import pytest
+from robot_swarm_orch.api import Client, new_order
 from robot_swarm_orch.bringup import default_site_file
+from robot_swarm_orch.bringup.log_watch import LogWatch
 from robot_swarm_orch.bringup.shards import read_shards, shard_processes
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.telemetry.event_log import EventLog, WARNING
 import yaml
 
 EXAMPLE = Path(__file__).resolve().parents[2] / 'config' / 'shards.yaml'
@@ -99,3 +107,65 @@ def test_check_says_what_would_be_started(capsys, tmp_path):
     assert main(['shards', 'check', str(EXAMPLE), '--data-dir', str(tmp_path)]) == 0
     assert 'north: ROS domain 21, coordinators c1, c2, c3, 10 simulated robots, 6 processes' in (
         capsys.readouterr().out)
+
+
+def with_parameters(written, tmp_path, parameters, **shard):
+    (tmp_path / 'params.yaml').write_text(yaml.safe_dump({'/**': {'ros__parameters': parameters}}))
+    return [str(written(a={'domain': 1, 'params_file': 'params.yaml', **shard})),
+            '--data-dir', str(tmp_path / 'data')]
+
+
+@pytest.mark.parametrize('verb, parameters, words', [
+    ('check', {'alocator': 'greedy'}, "did you mean 'allocator'"),
+    ('check', {'allocator': 'gredy'}, "did you mean 'greedy'"),
+    ('check', {'parking_chooser': 'mien:choose'}, 'plugin mien:choose cannot be loaded'),
+    ('run', {'look_ahead_s': 'long'}, 'look_ahead_s must be a number')])
+def test_a_wrong_parameter_or_plugin_is_refused(
+        written, tmp_path, capsys, verb, parameters, words):
+    assert main(['shards', verb, *with_parameters(written, tmp_path, parameters)]) == 2
+    error = capsys.readouterr().err
+    assert 'a_coordinator_c1: ' in error and words in error
+
+
+@pytest.mark.parametrize('log_format', ['text', 'json'])
+def test_new_events_are_found_in_a_log_once(tmp_path, log_format):
+    watch = LogWatch(tmp_path / 'log', 'plugin_failed')
+    assert watch.new_reasons() == []
+    with open(tmp_path / 'log', 'w') as stream:
+        log = EventLog('c1', log_format, stream)
+        log.event('other', WARNING, reason='plugin_failed')
+        for reason in 'aab':
+            log.event('plugin_failed', WARNING, reason=reason)
+        log.close()
+        stream.write('[WARNING] [1.0] [c1]: plugin_failed reason=ha')
+        stream.flush()
+        assert watch.new_reasons() == ['a', 'b']
+        stream.write('lf\n')
+    assert watch.new_reasons() == ['half']
+
+
+@pytest.mark.dds
+def test_run_shows_a_plugin_failure_on_the_terminal(written, tmp_path):
+    (tmp_path / 'mine.py').write_text('def allocate(robots, orders): return 1 / 0\n')
+    (tmp_path / 'site.yaml').write_text(yaml.safe_dump({
+        'nodes': {'a': [0, 0], 'b': [3, 0]}, 'edges': [['a', 'b']],
+        'places': {'p': ['parking', 'a'], 'desk': ['station', 'b']}}))
+    domain = free_domain()
+    arguments = with_parameters(
+        written, tmp_path, {'allocator': 'mine:allocate'}, site='site.yaml', robots=1,
+        coordinators=['c1'], domain=domain)
+    terminal = tmp_path / 'terminal'
+    with open(terminal, 'w') as out, subprocess.Popen(
+            [sys.executable, '-m', 'robot_swarm_orch.cli', 'shards', 'run', *arguments],
+            cwd=tmp_path, stdout=out, stderr=out) as run:
+        try:
+            with Client('ros://a', domain_id=domain, retry_s=120.0) as client:
+                client.submit(new_order(drop='desk'))
+            end_s = time.monotonic() + 120.0
+            while 'a_coordinator_c1: allocator plugin mine:allocate failed' not in (
+                    text := terminal.read_text()):
+                assert run.poll() is None and time.monotonic() < end_s, text
+                time.sleep(0.1)
+        finally:
+            run.send_signal(signal.SIGINT)
+    assert run.returncode == 0 and 'ZeroDivisionError' in text

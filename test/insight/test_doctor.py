@@ -233,6 +233,14 @@ def test_late_ticks_come_with_a_remedy():
     assert 'fewer robots per process' in found('processes', healthy(picture=seen)).remedy
 
 
+@pytest.mark.parametrize('more', ['', '; 2.0 % of ticks were late'])
+def test_a_failed_plugin_is_not_blamed_on_the_cpu(more):
+    failure = 'allocator plugin mine:slow failed: it took more than 30 ms (allocation_box_s).'
+    seen = picture(report('r1'), processes={'/c1': Process('/c1', 1, f'leader{more}; {failure}')})
+    finding = found('processes', healthy(picture=seen))
+    assert failure in finding.text and finding.remedy.startswith('correct the plugin')
+
+
 def test_blocks_are_remarks_and_the_node_of_an_offline_robot_is_not_among_them():
     view = replace(picture(report('r1')).view, blocked=(1, 4), blocked_edges=((2, 3), *RAMP),
                    silent=(LastPlace('r2', 1, 2.0, 0.0),))

@@ -11,6 +11,7 @@ import threading
 from robot_swarm_orch.cli.commands import help_of
 
 _CHECK_S = 0.5
+_PLUGIN_ROLES = ('allocator', 'charger_chooser', 'parking_chooser')
 
 
 def add_shards(verbs) -> None:
@@ -20,8 +21,8 @@ def add_shards(verbs) -> None:
         description='Run several sites from one file (see config/shards.yaml). Each site is a '
         'shard with its own coordinators, topics, log and ROS domain. See docs/how_to/launch.md.')
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
-    check = acts.add_parser('check', help='validate a file and show what it starts; exit status 2 '
-                            'if it is invalid')
+    check = acts.add_parser('check', help='validate a file, its parameters and plugins, and show '
+                            'what it starts; exit status 2 if it is invalid')
     check.set_defaults(verb=_check)
     run = acts.add_parser('run', help='run all sites on this machine until Ctrl-C, like `ros2 '
                           'launch robot_swarm_orch shards.launch.py`')
@@ -33,10 +34,27 @@ def add_shards(verbs) -> None:
                          '%(default)s)')
 
 
+def _checked_plans(file: str, data_dir: str) -> tuple:
+    """Return the plans of a file; raise ConfigError for a parameter or plugin that is wrong."""
+    from robot_swarm_orch.bringup.shards import read_shards, shard_processes
+    from robot_swarm_orch.config import CoordinatorConfig
+    from robot_swarm_orch.nodes.launch_checks import judge
+    from robot_swarm_orch.plugins.host import PluginHost
+    plans, loaded = read_shards(file, data_dir), set()
+
+    def load_plugins(kind, values):
+        if kind == 'coordinator':
+            config = CoordinatorConfig(**{role: values[role] for role in _PLUGIN_ROLES})
+            if config not in loaded:
+                loaded.add(config)
+                PluginHost(config, print).close()
+    judge((spec for plan in plans for spec in shard_processes(plan)), load_plugins)
+    return plans
+
+
 def _check(options) -> int:
     from robot_swarm_orch.bringup import processes
-    from robot_swarm_orch.bringup.shards import read_shards
-    for plan in read_shards(options.file, options.data_dir):
+    for plan in _checked_plans(options.file, options.data_dir):
         kind = 'simulated robots' if plan.simulate else 'robots'
         print(f'{plan.site_id}: ROS domain {plan.domain}, coordinators '
               f'{", ".join(plan.coordinators)}, {len(plan.robots)} {kind}, '
@@ -47,12 +65,15 @@ def _check(options) -> int:
 def _run(options) -> int:
     """Run until a signal; status 1 when a process died."""
     from robot_swarm_orch.bringup import one_host_environment
-    from robot_swarm_orch.bringup.shards import read_shards, shard_processes
+    from robot_swarm_orch.bringup.log_watch import LogWatch
+    from robot_swarm_orch.bringup.shards import shard_processes
     from robot_swarm_orch.bringup.supervisor import ProcessDied, Supervisor
     data_dir = Path(options.data_dir).resolve()
-    plans = read_shards(options.file, str(data_dir))
-    supervisor = Supervisor([spec for plan in plans for spec in shard_processes(plan)], data_dir,
-                            one_host_environment(os.environ))
+    plans = _checked_plans(options.file, str(data_dir))
+    specs = [spec for plan in plans for spec in shard_processes(plan)]
+    supervisor = Supervisor(specs, data_dir, one_host_environment(os.environ))
+    watches = {spec.name: LogWatch(data_dir / 'logs' / f'{spec.name}.log', 'plugin_failed')
+               for spec in specs if spec.kind == 'coordinator'}
     asked = threading.Event()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, lambda *_: asked.set())
@@ -63,6 +84,9 @@ def _run(options) -> int:
                   f' swarm top --site {plan.site_id}', flush=True)
         print(f'logs are in {data_dir / "logs"}; Ctrl-C stops all sites', flush=True)
         while not asked.wait(_CHECK_S):
+            for name, watch in watches.items():
+                for reason in watch.new_reasons():
+                    print(f'swarm: {name}: {reason}', file=sys.stderr, flush=True)
             supervisor.check()
     except ProcessDied as error:
         print(f'swarm: {error}', file=sys.stderr)

@@ -2,20 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm leader` and `swarm robots`."""
 
+from contextlib import suppress
 import json
 
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401: released name
+from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.domain.alarm_text import lacks_escape_routes
+from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.insight.picture import in_words
-from robot_swarm_orch.nodes.client.fleet_client import FleetClient
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import site_with
 from robot_swarm_orch.nodes.client.probing import robot_reports
-from robot_swarm_orch.types import Mode
+from robot_swarm_orch.types import Mode, OrderState
 
 # Robots that are not enrolled have reported within this time [s].
 STRANGERS_S = 0.5
 STOP_HEARING_S = 1.0  # unused; kept for programs written against release 0.1
+_MAY_WAIT = (OrderState.ASSIGNED, OrderState.CARRYING, OrderState.WORKING)
+_PAGE = 500
 
 
 def show_leader(client: FleetClient, options) -> int:
@@ -56,10 +61,26 @@ def show_robots(client: FleetClient, options) -> int:
         _print(options, rows, [f'{row["robot"]:10}{row["mode"]}' for row in rows] + [
             f'Robots are not reporting. {PAUSED}'])
         return 0
+    waiting = _awaiting_confirmation(client)
+    for row in rows:
+        if status := waiting.get(row['robot']):
+            row.update(order=status.order_id, wait=wait_in(status.reason), reason=status.reason)
     _print(options, rows, [
         f'{"robot":10}{"mode":12}{"x [m]":>8}{"y [m]":>8}{"m/s":>6}  {"battery":8}'
         f'{"limited by":12}order', *map(_robot_line, rows)])
     return 0
+
+
+def _awaiting_confirmation(client: FleetClient) -> dict:
+    """Return the statuses of such orders by robot; a robot reports no order while it waits."""
+    found, after = {}, ''
+    with suppress(NoAnswer, NoConsensus):  # the robots are still worth listing
+        while not client.is_paused:
+            page = client.call(client.port.ask(ListOrders(_MAY_WAIT, after=after, limit=_PAGE)))
+            found.update((one.robot, one) for one in page.orders if wait_in(one.reason))
+            if not (after := page.next):
+                break
+    return found
 
 
 def _robot_row(robot: str, mode: Mode, report, last=None, site=None) -> dict:
@@ -96,7 +117,9 @@ def _robot_line(row: dict) -> str:
             'not listed by the leader yet' if row['mode'] == Mode.AUTOMATIC.name
             else f'not enrolled: run `swarm enrol {row["robot"]}`')
     return (line + f'{row["x_m"]:8.2f}{row["y_m"]:8.2f}{row["speed_mps"]:6.2f}  {battery:8}'
-            f'{row["safety"].lower():12}{row["order"]}' + ''.join(f'  {e}' for e in row['errors']))
+            f'{row["safety"].lower():12}{row["order"]}'
+            + (f' ({row["reason"]})' if 'wait' in row else '')
+            + ''.join(f'  {e}' for e in row['errors']))
 
 
 def _print(options, facts, lines) -> None:
