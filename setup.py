@@ -49,6 +49,7 @@ setup(
                     'training': ['torch>=2.1', 'mujoco>=3.1', 'onnx>=1.15', 'onnxruntime>=1.17'],
                     'doors': ['paho-mqtt>=2.0', 'pymodbus>=3.10'],
                     'brokers': ['aio-pika>=9.4', 'nats-py>=2.9', 'paho-mqtt>=2.0'],
+                    'oidc': ['authlib>=1.9'],
                     'ray': ['ray>=2.9']},
     zip_safe=False,
     maintainer='robot_swarm_orch contributors',

@@ -24,7 +24,8 @@ GROUPS = {
 DEMO_COMMANDS = frozenset("""
     --help --version -h alarm amend block cancel clear close completion coordinators doctor drain
     enrol estop group import keys leader manual map occupy open order orders pause replay report
-    resume robots settle sim site strand token top unblock undrain unload vacate where why
+    resume robots settle sim site strand token top unblock undrain unload user vacate where
+    why
 """.split())
 # Options of `swarm demo` and `swarm chaos` for which DEMO is enough.
 DEMO_OPTIONS = frozenset("""

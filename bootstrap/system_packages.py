@@ -52,6 +52,7 @@ SYSTEM_PACKAGES = (
     SystemPackage('etcd-server', ('test/bench/test_bench_etcd.py',), ('etcd',)),
     SystemPackage('openssh-client', ('test/trust/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),
+    SystemPackage('nginx', ('test/desk/test_login.py',), ('nginx',)),
     SystemPackage('curl', ('test/tutorials',), ('curl',)),
     SystemPackage('systemd', ('test/deploy',), ('systemd-analyze',)),
 )

@@ -74,6 +74,7 @@ SIBLINGS = {
     'edge.routes': {'track'},
     'evaluation.trials': {'bench', 'demo'},
     'gateway.alerts': {'middleware', 'schemas'},
+    'gateway.login': {'middleware'},
     'gateway.routes': {'alerts', 'audit', 'middleware', 'order_tools', 'schemas', 'webhooks'},
     'gateway.webhooks': {'schemas'},
     'maps.open_rmf': {'graph'},

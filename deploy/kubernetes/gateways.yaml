@@ -7,6 +7,7 @@ metadata:
 spec:
   selector: {app.kubernetes.io/name: gateway}
   ports: [{name: http, port: 8080}]
+  sessionAffinity: ClientIP  # a browser's session is on the gateway where it signed in
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

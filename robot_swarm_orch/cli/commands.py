@@ -100,6 +100,7 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'model': ('administer.models.add_model', 'sign, verify and roll out camera models'),
     'gateway': ('administer.gateway.add_gateway',
                 'serve the HTTP API and web UI for a running fleet'),
+    'user': ('administer.users.add_user', 'manage the users who can sign in to the web UI'),
     'token': ('administer.gateway.add_token', 'create gateway keys and issue access tokens'),
     'completion': ('completion.add_completion', 'print a shell completion script'),
 })

@@ -5,12 +5,17 @@
  * The page's line to its gateway: questions and acts by HTTP, what happens by a WebSocket.
  *
  * A line that breaks is opened again after a wait drawn at random, so that many pages do not come
- * back at once. A token stays in this tab: it is never written into an address.
+ * back at once. A token stays in this tab: it is never written into an address. A session is
+ * a cookie that scripts cannot read, and a CSRF token that comes with each response.
  *
  * @typedef {{type: string, title: string, status: number, detail: string, [more: string]: any}}
  *   Problem
  */
 
+/** The gateway's root, which may be a sub-path of a proxy. */
+export const ROOT = new URL('..', import.meta.url).href;
+
+const CSRF = 'X-CSRF-Token';
 const TOKEN = 'swarm-token';
 const FIRST_WAIT_MS = 300;
 const LONGEST_WAIT_MS = 4000;
@@ -31,10 +36,22 @@ export class Refused extends Error {
   }
 }
 
+function unreachable() {
+  return new Refused({
+    type: '#unreachable', title: 'No response', status: 0,
+    detail: 'The gateway is not responding. If you sent a command, check whether it took effect.',
+  });
+}
+
+function tooLarge() {
+  return new Refused({ type: '#too-large', title: 'Too large', status: 413, detail: 'This is too large to upload.' });
+}
+
 export class Link extends EventTarget {
   constructor() {
     super();
     this.token = sessionStorage.getItem(TOKEN) ?? '';
+    this.csrf = '';
     this.isOpen = false;
     this.after = '';
     this.wait = FIRST_WAIT_MS;
@@ -84,29 +101,36 @@ export class Link extends EventTarget {
    * Send a request; returns the response if it is a good one, raises Refused. A Blob or File is
    * sent unchanged, any other body as JSON.
    * @param {string} method @param {string} path @param {object} [body]
-   * @param {Record<string, string>} [headers] @param {AbortSignal} [signal]
+   * @param {Record<string, string>} [headers] @param {AbortSignal} [signal] @returns {Promise<Response>}
    */
   async send(method, path, body, headers = {}, signal = undefined) {
     /** @type {Record<string, string>} */
     const sent = { ...headers };
     if (this.token) sent.Authorization = `Bearer ${this.token}`;
+    if (this.csrf) sent[CSRF] = this.csrf;
     const isFile = body instanceof Blob;
     if (body !== undefined) {
       sent['Content-Type'] ??= isFile ? body.type || 'application/octet-stream' : 'application/json';
     }
     let response;
     try {
-      response = await fetch(path, {
+      response = await fetch(ROOT + path.slice(1), {
         method, headers: sent, signal, body: body === undefined || isFile ? body : JSON.stringify(body),
       });
     } catch {
-      throw new Refused({
-        type: '#unreachable', title: 'No response', status: 0,
-        detail: 'The gateway is not responding. If you sent a command, check whether it took effect.',
-      });
+      throw unreachable();
     }
-    if (!response.ok) throw new Refused(await response.json());
-    return response;
+    this.csrf = response.headers.get(CSRF) ?? this.csrf;
+    if (response.ok) return response;
+    // What is not JSON comes from a proxy in front of the gateway.
+    const refusal = await response.json().then((problem) => new Refused(problem),
+      () => (response.status === 413 ? tooLarge() : unreachable()));
+    // A sign-in in another tab has replaced the session. Nothing was done, so it is safe to repeat.
+    if (refusal.kind === 'csrf' && this.csrf !== (sent[CSRF] ?? '')) {
+      return this.send(method, path, body, headers, signal);
+    }
+    if (refusal.kind === 'unauthenticated') this.dispatchEvent(new Event('unauthenticated'));
+    throw refusal;
   }
 
   /** @param {string} path */
@@ -114,16 +138,17 @@ export class Link extends EventTarget {
     return this.call('GET', path);
   }
 
-  /** Open the line; events `word` (its detail: a message), `open`, `shut`, `expired`. */
+  /** Open the line; events `word` (its detail: a message), `open`, `shut`, `expired`.
+   * Any request can cause the event `unauthenticated`. */
   open() {
     clearTimeout(this.timer);
     this.socket?.close();
-    const address = new URL('/ws', location.href);
+    const address = new URL('ws', ROOT);
     address.protocol = address.protocol.replace('http', 'ws');
     address.searchParams.set('topics', 'orders,fleet,frames,simulation');
     if (this.after) address.searchParams.set('after', this.after);
-    const socket = new WebSocket(
-      address, this.token ? ['swarm.v1', `bearer.${this.token}`] : ['swarm.v1']);
+    const proof = this.token ? `bearer.${this.token}` : this.csrf && `csrf.${this.csrf}`;
+    const socket = new WebSocket(address, proof ? ['swarm.v1', proof] : ['swarm.v1']);
     this.socket = socket;
     this.heard = Date.now();
     socket.onmessage = ({ data }) => {
@@ -139,6 +164,8 @@ export class Link extends EventTarget {
     };
     socket.onclose = ({ code }) => {
       if (socket !== this.socket) return;
+      // A browser does not say why a WebSocket was refused. A request does, and renews the CSRF token.
+      if (proof && !this.isOpen) this.get('/me').catch(() => {});
       this.shut();
       if (code === EXPIRED) this.dispatchEvent(new Event('expired'));
       else this.again();

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { mountAccount } from './account.js';
 import { offerFaults } from './demo.js';
 import { Desk } from './desk.js';
 import { byId } from './dom.js';
@@ -10,7 +11,7 @@ import { icon } from './icons.js';
 import { Link } from './link.js';
 import { openOrderForm } from './pages/order_form.js';
 import { Report } from './report.js';
-import { applyRole, watchRole } from './roles.js';
+import { watchRole } from './roles.js';
 
 /** Begin: who am I, what does the site look like, then listen and draw. */
 
@@ -23,12 +24,8 @@ const desk = new Desk(link, new Floor(plan));
 desk.acts.role = me.role;
 watchRole(desk.acts);
 desk.simulation.button.disabled = desk.simulation.choice.disabled = !desk.acts.may('operator');
-link.addEventListener('expired', async () => {
-  await signIn(link, 'Your token has expired.');
-  desk.acts.role = (await insist(link, '/me')).role;
-  applyRole(desk.acts);
-  link.open();
-});
+mountAccount(byId('account', HTMLElement), link, me);
+link.addEventListener('expired', () => signIn(link));
 // A gateway begins anew with each version of the site, and so does the page.
 let version = -1;
 link.addEventListener('open', async () => {

@@ -23,10 +23,10 @@ from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.login.authenticator import Authenticator
+from robot_swarm_orch.gateway.login.routes import add_login_routes
 from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute
-from robot_swarm_orch.gateway.middleware.keys import load_keys
 from robot_swarm_orch.gateway.middleware.shield import Shield
-from robot_swarm_orch.gateway.middleware.tokens import Verifier
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes.acts import add_act_routes, notes_of
@@ -60,14 +60,6 @@ from robot_swarm_orch.util.spelling import did_you_mean
 from starlette.exceptions import HTTPException
 
 
-def trust(config: GatewayConfig) -> Optional[Verifier]:
-    """Return what checks tokens by a configuration, None without keys; raises ConfigError."""
-    if not config.keys_file:
-        return None
-    return Verifier(load_keys(config.keys_file), config.issuer, config.audience,
-                    config.token_life_max_s, config.clock_leeway_s)
-
-
 def shared_secret(config: GatewayConfig) -> bytes:
     """Return what all gateways with one key set share, to know each other's confirmations."""
     return (hashlib.sha256(Path(config.keys_file).read_bytes()).digest()
@@ -95,8 +87,11 @@ class Gateway:
             status, port.time_s()).model_dump())
         port.listen(self.hub)
         self.film = FrameProducer(port, self.hub, config, count)
-        self.gate = Gate(config, trust(config), port, count=count, secret=shared_secret(config),
-                         **clocks)
+        self.login = Authenticator(
+            config, clocks.get('clock', time.monotonic), lambda: self.gate.wall_clock(),
+            count) if config.authenticates else None
+        self.gate: Gate = Gate(config, self.login, port, count=count,
+                               secret=shared_secret(config), **clocks)
         self.alerts = AlertMonitor(self.gate, notes_of(self.gate), lambda: self.film.is_rolling,
                                    count)
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
@@ -113,6 +108,8 @@ class Gateway:
             self.couriers.start()
             self.alerts.start()
             notes_of(self.gate).start()
+            if self.login:
+                self.login.task.start()
             with self.film:
                 yield
             await self.close()
@@ -139,6 +136,8 @@ class Gateway:
         add_map_routes(app, site, self.film, self.film.heat, self.gate.port, bool(config.demo_dir))
         add_demo_routes(app, config.demo_dir)
         add_simulation_routes(app, self.gate)
+        if self.login:
+            add_login_routes(app, self.gate, self.login)
         if config.desk:
             add_page(app)
         app.openapi = lambda: describe(app)
@@ -151,7 +150,7 @@ class Gateway:
     def trouble(self) -> str:
         """Return the problem of a background task, '' if there is none. Any thread may ask."""
         return (self.couriers.trouble or self.film.task.trouble or self.gate.trouble
-                or self.alerts.trouble)
+                or self.alerts.trouble or (self.login.trouble if self.login else ''))
 
     def turn_away(self) -> None:
         """Let streams end, and answer requests that wait: this gateway closes."""
@@ -165,6 +164,8 @@ class Gateway:
         await self.film.task.stop()
         await self.alerts.close()
         await self.couriers.close()
+        if self.login:
+            await self.login.close()
         await self.gate.close()
         if self._scratch:
             self._scratch.cleanup()

@@ -3,15 +3,20 @@
 """What can be chosen of a gateway; safe as it is."""
 
 from dataclasses import dataclass
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 import os
 from pathlib import Path
+import re
+from urllib.parse import urlsplit
 
 from robot_swarm_orch.about import PACKAGE
 from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.errors import ConfigError
 
 ROLES = ('viewer', 'operator', 'admin')
 """Who may only look; who may also order, pause and block; who may do what cannot be undone."""
+_PUBLIC_URL = re.compile(r'https?://[A-Za-z0-9.:\[\]_-]+(/[A-Za-z0-9._~-]+)*').fullmatch
+_CLAIM = re.compile(r'\S{1,200}').fullmatch
 
 
 def is_loopback(address: str) -> bool:
@@ -20,6 +25,17 @@ def is_loopback(address: str) -> bool:
         return ip_address(address).is_loopback
     except ValueError:
         return address == 'localhost'
+
+
+def is_secure_url(url: str) -> bool:
+    """Return whether a URL uses HTTPS, or HTTP within this machine."""
+    try:
+        parts = urlsplit(url)
+        host = parts.hostname or ''
+        return bool(host) and parts.port != 0 and (
+            parts.scheme == 'https' or parts.scheme == 'http' and is_loopback(host))
+    except ValueError:
+        return False
 
 
 def default_data_dir(site_id: str) -> Path:
@@ -32,19 +48,59 @@ class GatewayConfig:
     """Address, authentication and limits of a gateway."""
 
     address: str = param(
-        '127.0.0.1', 'address to listen on; 0.0.0.0: all interfaces, which requires keys_file')
+        '127.0.0.1', 'address to listen on; 0.0.0.0: all interfaces, which requires login, '
+        'keys_file, jwks_url or oidc_issuer')
     port: int = param(8080, 'port to listen on; 0: any free port, shown in the log', 0, 65535)
     keys_file: str = param(
-        '', 'JSON Web Key Set of trusted token issuers (`swarm token` creates it); empty: no '
-        'authentication, local clients only')
+        '', 'JSON Web Key Set of trusted token issuers (`swarm token` creates it); without it, '
+        'login, jwks_url and oidc_issuer there is no authentication, and only local clients')
     issuer: str = param('swarm', 'required iss claim of tokens')
     audience: str = param('', 'required aud claim of tokens; empty: the site id')
+    login: bool = param(
+        False, 'require authentication even without keys_file, jwks_url and oidc_issuer; local '
+        'users (`swarm user`) can sign in whenever authentication is required')
+    users_file: str = param('', 'file of the local users; empty: users.json in data_dir')
+    session_s: float = param(
+        43_200.0, 'how long a sign-in lasts; for as long again, the session can only send an '
+        'emergency stop [s]', 1.0, 2_592_000.0)
+    oidc_issuer: str = param(
+        '', 'issuer URL of an OpenID provider, such as https://HOST/realms/REALM (Keycloak) or '
+        'https://login.microsoftonline.com/TENANT_ID/v2.0 (Entra ID); its API tokens are accepted')
+    oidc_client_id: str = param(
+        '', 'client id at the provider, whose redirect URI is PUBLIC_URL/oidc-callback; empty: no '
+        'single sign-on in the web UI')
+    oidc_client_secret_file: str = param(
+        '', 'file with the client secret (mode 0600); empty: a public client')
+    oidc_scopes: tuple = param(('openid', 'profile'), 'scopes to request at sign-in')
+    oidc_audience: str = param(
+        '', "required aud claim of the provider's API tokens; empty: the same as audience")
+    jwks_url: str = param(
+        '', 'URL of the key set that verifies the tokens of oidc_issuer, or else of issuer; '
+        'empty: the one that oidc_issuer publishes')
+    jwks_refresh_s: float = param(
+        300.0, 'how often that key set is fetched; a token with an unknown key also causes a '
+        'fetch [s]', 1.0, 86_400.0)
+    role_claim: str = param(
+        'roles', "claim with a role or a list of roles in a provider's tokens, of which the "
+        'highest counts; dots select nested claims, as in realm_access.roles')
+    role_names: tuple = param(
+        (), 'what the values of role_claim grant, such as Fleet.Admin=admin; empty: the values '
+        'viewer, operator and admin grant themselves')
+    name_claim: str = param(
+        'preferred_username', "claim with the user name in a provider's tokens; sub is used if a "
+        'token lacks it')
+    token_id_claims: tuple = param(('jti', 'uti'), 'claims that may hold the id of a token')
+    public_url: str = param(
+        '', 'URL at which browsers reach the gateway, such as https://plant.example/fleet')
+    proxies: tuple = param(
+        (), 'addresses or networks of reverse proxies whose X-Forwarded-For header names the '
+        'client for rate limits')
     token_life_max_s: float = param(
         3600.0, 'maximum token lifetime; longer-lived tokens are rejected [s]', 1.0, 86_400.0)
     clock_leeway_s: float = param(
         5.0, 'allowed clock skew between token issuers and this machine [s]', 0.0, 60.0)
     local_role: str = param(
-        'operator', 'role of all clients when keys_file is empty: viewer, operator or admin')
+        'operator', 'role of all clients without authentication: viewer, operator or admin')
     tls_cert_file: str = param('', 'TLS certificate (PEM) for HTTPS; empty: plain HTTP')
     tls_key_file: str = param('', 'private key of the TLS certificate (PEM)')
     tls_client_ca_file: str = param(
@@ -52,8 +108,8 @@ class GatewayConfig:
     origins: tuple = param(
         (), 'allowed browser origins (CORS), such as https://wms.example; others are rejected')
     hosts: tuple = param(
-        (), 'allowed host names and addresses of the gateway; empty: any with keys_file, only '
-        'local ones without')
+        (), 'allowed host names and addresses of the gateway; empty: any with authentication, '
+        'only local ones without')
     body_max_bytes: int = param(1_048_576, 'maximum size of a request body', 256, 16_777_216)
     worker_memory_mb: int = param(
         185, 'total memory of the worker processes that check site files and drafts; a file that '
@@ -115,12 +171,15 @@ class GatewayConfig:
     def __post_init__(self):
         """Check ranges and relations; a gateway without keys must not be reached from outside."""
         check_ranges(self)
-        object.__setattr__(self, 'origins', tuple(self.origins))
-        object.__setattr__(self, 'hosts', tuple(self.hosts))
-        check(bool(self.keys_file) or is_loopback(self.address),
+        for name in ('origins', 'hosts', 'oidc_scopes', 'role_names', 'token_id_claims',
+                     'proxies'):
+            object.__setattr__(self, name, tuple(getattr(self, name)))
+        object.__setattr__(self, 'public_url', self.public_url.rstrip('/'))
+        check(self.authenticates or is_loopback(self.address),
               f'address {self.address} is reachable from other machines, but keys_file is not '
-              'set: anyone on the network could control the fleet. Create a key with `swarm token '
-              'key` and set keys_file, or listen on 127.0.0.1')
+              'set: anyone on the network could control the fleet. Set login and add users with '
+              '`swarm user add`, set keys_file (`swarm token key`), or listen on 127.0.0.1')
+        self._check_login()
         check(self.local_role in ROLES,
               f'local_role {self.local_role!r} is not one of {", ".join(ROLES)}')
         check(bool(self.issuer), 'issuer is empty: set it to the iss claim of your tokens')
@@ -135,3 +194,35 @@ class GatewayConfig:
               f'{self.events_kept}: otherwise a disconnected slow client cannot resume')
         check(self.repeat_first_s <= self.repeat_max_s,
               f'repeat_first_s {self.repeat_first_s} exceeds repeat_max_s {self.repeat_max_s}')
+
+    @property
+    def authenticates(self) -> bool:
+        """Return whether clients need a token or a session."""
+        return bool(self.login or self.keys_file or self.jwks_url or self.oidc_issuer)
+
+    def _check_login(self) -> None:
+        for name in ('oidc_issuer', 'jwks_url'):
+            url = getattr(self, name)
+            check(not url or is_secure_url(url), f'{name} {url[:80]!r} must be an https:// URL; '
+                  'http:// is accepted only for this machine')
+        check(not self.public_url or bool(_PUBLIC_URL(self.public_url)),
+              f'public_url {self.public_url[:80]!r} must look like https://plant.example/fleet')
+        check(not self.oidc_client_id or bool(self.oidc_issuer and self.public_url),
+              'oidc_client_id requires oidc_issuer and public_url')
+        check(bool(self.oidc_client_id) or not self.oidc_client_secret_file,
+              'oidc_client_secret_file requires oidc_client_id')
+        check('openid' in self.oidc_scopes, 'oidc_scopes must include openid')
+        for name, claims in (('role_claim', [self.role_claim]), ('name_claim', [self.name_claim]),
+                             ('token_id_claims', self.token_id_claims)):
+            check(all(map(_CLAIM, claims)), f'{name}: a claim name has 1 to 200 characters and no '
+                  'spaces')
+        for entry in self.role_names:
+            value, _, role = entry.rpartition('=')
+            check(bool(value) and role in ROLES, f'role_names: {entry[:80]!r} must be VALUE=ROLE, '
+                  f'where ROLE is one of {", ".join(ROLES)}')
+        for proxy in self.proxies:
+            try:
+                ip_network(proxy)
+            except ValueError as error:
+                raise ConfigError(f'proxies: {proxy[:80]!r} must be an IP address, or a network '
+                                  'such as 10.0.0.0/24') from error

@@ -13,7 +13,8 @@ What pip wants to hear on Ubuntu 24.04 and the like, whose Python belongs to the
 With `--user` nothing of the distribution's is touched, though the other flag sounds like it.
 """
 
-MINIMUM_VERSIONS = {'aio-pika': '9.4', 'nats-py': '2.9', 'paho-mqtt': '2.0', 'pymodbus': '3.10'}
+MINIMUM_VERSIONS = {'aio-pika': '9.4', 'authlib': '1.9', 'nats-py': '2.9', 'paho-mqtt': '2.0',
+                    'pymodbus': '3.10'}
 """As in setup.py. Without a version, pip accepts the distribution's older package as installed."""
 
 

@@ -134,7 +134,7 @@ GOOD = public_part(make_key('k1', 'EdDSA'))
 @pytest.mark.parametrize('keys, words', [
     ([], 'contains no keys'), ([{**GOOD, 'kid': ''}], 'needs a kid'),
     ([GOOD, GOOD], 'duplicate kid'),
-    ([{**GOOD, 'alg': 'none'}], 'not one of'), ([{**GOOD, 'alg': 'RS256'}], 'not one of'),
+    ([{**GOOD, 'alg': 'none'}], 'not one of'), ([{**GOOD, 'alg': 'RS512'}], 'not one of'),
     ([{**GOOD, 'alg': 'HS256'}], 'not a key for HS256'), ([{**GOOD, 'x': '!'}], 'malformed'),
     ([make_key('k1', 'EdDSA')], 'private'), ([make_key('k1', 'ES256')], 'private'),
     ([{'kty': 'oct', 'k': 'c2VjcmV0', 'alg': 'HS256', 'kid': 'k1'}], 'guessed'),

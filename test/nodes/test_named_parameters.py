@@ -22,7 +22,8 @@ OPENED_AT_START = {
     'camera_signers', 'crash_dir', 'data_dir', 'demo_dir', 'driver', 'fleet_keys', 'model',
     'truth_path', 'webhooks_dir'}
 CHECKED_BY_THE_NODE = {'cluster_id', 'interface', 'manufacturer', 'serial_number', 'version'}
-FREE_TEXT = {'audience', 'camera_ignores', 'client_id', 'issuer', 'map_id', 'series_name', 'user'}
+FREE_TEXT = {'audience', 'camera_ignores', 'client_id', 'issuer', 'map_id', 'oidc_audience',
+             'series_name', 'user'}
 TEXTS = {(settings, item.name): item for kind in KINDS.values() for settings, _ in kind.classes()
          for item in fields(settings) if isinstance(item.default, (str, tuple))}
 

@@ -14,7 +14,7 @@ from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig, ROLES
 
-_ALGORITHMS = ('EdDSA', 'ES256', 'HS256')
+_ALGORITHMS = ('EdDSA', 'ES256', 'HS256', 'RS256')
 
 
 def add_gateway(verbs) -> None:
@@ -23,7 +23,7 @@ def add_gateway(verbs) -> None:
     command = verbs.add_parser(
         'gateway', help=help_of('gateway'),
         description='Serve the HTTP API and web UI for a running fleet until Ctrl-C, like '
-        'gateway.launch.py. Without --keys, only this machine can connect. See '
+        'gateway.launch.py. Without --login or --keys, only this machine can connect. See '
         'docs/how_to/integrate.md.')
     add = command.add_argument
     add('--site-file', default='', metavar='YAML', help='site file of the fleet (default: the '
@@ -33,6 +33,10 @@ def add_gateway(verbs) -> None:
     add('--port', type=int, default=chosen.port, help='port to listen on (default: %(default)s)')
     add('--keys', default='', metavar='FILE', help='key set that verifies access tokens, created '
         'by `swarm token key` (default: no authentication)')
+    add('--login', action='store_true', help='require users to sign in; add them with `swarm '
+        'user` (default: only with --keys)')
+    add('--data-dir', default='', metavar='DIR', help='directory for users, sessions and other '
+        'stored data (default: robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
     add('--params-file', default='', metavar='YAML', help='additional parameters in the format of '
         'config/gateway.yaml (default: none)')
     command.set_defaults(verb=_gateway)
@@ -43,12 +47,15 @@ def _gateway(options) -> int:
     from robot_swarm_orch.bringup import FleetPlan, processes, write_parameters
     from robot_swarm_orch.nodes.gateway_node import GatewayNode
     from robot_swarm_orch.nodes.process.running import run
+    asked = {'login': options.login,
+             'data_dir': options.data_dir and str(Path(options.data_dir).resolve())}
     plan = FleetPlan(
         site_file=str(Path(options.site_file or default_site_file()).resolve()), data_dir='',
         coordinators=(), site_id=options.site, gateway=True,
         gateway_files=(options.params_file,) if options.params_file else (),
         gateway_parameters={'address': options.address, 'port': options.port,
-                            'keys_file': options.keys})
+                            'keys_file': options.keys,
+                            **{name: value for name, value in asked.items() if value}})
     spec, = processes(plan)
     with tempfile.TemporaryDirectory() as folder:
         arguments = spec.arguments(write_parameters(spec, Path(folder)))

@@ -15,19 +15,23 @@ import json
 import re
 import secrets
 import time
-from typing import Annotated, Any, Callable, Optional
+from typing import Annotated, Any, Callable, Optional, Protocol
 
 from fastapi import Request
 from fastapi.exceptions import RequestValidationError
+from fastapi.responses import StreamingResponse
 from fastapi.routing import APIRoute
 from pydantic import TypeAdapter
 from robot_swarm_orch.gateway.middleware.large_bodies import (
     forget_locals, json_of, Lane, LARGE_BYTES, validated)
 from robot_swarm_orch.gateway.middleware.limits import Buckets, Slots
-from robot_swarm_orch.gateway.middleware.tokens import BadToken, Caller, OneTime, Verifier
+from robot_swarm_orch.gateway.middleware.revocation import guarded_body, STILL_VALID
+from robot_swarm_orch.gateway.middleware.shield import STOP_PATH
+from robot_swarm_orch.gateway.middleware.tokens import BadToken, Caller, OneTime
 from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from starlette.requests import HTTPConnection
 
 ANYBODY = 'anybody'
 BEARER_PROTOCOL = 'bearer.'
@@ -39,6 +43,7 @@ _BAD_TOKENS_PER_S, _BAD_TOKENS_BURST = 1.0, 20
 _STOPS_MAX = 8
 _LANE_BYTES = 2 ** 20  # of the large bodies that one lane has parsed at a time
 _UNPARSED = object()
+_STATIC_COST = 0.1  # of the rate limit: one page load fetches about a hundred files
 
 
 def needs(role: str, **more) -> dict:
@@ -46,10 +51,23 @@ def needs(role: str, **more) -> dict:
     return {'x-role': role, **more}
 
 
+class Identities(Protocol):
+    """What the gate needs to know of tokens and sessions; see `login/authenticator.py`."""
+
+    def of_token(self, token: str, now_s: float) -> Caller:
+        """Return whose token it is, without waiting for anything; raise BadToken."""
+
+    def of_session(self, connection: HTTPConnection, is_stop: bool) -> Optional[Caller]:
+        """Return whose session a request has, None if it has none; raise BadToken or Problem."""
+
+    async def fetch_key(self, token: str) -> None:
+        """Wait briefly for the provider's key set if it may have a new key for this token."""
+
+
 class Gate:
     """The checks that all routes share."""
 
-    def __init__(self, config: GatewayConfig, verifier: Optional[Verifier], port,
+    def __init__(self, config: GatewayConfig, verifier: Optional[Identities], port,
                  clock: Callable[[], float] = time.monotonic,
                  wall_clock: Callable[[], float] = time.time,
                  count: Callable[[str], None] = lambda name: None, secret: bytes = b''):
@@ -79,14 +97,13 @@ class Gate:
         """Return who makes a request or opens a WebSocket; raise Problem."""
         if self._verifier is None:
             return Caller('local', self.config.local_role)
-        scheme, _, token = connection.headers.get('authorization', '').partition(' ')
-        if scheme.lower() != 'bearer' or not token:
-            token = next((one[len(BEARER_PROTOCOL):] for one in protocols(connection)
-                          if one.startswith(BEARER_PROTOCOL)), '')
+        token = token_of(connection)
         try:
-            if not token:
+            caller = (self._verifier.of_token(token, self.wall_clock()) if token
+                      else self._verifier.of_session(connection, _is_stop(connection)))
+            if caller is None:
                 raise BadToken('send a token in the Authorization: Bearer header')
-            return self._verifier.caller(token.strip(), self.wall_clock())
+            return caller
         except BadToken as error:
             self._count('gateway_refused.token')
             address = address_of(connection)
@@ -106,7 +123,7 @@ class Gate:
         return {'WWW-Authenticate': 'Bearer ' + ', '.join(
             f'{name}="{_UNQUOTED.sub("", text)}"' for name, text in words.items())}
 
-    def admit(self, connection, role: str, is_limited: bool = True) -> Caller:
+    def admit(self, connection, role: str, is_limited: bool = True, cost: float = 1.0) -> Caller:
         """Return who calls if it may, now; raise Problem. An emergency stop is not limited."""
         if role == ANYBODY:
             caller = Caller(f'@{address_of(connection)}', 'viewer')
@@ -118,7 +135,7 @@ class Gate:
                 raise Problem('forbidden', f'this requires the role {role}; your role is '
                               f'{caller.role}',
                               headers=self._challenge(error='insufficient_scope', scope=role))
-        wait_s = self._rate.wait_s(self._clock(), caller.subject)
+        wait_s = self._rate.wait_s(self._clock(), caller.subject, cost)
         if wait_s and is_limited:
             self._count('gateway_refused.rate')
             raise Problem('too-many-requests', 'rate limit exceeded: '
@@ -128,7 +145,10 @@ class Gate:
     async def serve(self, request: Request, route: 'GuardedRoute', handler):
         """Let a request through to its handler, if it may."""
         is_limited = not route.openapi_extra.get('x-unlimited', False)
-        caller = self.admit(request, route.openapi_extra['x-role'], is_limited)
+        if self._verifier is not None and is_limited and route.openapi_extra['x-role'] != ANYBODY:
+            await self._verifier.fetch_key(token_of(request))
+        caller = self.admit(request, route.openapi_extra['x-role'], is_limited,
+                            _STATIC_COST if 'x-static' in (route.openapi_extra or {}) else 1.0)
         request.state.caller = caller
         strict = _StrictRequest(request.scope, request.receive)
         if is_limited:  # an emergency stop does not fail for its form
@@ -140,10 +160,14 @@ class Gate:
             raise Problem('too-many-requests', 'too many concurrent requests from this '
                           'client', 1.0)
         try:
-            return await (self._read_and_handle(strict, route, handler) if is_limited
-                          else handler(strict))
+            response = await (self._read_and_handle(strict, route, handler) if is_limited
+                              else handler(strict))
         finally:
             slots.give_back(caller.subject)
+        is_valid = request.scope['state'].get(STILL_VALID)
+        if is_valid and isinstance(response, StreamingResponse):
+            response.body_iterator = guarded_body(response.body_iterator, is_valid)
+        return response
 
     async def _read_and_handle(self, request: '_StrictRequest', route: 'GuardedRoute', handler):
         """Check the body of a request and call its handler; a large body waits for its turn."""
@@ -281,6 +305,19 @@ def protocols(connection) -> list:
     """Return the subprotocols that a WebSocket asks for."""
     return [one.strip()
             for one in connection.headers.get('sec-websocket-protocol', '').split(',')]
+
+
+def token_of(connection: HTTPConnection) -> str:
+    """Return the bearer token of a request or WebSocket, '' if it has none."""
+    scheme, _, token = connection.headers.get('authorization', '').partition(' ')
+    if scheme.lower() != 'bearer' or not token:
+        token = next((one[len(BEARER_PROTOCOL):] for one in protocols(connection)
+                      if one.startswith(BEARER_PROTOCOL)), '')
+    return token.strip()
+
+
+def _is_stop(connection: HTTPConnection) -> bool:
+    return (connection.scope.get('method'), connection.scope['path']) == ('POST', STOP_PATH)
 
 
 def address_of(connection) -> str:

@@ -3,28 +3,38 @@
 """
 Keys of those who give tokens out: JSON Web Keys (RFC 7517), each pinned to one algorithm.
 
-A key set is a file `{"keys": [...]}`. Each key has its own `kid` and its `alg`: a token is checked
-with the key that it names and with that key's algorithm, whatever the token says of itself.
+A key set is a file `{"keys": [...]}`. Each key has its own `kid` and one algorithm: a token is
+checked with the key that it names and with that key's algorithm, whatever the token says of
+itself. Providers also publish keys for encryption and for other algorithms; those are skipped.
 """
 
 import base64
+from contextlib import suppress
 import json
 import os
 from pathlib import Path
 import re
 import secrets
-from typing import Dict
+from typing import Any, Dict
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.supervision import LOG
 from robot_swarm_orch.security.secret_files import is_private
 from robot_swarm_orch.util.missing_packages import pip_install
 
 # alg -> (kty, crv): what a key for it must be
-ALGORITHMS = {'EdDSA': ('OKP', 'Ed25519'), 'ES256': ('EC', 'P-256'), 'HS256': ('oct', None)}
-SECRET_BYTES_MIN = 32
+ALGORITHMS = {'EdDSA': ('OKP', 'Ed25519'), 'ES256': ('EC', 'P-256'), 'HS256': ('oct', None),
+              'RS256': ('RSA', None)}
+SECRET_BYTES_MIN, RSA_BITS_MIN = 32, 2048
+_PRIVATE_MEMBERS = ('d', 'p', 'q', 'dp', 'dq', 'qi', 'oth', 'key_ops')
 PYJWT = '"PyJWT[crypto]"'
 """What pip calls it, with what it signs with."""
 _KID = re.compile(r'[A-Za-z0-9_.-]{1,64}').fullmatch
+_FOREIGN_KID = re.compile(r'[ -~]{1,256}').fullmatch
+
+
+class UnsupportedKey(ConfigError):
+    """A key that cannot verify tokens here; the other keys of its set still can."""
 
 
 def pyjwt():
@@ -51,28 +61,53 @@ def load_keys(path: str) -> Dict[str, object]:
                           f'{error}') from error
     if not isinstance(listed, list) or not listed:
         raise ConfigError(f'keys_file {path} contains no keys: add one with `swarm token key KID`')
-    keys = {}
+    keys, skipped = {}, []
     for number, entry in enumerate(listed):
         where = f'keys_file {path}, key {number + 1}'
-        key = _read_key(entry, where)
+        try:
+            key = _read_key(entry, where)
+        except UnsupportedKey as error:
+            skipped.append(error)
+            continue
         if entry['kid'] in keys:
             raise ConfigError(f'{where}: duplicate kid {entry["kid"]!r}')
         if entry['kty'] == 'oct' and not is_private(file):
             raise ConfigError(f'{where} is a shared secret that other users can read: chmod 600 '
                               f'{path}')
         keys[entry['kid']] = key
+    if not keys:
+        raise skipped[0]
+    for reason in skipped:
+        LOG.warning('%s; this key is skipped', reason)
+    return keys
+
+
+def published_keys(listed: list) -> Dict[str, Any]:
+    """Return {kid: jwt.PyJWK} of the usable public keys that a provider lists."""
+    keys: Dict[str, Any] = {}
+    for entry in listed:
+        with suppress(ConfigError):
+            key = _read_key(entry, 'a key')
+            if entry['kty'] != 'oct':  # a published secret is none
+                keys.setdefault(entry['kid'], key)
     return keys
 
 
 def _read_key(entry, where):
-    if not isinstance(entry, dict) or not _KID(str(entry.get('kid', ''))):
-        raise ConfigError(f'{where} needs a kid of 1 to 64 characters from A-Z a-z 0-9 _ . -')
-    algorithm = entry.get('alg')
-    if algorithm not in ALGORITHMS:
-        raise ConfigError(f'{where}: alg {algorithm!r} is not one of {", ".join(ALGORITHMS)}')
-    if (entry.get('kty'), entry.get('crv')) != ALGORITHMS[algorithm]:
-        raise ConfigError(f'{where}: kty {entry.get("kty")!r} with crv {entry.get("crv")!r} is '
-                          f'not a key for {algorithm}')
+    if not isinstance(entry, dict) or not isinstance(entry.get('kid'), str) or not _FOREIGN_KID(
+            entry['kid']):
+        raise UnsupportedKey(f'{where} needs a kid of 1 to 256 ASCII characters')
+    if entry.get('use', 'sig') != 'sig':
+        raise UnsupportedKey(f'{where} is not for signatures')
+    kind = entry.get('kty'), entry.get('crv')
+    # Entra ID publishes keys without `alg`. Each type of key has only one algorithm here.
+    algorithm = entry.get('alg') or next(
+        (name for name, needed in ALGORITHMS.items() if needed == kind), None)
+    if not isinstance(algorithm, str) or algorithm not in ALGORITHMS:
+        raise UnsupportedKey(f'{where}: alg {algorithm!r} is not one of {", ".join(ALGORITHMS)}')
+    if kind != ALGORITHMS[algorithm]:
+        raise UnsupportedKey(f'{where}: kty {kind[0]!r} with crv {kind[1]!r} is not a key for '
+                             f'{algorithm}')
     if 'd' in entry:
         raise ConfigError(f'{where} is a private key: the gateway needs only the public key, and '
                           'anyone who reads the private key can issue tokens')
@@ -81,9 +116,12 @@ def _read_key(entry, where):
                           'guessed: create one with `swarm token key KID --alg HS256`')
     jwt = pyjwt()
     try:
-        return jwt.PyJWK(entry, algorithm)
+        key = jwt.PyJWK(entry, algorithm)
     except (jwt.PyJWTError, ValueError, TypeError) as error:
         raise ConfigError(f'{where} is malformed: {error}') from error
+    if algorithm == 'RS256' and key.key.key_size < RSA_BITS_MIN:
+        raise UnsupportedKey(f'{where} has fewer than {RSA_BITS_MIN} bits')
+    return key
 
 
 def _unpad(text: str) -> bytes:
@@ -101,6 +139,10 @@ def make_key(kid: str, algorithm: str) -> dict:
     if algorithm == 'HS256':
         secret = base64.urlsafe_b64encode(secrets.token_bytes(SECRET_BYTES_MIN)).rstrip(b'=')
         made = {'kty': 'oct', 'k': secret.decode('ascii')}
+    elif algorithm == 'RS256':
+        from cryptography.hazmat.primitives.asymmetric import rsa
+        made = json.loads(jwt.algorithms.RSAAlgorithm.to_jwk(
+            rsa.generate_private_key(65537, RSA_BITS_MIN)))
     else:
         from cryptography.hazmat.primitives.asymmetric import ec, ed25519
         private, kind = ((ed25519.Ed25519PrivateKey.generate(), jwt.algorithms.OKPAlgorithm)
@@ -112,7 +154,7 @@ def make_key(kid: str, algorithm: str) -> dict:
 
 def public_part(key: dict) -> dict:
     """Return what the gateway needs to know of a key; of a shared secret, all."""
-    return {name: value for name, value in key.items() if name not in ('d', 'key_ops')}
+    return {name: value for name, value in key.items() if name not in _PRIVATE_MEMBERS}
 
 
 def add_to_set(path: Path, key: dict) -> None:

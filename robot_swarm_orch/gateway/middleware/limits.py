@@ -19,15 +19,21 @@ class Buckets:
         self._rate, self._burst, self._clients_max = rate_per_s, float(burst), clients_max
         self._levels = OrderedDict()  # client -> (tokens, as of [s])
 
-    def wait_s(self, now_s: float, client: str) -> float:
+    def wait_s(self, now_s: float, client: str, cost: float = 1.0) -> float:
         """Take a token: return 0 if there was one, else when there will be one [s]."""
         level, as_of_s = self._levels.pop(client, (self._burst, now_s))
         level = min(self._burst, level + self._rate * max(0.0, now_s - as_of_s))
-        is_free = level >= 1.0
-        self._levels[client] = (level - 1.0 if is_free else level), now_s
+        is_free = level >= cost
+        self._levels[client] = (level - cost if is_free else level), now_s
         if len(self._levels) > self._clients_max:
             self._levels.popitem(last=False)
-        return 0.0 if is_free else (1.0 - level) / self._rate
+        return 0.0 if is_free else (cost - level) / self._rate
+
+    def refund(self, client: str) -> None:
+        """Give back the token that a client has just taken."""
+        if client in self._levels:
+            level, as_of_s = self._levels[client]
+            self._levels[client] = min(self._burst, level + 1.0), as_of_s
 
 
 class Slots:

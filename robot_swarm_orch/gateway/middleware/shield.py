@@ -16,6 +16,8 @@ from urllib.parse import unquote_to_bytes
 import uuid
 
 from robot_swarm_orch.gateway.middleware.limits import Slots
+from robot_swarm_orch.gateway.middleware.proxies import Proxies
+from robot_swarm_orch.gateway.middleware.revocation import guarded_send
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig, is_loopback
 from robot_swarm_orch.util.precedence import PRECEDENCE
@@ -25,6 +27,10 @@ VERSION = '/v1'
 """Every path is there with this before it, too; docs/how_to/integrate.md says what it promises."""
 STOP_PATH = '/emergency-stop'
 """A stop is said whatever its body is: what is wrong with it is told, not refused."""
+CALLBACK_PATH, _CALLBACK_QUERY_MAX = '/oidc-callback', 8192
+"""Where an OpenID provider sends the browser back to; Entra ID's codes can exceed QUERY_MAX."""
+EXTRA_HEADERS = 'extra_headers'
+"""The key in a request's state of headers for its response, even if that is an error."""
 
 PATH_MAX, QUERY_MAX, HEADERS_MAX, HEAD_BYTES_MAX = 512, 2048, 64, 16_384
 CHUNKS_MAX = 1024
@@ -67,6 +73,7 @@ class Shield:
         share = max(BUFFERED_BYTES_MAX // 2, config.body_max_bytes)
         self._buffered = Slots(share, 2 * share)
         self.closing = False
+        self._proxies = Proxies(config.proxies)
         self._hosts = {host.lower() for host in config.hosts}
         self._headers = _FIXED_HEADERS + (
             ((b'strict-transport-security', b'max-age=31536000'),) if config.tls_cert_file else ())
@@ -76,7 +83,7 @@ class Shield:
         if scope['type'] not in ('http', 'websocket'):
             await self._app(scope, receive, send)
             return
-        scope = _unversioned(scope)
+        scope = self._proxies.resolved(_unversioned(scope))
         scope['state']['request_id'] = uuid.uuid4().hex
         send = self._decorated(scope, send)
         try:
@@ -88,7 +95,7 @@ class Shield:
             with PRECEDENCE.held() if _is_stop(scope) else nullcontext():
                 await self._until_closing(scope, receive, send)
         else:
-            await self._door(scope, receive, send)
+            await self._door(scope, receive, guarded_send(scope, send))
 
     async def _serve(self, scope, receive, send):
         """Serve a request of somebody who may call; its body counts until it is answered."""
@@ -146,9 +153,10 @@ class Shield:
     @staticmethod
     def _check_address(scope):
         path = scope.get('raw_path') or scope['path'].encode('utf-8', 'replace')
-        if len(path) > PATH_MAX or len(scope['query_string']) > QUERY_MAX:
+        query_max = _CALLBACK_QUERY_MAX if scope['path'] == CALLBACK_PATH else QUERY_MAX
+        if len(path) > PATH_MAX or len(scope['query_string']) > query_max:
             raise Problem('address-too-long', f'the path is limited to {PATH_MAX} bytes and the '
-                          f'query to {QUERY_MAX}')
+                          f'query to {query_max}')
         if not _PLAIN_PATH(path):
             raise Problem('malformed', 'the path contains characters that must be escaped (%20, '
                           '...)')
@@ -170,7 +178,7 @@ class Shield:
         host = headers.get(b'host', b'').decode('latin-1').lower()
         name = host[1:].partition(']')[0] if host.startswith('[') else host.partition(':')[0]
         allowed = name in self._hosts if self._hosts else (
-            bool(self._config.keys_file) or is_loopback(name))
+            self._config.authenticates or is_loopback(name))
         is_probe = b'host' not in headers and scope['http_version'] == '1.0'  # never a browser
         if not allowed and not is_probe:
             raise Problem('foreign-origin', f'the host name {name[:80]!r} is not allowed: use the '
@@ -276,10 +284,17 @@ class Shield:
             if message['type'] in ('http.response.start', 'websocket.http.response.start'):
                 given = {name.lower() for name, _ in message.get('headers', ())}
                 message = {**message, 'headers': [
-                    *message.get('headers', ()),
+                    *map(self._public, message.get('headers', ())),
+                    *scope['state'].get(EXTRA_HEADERS, ()),
                     *(pair for pair in own if pair[0] not in given)]}
             await send(message)
         return sent
+
+    def _public(self, header):
+        """Return a response header; a Location gets `public_url`, which may have a sub-path."""
+        name, value = header
+        is_own = name == b'location' and value.startswith(b'/')
+        return (name, self._config.public_url.encode() + value) if is_own else header
 
 
 def _unversioned(scope) -> dict:

@@ -10,21 +10,24 @@ revoked tokens, a key is taken out of the set instead.
 
 from collections import OrderedDict
 from dataclasses import dataclass
-import re
 import secrets
-from typing import Dict
+from typing import Any, Dict, Mapping
 
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.gateway.middleware.claims import ClaimRules, is_name, NAME_RULE
 from robot_swarm_orch.gateway.middleware.keys import pyjwt
 from robot_swarm_orch.gateway.settings import ROLES
 
-_NAME = re.compile(r'[A-Za-z0-9][A-Za-z0-9_.@:-]{0,63}').fullmatch
-_REQUIRED = ['iss', 'aud', 'sub', 'iat', 'exp', 'jti', 'role']
-TOKEN_MAX = 4096
+_REQUIRED = ['iss', 'aud', 'sub', 'iat', 'exp']
+TOKEN_MAX = 8192
 
 
 class BadToken(SwarmError):
     """A token that is not accepted; the message says why, without its content."""
+
+
+class UnknownKey(BadToken):
+    """A token whose key is not in the key set, which may be out of date."""
 
 
 @dataclass(frozen=True)
@@ -41,13 +44,43 @@ class Caller:
         return ROLES.index(self.role) >= ROLES.index(role)
 
 
+def verified_claims(token: str, keys: Mapping[str, Any], issuer: str, audience: str
+                    ) -> Dict[str, Any]:
+    """Return the claims of a token with the right signature, issuer and audience, at any time."""
+    jwt = pyjwt()
+    try:
+        header = jwt.get_unverified_header(token)
+        key = keys.get(header.get('kid'))
+        if key is None:
+            raise UnknownKey('the key (kid) of the token is not trusted')
+        if header.get('alg') != key.algorithm_name:
+            raise BadToken('the algorithm of the token does not match its key')
+        if 'crit' in header:
+            raise BadToken('the token requires unsupported extensions (crit)')
+        return jwt.decode(
+            token, key, algorithms=[key.algorithm_name], audience=audience, issuer=issuer,
+            options={'require': _REQUIRED, 'verify_exp': False, 'verify_nbf': False,
+                     'verify_iat': False})
+    except jwt.InvalidAudienceError as error:
+        raise BadToken('the token is for another audience: aud must be or include '
+                       f'{audience!r}') from error
+    except (jwt.PyJWTError, ValueError, TypeError) as error:
+        raise BadToken(f'the token is invalid: {error}') from error
+
+
 class Verifier:
     """Checks tokens against a key set. Tokens that were good are remembered until they expire."""
 
     def __init__(self, keys: Dict[str, object], issuer: str, audience: str, life_max_s: float,
-                 leeway_s: float, remembered_max: int = 4096):
-        """Trust these keys (`keys.load_keys`) for this audience."""
-        self._jwt = pyjwt()
+                 leeway_s: float, remembered_max: int = 4096, rules: ClaimRules = ClaimRules(),
+                 is_provider: bool = False):
+        """
+        Trust these keys (`keys.load_keys`) for this audience.
+
+        A token with the claim `role` is read as `issue` writes it, unless the keys are a
+        provider's. All others are read by `rules`.
+        """
+        self._rules, self._is_provider = rules, is_provider
         self._keys, self._issuer, self._audience = keys, issuer, audience
         self._life_max_s, self._leeway_s = life_max_s, leeway_s
         self._remembered_max = remembered_max
@@ -70,29 +103,9 @@ class Verifier:
 
     def _check(self, token):
         """Return (Caller, not before [epoch s]) of a token, whatever the time is."""
-        jwt = self._jwt
         if len(token) > TOKEN_MAX:
             raise BadToken(f'the token is longer than {TOKEN_MAX} characters')
-        try:
-            header = jwt.get_unverified_header(token)
-            key = self._keys.get(header.get('kid'))
-            if key is None:
-                raise BadToken('the key (kid) of the token is not trusted')
-            if header.get('alg') != key.algorithm_name:
-                raise BadToken('the algorithm of the token does not match its key')
-            if 'crit' in header:
-                raise BadToken('the token requires unsupported extensions (crit)')
-            claims = jwt.decode(
-                token, key, algorithms=[key.algorithm_name], audience=self._audience,
-                issuer=self._issuer, options={
-                    'require': _REQUIRED, 'verify_exp': False, 'verify_nbf': False,
-                    'verify_iat': False})
-        except jwt.InvalidAudienceError as error:
-            raise BadToken('the token is for another audience: aud must be or include the site id '
-                           f'{self._audience!r}') from error
-        except (jwt.PyJWTError, ValueError, TypeError) as error:
-            raise BadToken(f'the token is invalid: {error}') from error
-        return self._read(claims)
+        return self._read(verified_claims(token, self._keys, self._issuer, self._audience))
 
     def _read(self, claims):
         times = [claims['iat'], claims.get('nbf', claims['iat']), claims['exp']]
@@ -100,16 +113,27 @@ class Verifier:
             raise BadToken('iat, nbf and exp of the token must be seconds since the epoch')
         issued_s, not_before_s, until_s = times
         if not 0.0 < until_s - min(issued_s, not_before_s) <= self._life_max_s:
-            raise BadToken(f'the lifetime of a token is limited to {self._life_max_s:g} s')
-        if not isinstance(claims['sub'], str) or not _NAME(claims['sub']):
-            raise BadToken('sub of the token must be 1 to 64 characters from '
-                           'A-Z a-z 0-9 _ . @ : -')
-        if not isinstance(claims['jti'], str) or not 0 < len(claims['jti']) <= 64:
-            raise BadToken('jti of the token must be a string of 1 to 64 characters')
+            raise BadToken(f'the lifetime of a token is limited to {self._life_max_s:g} s '
+                           '(token_life_max_s)')
+        token_id = self._rules.token_id(claims)
+        if token_id is None:
+            raise BadToken('the token needs an id of 1 to 256 characters in the claim '
+                           + ' or '.join(self._rules.token_id_claims))
+        return Caller(*self._identity(claims), token_id, until_s), max(not_before_s, issued_s)
+
+    def _identity(self, claims):
+        """Return (name, role)."""
+        if self._is_provider or 'role' not in claims:
+            role = self._rules.role(claims)
+            if role is None:
+                raise BadToken(f'the token grants no role: its claim {self._rules.role_claim} '
+                               f'must include one of {", ".join(ROLES)}, or a value in role_names')
+            return self._rules.name(claims), role
+        if not isinstance(claims['sub'], str) or not is_name(claims['sub']):
+            raise BadToken(f'sub of the token must be {NAME_RULE}')
         if claims['role'] not in ROLES:
             raise BadToken(f'role of the token must be one of {", ".join(ROLES)}')
-        return (Caller(claims['sub'], claims['role'], claims['jti'], until_s),
-                max(not_before_s, issued_s))
+        return claims['sub'], claims['role']
 
 
 def issue(key: dict, subject: str, role: str, issuer: str, audience: str, life_s: float,
@@ -134,7 +158,7 @@ class OneTime:
     def use(self, caller: Caller, now_s: float) -> bool:
         """Use a caller's token; return False if it was used before, or too many are in memory."""
         if not caller.token_id:
-            return True  # without keys there are no tokens, and this machine alone is served
+            return True  # a session, or a gateway without authentication
         if caller.token_id in self._used:
             return False
         if len(self._used) >= self._kept_max:

@@ -37,7 +37,9 @@ td,th{text-align:left;padding:.1rem 1rem .1rem 0;vertical-align:top}"""
 def describe(app: FastAPI) -> dict:
     """Return the OpenAPI document: what routes say, and what the gate and the shield add."""
     if app.openapi_schema is None:
-        document = get_openapi(title=TITLE, version='1', description=_ABOUT, servers=_SERVERS,
+        root = app.state.gate.config.public_url
+        servers = [{**server, 'url': root + server['url']} for server in _SERVERS]
+        document = get_openapi(title=TITLE, version='1', description=_ABOUT, servers=servers,
                                routes=[_without_head(route) for route in app.routes])
         components = document['components']
         components['schemas']['Problem'] = Problem.model_json_schema()
@@ -122,7 +124,7 @@ def render(document: dict) -> str:
     lines = ['<!doctype html><html lang="en"><meta charset="utf-8">',
              f'<title>{TITLE}</title><style>{_STYLE}</style><h1>{TITLE}</h1>',
              f'<p>{escape(document["info"]["description"])}</p>',
-             '<p>OpenAPI document: <a href="/openapi.json">/openapi.json</a></p>']
+             '<p>OpenAPI document: <a href="openapi.json">openapi.json</a></p>']
     for path, methods in document['paths'].items():
         for method, operation in methods.items():
             lines += _operation(path, method, operation, schemas)

@@ -50,7 +50,8 @@ def add_page(app: FastAPI) -> None:
     async def desk(request: Request) -> Response:
         return files['index.html'].answer(request, {'Content-Security-Policy': _POLICY})
 
-    @app.get(PAGE_PATH + '{name:path}', include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.get(PAGE_PATH + '{name:path}', include_in_schema=False,
+             openapi_extra=needs(ANYBODY, **{'x-static': True}))
     async def desk_file(name: str, request: Request) -> Response:
         if f'{name}/index.html' in files:  # what the page names would be looked for beside it
             return RedirectResponse(f'{PAGE_PATH}{name}/', 308)

@@ -1,0 +1,117 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`swarm user`: add, list, change and remove the local users of a gateway."""
+
+from argparse import _SubParsersAction, ArgumentParser, Namespace
+from dataclasses import replace
+from getpass import getpass
+from pathlib import Path
+import sys
+from typing import Callable, Dict
+
+from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.config import check, DEFAULT_SITE
+from robot_swarm_orch.gateway.login.users import (
+    editing, FILE_NAME, hash_password, PASSWORD_MIN, read_users, User)
+from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
+from robot_swarm_orch.gateway.settings import default_data_dir, ROLES
+from robot_swarm_orch.util.spelling import did_you_mean
+
+_PASSWORD = (f'The password has at least {PASSWORD_MIN} characters. It is asked for on a '
+             'terminal, and otherwise read from the first line of standard input.')
+
+
+def add_user(verbs: _SubParsersAction) -> None:
+    """Add `swarm user` and its subcommands."""
+    command = verbs.add_parser(
+        'user', help=help_of('user'),
+        description='Manage the users who can sign in to the web UI with a password. A running '
+        'gateway applies changes within about a second. See docs/how_to/authentication.md.')
+    subcommands = command.add_subparsers(metavar='SUBCOMMAND', required=True)
+
+    def subcommand(name: str, verb: Callable[[Namespace], int], summary: str, more: str = ''
+                   ) -> ArgumentParser:
+        parser = subcommands.add_parser(
+            name, help=summary, description=f'{summary.capitalize()}. {more}'.strip())
+        if verb is not _list:
+            parser.add_argument('name', metavar='NAME', help='user name; recorded with the '
+                                "user's orders and operator commands")
+        parser.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
+                            help='site ID, which selects the default file (default: %(default)s)')
+        parser.add_argument(
+            '--file', default='', metavar='FILE', help=f"the gateway's users_file, or {FILE_NAME} "
+            'in its data_dir (default: the one in the default data_dir)')
+        parser.set_defaults(verb=verb)
+        return parser
+
+    subcommand('add', _add, 'add a user', _PASSWORD).add_argument(
+        '--role', choices=ROLES, default='viewer', help='role of the user (default: %(default)s)')
+    subcommand('list', _list, 'list the users and their roles')
+    change = subcommand('change', _change, 'change the role or password of a user', _PASSWORD)
+    change.add_argument('--role', choices=ROLES, help='new role (default: unchanged)')
+    change.add_argument('--password', action='store_true',
+                        help="set a new password, which ends the user's sessions")
+    subcommand('remove', _remove, 'remove a user', "This ends the user's sessions.")
+
+
+def _path(options: Namespace) -> Path:
+    return Path(options.file or default_data_dir(options.site) / FILE_NAME).resolve()
+
+
+def _new_password_hash() -> str:
+    if not sys.stdin.isatty():
+        return hash_password(sys.stdin.readline().rstrip('\r\n'))
+    password = getpass('Password: ')
+    hashed = hash_password(password)
+    check(getpass('Repeat the password: ') == password, 'the passwords differ: try again')
+    return hashed
+
+
+def _existing(users: Dict[str, User], options: Namespace) -> User:
+    check(options.name in users, f'{_path(options)} has no user {options.name!r}'
+          + (did_you_mean(options.name, users) or ': see `swarm user list`'))
+    return users[options.name]
+
+
+def _add(options: Namespace) -> int:
+    path, name = _path(options), options.name
+    check(bool(is_name(name)), f'invalid user name {name[:80]!r}: use {NAME_RULE}, starting with '
+          'a letter or digit')
+    taken = f'{path} already has a user {name!r}: use `swarm user change`'
+    check(name not in read_users(path), taken)
+    user = User(options.role, _new_password_hash())
+    with editing(path) as users:
+        check(users.setdefault(name, user) is user, taken)
+        is_first = len(users) == 1
+    print(f'added {name} as {user.role} to {path}')
+    if is_first:
+        print('To require a login, run `swarm gateway --login`, or set the parameter login.')
+    return 0
+
+
+def _list(options: Namespace) -> int:
+    users = read_users(_path(options))
+    width = max(map(len, users), default=0)
+    print('\n'.join(f'{name:{width}}  {user.role}' for name, user in users.items())
+          or f'{_path(options)} has no users: add one with `swarm user add NAME`')
+    return 0
+
+
+def _change(options: Namespace) -> int:
+    check(bool(options.role or options.password), 'nothing to change: give --role or --password')
+    _existing(read_users(_path(options)), options)
+    hashed = _new_password_hash() if options.password else ''
+    with editing(_path(options)) as users:
+        user = _existing(users, options)
+        users[options.name] = user = replace(
+            user, role=options.role or user.role, password_hash=hashed or user.password_hash)
+    print(f'{options.name} is {user.role}' + (', with a new password' if hashed else ''))
+    return 0
+
+
+def _remove(options: Namespace) -> int:
+    _existing(read_users(_path(options)), options)
+    with editing(_path(options)) as users:
+        users.pop(options.name, None)
+    print(f'removed {options.name} from {_path(options)}')
+    return 0
