@@ -10,7 +10,6 @@ import { Floor } from './floor.js';
 import { icon } from './icons.js';
 import { Link } from './link.js';
 import { openOrderForm } from './pages/order_form.js';
-import { Report } from './report.js';
 import { watchRole } from './roles.js';
 
 /** Begin: who am I, what does the site look like, then listen and draw. */
@@ -37,6 +36,5 @@ link.open();
 desk.run();
 desk.router.start();
 byId('new-order', HTMLButtonElement).addEventListener('click', () => openOrderForm(desk));
-new Report(link, () => desk.fleetTime);
 if (me.demo && desk.acts.may('admin')) offerFaults(desk.acts);
 Object.assign(window, { desk });  // for whoever looks under the bonnet

@@ -12,6 +12,12 @@ from types import MappingProxyType
 from typing import Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
 HOUR_S = 3600
+QUARTER_S = 900
+QUARTERS_KEPT_S = 35 * 24 * HOUR_S
+"""For this long, sums are also kept by quarter hours, for shifts that begin within an hour."""
+EXACT_MARK = '~exact '
+"""Prefix of `by` in GetReport.srv: a time on a quarter hour divides its hour."""
+
 GROUPS = ('station', 'robot', 'kind')
 """By what a row may be for; by none of them, it is for the fleet."""
 
@@ -67,6 +73,21 @@ WORDS: Mapping[str, str] = MappingProxyType({
     'late_total': 'all late orders: completed late, or overdue',
 })
 """The figures that people are told, in this order."""
+
+TITLES: Mapping[str, str] = MappingProxyType({
+    'accepted': 'Accepted', 'done': 'Completed', 'late_total': 'Late',
+    'late': 'Late: completed', 'overdue': 'Late: still open', 'failed': 'Failed',
+    'cancelled': 'Cancelled', 'done_per_hour': 'Completed per hour', 'late_by_s': 'Mean delay [s]',
+    'waiting_s': 'Mean wait [s]', 'driving_s': 'Mean driving [s]',
+    'handling_s': 'Mean handling [s]', 'robots': 'Robots', 'working': 'Working [%]',
+    'charging': 'Charging [%]', 'paused': 'Paused [%]', 'manual': 'Manual [%]',
+    'lost': 'Faults [%]', 'driven_km': 'Distance [km]', 'stops_traffic': 'Stops for traffic',
+    'stops_obstacle': 'Stops for obstacles', 'stops_emergency': 'Emergency stops',
+    'stops_fault': 'Stops for faults', 'silences': 'Times offline', 'failed_steps': 'Failed steps',
+    'missing_s': 'No data [s]',
+})
+"""The columns of an exported report, in this order."""
+SHARES = ('working', 'charging', 'paused', 'manual', 'lost')
 
 _NOT_OF = {'station': ('robots', 'working', 'charging', 'paused', 'manual', 'lost', 'driven_km',
                        *STOPS, 'silences', 'failed_steps', 'missing_s'),
@@ -158,3 +179,22 @@ def _next_day(time_s: int, zone: Optional[tzinfo]) -> int:
     today = datetime.fromtimestamp(time_s, zone).replace(hour=0, minute=0, second=0)
     begins_s = int((today + timedelta(days=1)).timestamp())
     return -(-begins_s // HOUR_S) * HOUR_S
+
+
+def exact_bounds(since_s: float, until_s: float, period: str, zone: tzinfo,
+                 now_s: float) -> List[int]:
+    """Return what `bounds` does, but on quarter hours while they are kept, and local hours."""
+    first, last = exact_time(since_s, now_s, False), exact_time(until_s, now_s)
+    found = [first]
+    while period and found[-1] < last and len(found) <= SPANS_MAX:
+        local = datetime.fromtimestamp(found[-1], zone)
+        following = (found[-1] - 60 * local.minute + HOUR_S if period == 'hour' else
+                     (local.replace(hour=0, minute=0) + timedelta(days=1)).timestamp())
+        found.append(exact_time(max(following, found[-1] + 1), now_s))
+    return [time_s for time_s in found if time_s < last] + [last]
+
+
+def exact_time(time_s: float, now_s: float, is_up: bool = True) -> int:
+    """Return the next time (or the previous one) at which sums begin."""
+    step_s = QUARTER_S if time_s > now_s - QUARTERS_KEPT_S + HOUR_S else HOUR_S
+    return int(-(-time_s // step_s) if is_up else time_s // step_s) * step_s

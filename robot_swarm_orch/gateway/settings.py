@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from robot_swarm_orch.about import PACKAGE
 from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.domain.shifts import DEFAULT_SHIFTS, read_shifts
 from robot_swarm_orch.errors import ConfigError
 
 ROLES = ('viewer', 'operator', 'admin')
@@ -164,6 +165,9 @@ class GatewayConfig:
         'empty: none')
     webhooks_dir: str = param(
         '', "directory that stores each receiver's delivery position across restarts")
+    shifts: tuple = param(
+        DEFAULT_SHIFTS, 'shifts in reports: each a name and two times on quarter hours, in the '
+        "viewer's time zone; they must not overlap")
     demo_dir: str = param(
         '', 'directory through which the web UI injects faults; set by `swarm demo`; empty: not a '
         'demo')
@@ -172,8 +176,9 @@ class GatewayConfig:
         """Check ranges and relations; a gateway without keys must not be reached from outside."""
         check_ranges(self)
         for name in ('origins', 'hosts', 'oidc_scopes', 'role_names', 'token_id_claims',
-                     'proxies'):
+                     'proxies', 'shifts'):
             object.__setattr__(self, name, tuple(getattr(self, name)))
+        read_shifts(self.shifts)
         object.__setattr__(self, 'public_url', self.public_url.rstrip('/'))
         check(self.authenticates or is_loopback(self.address),
               f'address {self.address} is reachable from other machines, but keys_file is not '

@@ -12,6 +12,7 @@ from chronicle_rig import Fold, START_MS  # noqa: E402,I100
 from robot_swarm_orch.coordinator.event_log import report_store  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.report_store import ReportStore  # noqa: E402
+from robot_swarm_orch.domain.audit import AuditQuery, AuditRecord  # noqa: E402
 from robot_swarm_orch.domain.report_fields import HOUR_S, SUMS  # noqa: E402
 from robot_swarm_orch.nodes.client.radio import read_report  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService  # noqa: E402
@@ -66,6 +67,13 @@ def test_a_report_arrives_as_it_is_kept_with_all_that_came_before_the_question(s
     scribe.close()
     with ReportStore.of(tmp_path) as kept:
         assert kept.report(BOUNDS, 'robot') == by_robot
+
+
+def test_the_audit_trail_travels_in_the_same_service(scribe):
+    [found] = answered(scribe, GetReport.Request(by=AuditQuery(0, (1 << 62, 0, 0)).to_text()))
+    records = [AuditRecord.from_json(row.name) for row in found.rows]
+    assert [(one.kind, one.robot, one.who) for one in records] == [
+        ('Enrolled', 'r1', 'ann'), ('Enrolled', 'r0', 'ann')]
 
 
 def test_what_cannot_be_asked_is_answered_with_the_reason(scribe):

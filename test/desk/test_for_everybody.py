@@ -52,10 +52,10 @@ def test_axe_finds_nothing_grave_in_any_state_of_the_page(page, served):
         expect(page.locator('#card')).to_be_empty()
         found += findings(page, f'{scheme}, phone')
         page.set_viewport_size({'width': 1280, 'height': 800})
-        page.locator('#open-report').click()
-        expect(page.locator('#figures table')).to_be_visible()
+        page.locator('#nav-reports').click()
+        expect(page.locator('#page-reports table')).to_be_visible()
         found += findings(page, f'{scheme}, report')
-        page.keyboard.press('Escape')
+        page.locator('#nav-map').click()
     assert found == []
 
 

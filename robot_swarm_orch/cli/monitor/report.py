@@ -21,14 +21,13 @@ from robot_swarm_orch.cli.monitor.log import data_dir
 from robot_swarm_orch.cli.times import moment_s
 from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportStore
 from robot_swarm_orch.domain.report_fields import (
-    bounds, columns, GROUPS, PERIODS, Report, told, WORDS)
+    bounds, columns, GROUPS, PERIODS, Report, SHARES, told, WORDS)
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import guarded
 from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
 
 _DAY_S = 86_400
 _WHOLE_DAY = re.compile(r'today|yesterday|\d{4}-\d\d-\d\d', re.IGNORECASE).fullmatch
-_SHARES = ('working', 'charging', 'paused', 'manual', 'lost')
 
 Line = Dict[str, Union[str, float, None]]
 
@@ -190,7 +189,7 @@ def _cell(name: str, value: Union[str, float, None]) -> str:
     """Return a figure for people."""
     if value is None:
         return '-'
-    if name in _SHARES:
+    if name in SHARES:
         return f'{100 * float(value):.1f}%'
     if isinstance(value, str):
         return value or '(storage)'

@@ -1,11 +1,11 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Aggregates the event log into hourly sums of order outcomes and robot activity.
+Aggregates the event log into sums of order outcomes and robot activity, by quarter hours.
 
 A pure function of the entries: whoever folds the same ones gets the same sums, in however many
 goes. Lengths of time are those of the log, which count only while the fleet is led and never run
-back; which hour they fall into is said by ROS time.
+back; which quarter they fall into is said by ROS time.
 """
 
 from dataclasses import dataclass, field
@@ -16,10 +16,10 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
-from robot_swarm_orch.domain.report_fields import HOUR_S, STOPS, SUMS
+from robot_swarm_orch.domain.report_fields import HOUR_S, QUARTER_S, STOPS, SUMS
 from robot_swarm_orch.types import CommandKind, OrderKind, OrderState, Outcome
 
-HOUR_MS = 1000 * HOUR_S
+HOUR_MS, QUARTER_MS = 1000 * HOUR_S, 1000 * QUARTER_S
 _BOOKED_EVERY_MS = 60_000
 _COLUMN = {name: number for number, name in enumerate(SUMS)}
 _PHASES: Mapping[int, str] = {
@@ -31,7 +31,7 @@ _ENDS: Mapping[int, str] = {
     OrderState.DONE: 'done', OrderState.FAILED: 'failed', OrderState.CANCELLED: 'cancelled'}
 
 Key = Tuple[int, str, str]
-"""(hour since the epoch, what the row is for: one of `figures.GROUPS` or '', its name)."""
+"""(quarter hour since the epoch, what the row is for: one of `GROUPS` or '', its name)."""
 
 
 class Places(NamedTuple):
@@ -129,8 +129,8 @@ class HourlySums:
         ros_time_ms = ros_time_ms or self.ros_time_ms + time_ms - self.time_ms
         if ros_time_ms // _BOOKED_EVERY_MS != self.ros_time_ms // _BOOKED_EVERY_MS:
             self._book_all()
-            for hour, upto_ms in _hours(self.time_ms, time_ms, ros_time_ms):
-                self.time_ms, self.ros_time_ms = upto_ms, hour * HOUR_MS
+            for quarter, upto_ms in _quarters(self.time_ms, time_ms, ros_time_ms):
+                self.time_ms, self.ros_time_ms = upto_ms, quarter * QUARTER_MS
                 self._book_all()
         self.time_ms, self.ros_time_ms = time_ms, ros_time_ms
 
@@ -152,8 +152,8 @@ class HourlySums:
         missed_ms = max(0, state.time_ms - self.time_ms) if self.time_ms else 0
         self._book_all()
         begin_ms = state.time_ms - missed_ms
-        for hour, upto_ms in _hours(begin_ms, state.time_ms, ros_time_ms):
-            self.ros_time_ms = hour * HOUR_MS
+        for quarter, upto_ms in _quarters(begin_ms, state.time_ms, ros_time_ms):
+            self.ros_time_ms = quarter * QUARTER_MS
             self._add('', '', 'missing_ms', upto_ms - begin_ms)
             begin_ms = upto_ms
         self.time_ms, self.ros_time_ms = state.time_ms, ros_time_ms
@@ -165,7 +165,7 @@ class HourlySums:
     # Sums
 
     def _add(self, group: str, name: str, figure: str, value: int = 1) -> None:
-        key = self.ros_time_ms // HOUR_MS, group, name
+        key = self.ros_time_ms // QUARTER_MS, group, name
         row = self.sums.get(key)
         if row is None:
             row = self.sums[key] = [0] * len(SUMS)
@@ -317,13 +317,13 @@ def station_of(order: Union[OrderRecord, events.OrderPlaced], places: Places) ->
     return next((name for name in (drop, last.pick) if name not in places.storage), '')
 
 
-def _hours(begin_ms: int, end_ms: int, ros_time_ms: int) -> Iterator[Tuple[int, int]]:
-    """Return (hour, log time up to which it lasts) of some log time that ends at a ROS time."""
+def _quarters(begin_ms: int, end_ms: int, ros_time_ms: int) -> Iterator[Tuple[int, int]]:
+    """Return (quarter, log time up to which it lasts) of log time that ends at a ROS time."""
     ahead_ms = ros_time_ms - end_ms
     while begin_ms < end_ms:
-        hour = (begin_ms + ahead_ms) // HOUR_MS
-        begin_ms = min(end_ms, (hour + 1) * HOUR_MS - ahead_ms)
-        yield hour, begin_ms
+        quarter = (begin_ms + ahead_ms) // QUARTER_MS
+        begin_ms = min(end_ms, (quarter + 1) * QUARTER_MS - ahead_ms)
+        yield quarter, begin_ms
 
 
 def _order_of(record: OrderRecord) -> OpenOrder:

@@ -1,10 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Which orders were open and past their deadline at the end of any hour.
+Which orders were open and past their deadline at the end of any quarter hour.
 
 That is a level and no sum, so it has a table of its own in the report database: a row for each
-open order, and for each one that ended after it was overdue at the end of an hour.
+open order, and for each one that ended after it was overdue at the end of a quarter hour.
 """
 
 from bisect import bisect_right
@@ -13,7 +13,7 @@ from sqlite3 import Connection
 from typing import Dict, Iterable, Sequence, Tuple, Union
 
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import (
-    Applied, HOUR_MS, Places, station_of)
+    Applied, Places, QUARTER_MS, station_of)
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -95,11 +95,11 @@ class OverdueOrders:
         self._db.execute(f'DELETE FROM due WHERE {_IS_OPEN}', (order_id,))
 
     def _archive(self, order_id: str, now_ms: int, robot: str) -> None:
-        """Keep the time that an order has been overdue, if an hour ended within it."""
+        """Keep the time that an order has been overdue, if a quarter hour ended within it."""
         self._db.execute(
             'INSERT OR IGNORE INTO due SELECT ?, order_id, since_ms, kind, station, ? FROM due '
             f'WHERE {_IS_OPEN} AND since_ms BETWEEN 1 AND ?',
-            (now_ms, robot, order_id, now_ms // HOUR_MS * HOUR_MS - 1))
+            (now_ms, robot, order_id, now_ms // QUARTER_MS * QUARTER_MS - 1))
 
 
 def _since_ms(deadline_s: float, now_ms: int) -> int:

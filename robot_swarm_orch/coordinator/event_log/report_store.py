@@ -9,6 +9,9 @@ log was folded, and what must be known to go on; `open_order` the orders that ha
 change in one transaction, so each entry counts once whatever happens between two. Where entries
 are missing, the fold goes on from the next snapshot, and counts the time between as missing.
 
+Rows with `hours` 0 hold a quarter hour, numbered in `hour`. They move the ends of a span within
+an hour; where there are none, as in files of earlier releases, spans end on whole hours.
+
 The audit trail (`audit_store.py`) and overdue orders (`overdue_orders.py`) have tables here too,
 which earlier releases ignore. `listed` says how far they are filled; `backlog` has the entries
 that only such a release has folded, which are listed a part at a time.
@@ -23,10 +26,11 @@ from typing import Dict, Iterable, Iterator, List, Optional, Sequence, Tuple
 from robot_swarm_orch.coordinator.event_log import audit_store, chronicle_file, overdue_orders
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import (
-    Applied, HOUR_MS, HourlySums, OpenOrder, Places, RobotNow)
+    Applied, HOUR_MS, HourlySums, OpenOrder, Places, QUARTER_MS, RobotNow)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditQuery, AuditRecord, QUERY_MARK
-from robot_swarm_orch.domain.report_fields import GROUPS, HOUR_S, Report, Row, SUMS
+from robot_swarm_orch.domain.report_fields import (
+    EXACT_MARK, GROUPS, HOUR_S, QUARTER_S, QUARTERS_KEPT_S, Report, Row, SUMS)
 from robot_swarm_orch.util.codec import pack, unpack
 
 NAME = 'hours.sqlite3'
@@ -52,7 +56,8 @@ CREATE TABLE IF NOT EXISTS backlog (upto INTEGER PRIMARY KEY, after INTEGER);
 """
 _ADD = (f'INSERT INTO sums VALUES (?, ?, ?, ?{", ?" * len(SUMS)}) ON CONFLICT DO UPDATE SET '
         + ', '.join(f'{one} = {one} + excluded.{one}' for one in SUMS))
-_DAY = 24
+_DAY, _QUARTER = 24, 0  # values of `hours`
+_QUARTERS = HOUR_S // QUARTER_S
 _CACHE_KIB = 1024
 _AT_ONCE = 500
 """Entries that one call of `follow` folds at most, so that nobody waits for it long."""
@@ -71,12 +76,14 @@ class ReportStore:
         self._overdue = overdue_orders.OverdueOrders(connection)
 
     def _query(self) -> str:
-        """Return the question for the sums of three stretches of time; what a file lacks is 0."""
-        sums = ', '.join(one if one in self._known else f'0 AS {one}' for one in SUMS)
-        of_a_time = (f'SELECT name, {sums} FROM sums WHERE dimension = ? AND hours = ? AND '
-                     'hour >= ? AND hour < ?')
+        """Return the question for four stretches of time less a fifth; what a file lacks is 0."""
+        def of_a_time(sign: str) -> str:
+            sums = ', '.join(f'{sign}{one if one in self._known else 0} AS {one}' for one in SUMS)
+            return (f'SELECT name, {sums} FROM sums WHERE dimension = ? AND hours = ? AND '
+                    'hour >= ? AND hour < ?')
         return (f'SELECT name, {", ".join(f"sum({one})" for one in SUMS)} FROM ('
-                + ' UNION ALL '.join([of_a_time] * 3) + ') GROUP BY name ORDER BY name')
+                + ' UNION ALL '.join([of_a_time('')] * 4 + [of_a_time('-')])
+                + ') GROUP BY name ORDER BY name')
 
     @classmethod
     def of(cls, data_dir: Path) -> 'ReportStore':
@@ -100,25 +107,32 @@ class ReportStore:
         with chronicle_file.told(self.path):
             return self._db.execute(query, values).fetchall()
 
-    def report(self, bounds: Sequence[int], group: str = '') -> Report:
+    def report(self, bounds: Sequence[int], group: str = '', exact: bool = False) -> Report:
         """
         Return the sums of the hours that begin between each two times [s].
 
-        group: a row for each of one of `figures.GROUPS`, or for the fleet.
+        group: a row for each of one of `figures.GROUPS`, or for the fleet. exact: a time on a
+        quarter hour divides its hour.
         """
         hours = [-(-time_s // HOUR_S) for time_s in bounds]
         if group not in ('', *GROUPS) or len(hours) < 2 or hours != sorted(hours):
             return Report(reason=f'group a report by one of {", ".join(GROUPS)}, and give a '
                           'start before the end')
+        quarters = [_QUARTERS * hour if time_s % QUARTER_S else time_s // QUARTER_S
+                    for time_s, hour in zip(bounds, hours)]
+        if not exact or quarters != sorted(quarters):
+            quarters = [_QUARTERS * hour for hour in hours]
         query, rows = self._query(), []
         began_s, newest_ms = self._reach()
-        overdue = self._overdue_by_span(hours, newest_ms, group)
+        overdue = self._overdue_by_span(quarters, newest_ms, group)
         for span, (first, last) in enumerate(zip(hours, hours[1:])):
             begin, end = -(-first // _DAY) * _DAY, last // _DAY * _DAY  # of the whole days in it
             if begin >= end:
                 begin = end = last
             sums = {name: found for name, *found in self._rows(
-                query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last)}
+                query, group, 1, first, begin, group, _DAY, begin, end, group, 1, end, last,
+                group, _QUARTER, quarters[span], _QUARTERS * first,
+                group, _QUARTER, quarters[span + 1], _QUARTERS * last) if any(found)}
             late = overdue.get(span, {})
             rows += [Row(span, name, [*sums.get(name, [0] * len(SUMS)), late.get(name, 0)])
                      for name in sorted({*sums, *late})]
@@ -132,7 +146,7 @@ class ReportStore:
     def answer(self, bounds: Sequence[int], by: str) -> Report:
         """Return a report, or for an `AuditQuery` in `by` a row for each record, as its name."""
         if not by.startswith(QUERY_MARK):
-            return self.report(bounds, by)
+            return self.report(bounds, by.removeprefix(EXACT_MARK), by.startswith(EXACT_MARK))
         try:
             query = AuditQuery.from_text(by)
         except ValueError as error:
@@ -147,11 +161,12 @@ class ReportStore:
     def _has(self, table: str) -> bool:
         return bool(self._rows('SELECT 1 FROM sqlite_master WHERE name = ?', table))
 
-    def _overdue_by_span(self, hours: Sequence[int], newest_ms: int,
+    def _overdue_by_span(self, quarters: Sequence[int], newest_ms: int,
                          group: str) -> Dict[int, Dict[str, int]]:
         """Return by span and name the open orders that were overdue at its end, or are now."""
-        ends_ms = [min(last * HOUR_MS - 1, newest_ms) for first, last in zip(hours, hours[1:])
-                   if first * HOUR_MS <= newest_ms]
+        ends_ms = [min(last * QUARTER_MS - 1, newest_ms)
+                   for first, last in zip(quarters, quarters[1:])
+                   if first * QUARTER_MS <= newest_ms]
         found: Dict[int, Dict[str, int]] = {}
         if ends_ms and self._has('due'):
             with chronicle_file.told(self.path):
@@ -270,8 +285,10 @@ class ReportWriter(ReportStore):
             (name, astuple(robot)) for name, robot in fold.robots.items()), fold.began_ms))
         with self._transaction():
             self._db.executemany(_ADD, (
-                (group, hours, hour // hours * hours, name, *sums)
-                for (hour, group, name), sums in fold.sums.items() for hours in (1, _DAY)))
+                (group, hours, number, name, *sums)
+                for (quarter, group, name), sums in fold.sums.items()
+                for hours, number in ((_QUARTER, quarter), (1, quarter // _QUARTERS),
+                                      (_DAY, quarter // _QUARTERS // _DAY * _DAY))))
             self._db.executemany('DELETE FROM open_order WHERE order_id = ?', (
                 (order_id,) for order_id in touched if order_id not in fold.orders))
             self._db.executemany('INSERT OR REPLACE INTO open_order VALUES (?, ?, ?, ?, ?, ?, ?)',
@@ -283,7 +300,7 @@ class ReportWriter(ReportStore):
             if gap is not None:
                 self._audit.add_gap(upto, gap[0], fold.ros_time_ms)
                 self._overdue.restart(gap[1], fold.ros_time_ms, fold.places)
-            self._forget(max((hour for hour, _, _ in fold.sums), default=0) - KEPT_HOURS)
+            self._forget(max((quarter for quarter, _, _ in fold.sums), default=0) // _QUARTERS)
         self._upto = upto
         fold.sums.clear()
         fold.orders.clear()
@@ -300,11 +317,14 @@ class ReportWriter(ReportStore):
                     self._db.execute('ROLLBACK')
                 raise
 
-    def _forget(self, before_hour: int) -> None:
-        """Remove the hours and days before one."""
+    def _forget(self, hour: int) -> None:
+        """Remove what is too old in an hour."""
+        before_hour = hour - KEPT_HOURS
+        before_quarter = _QUARTERS * (hour - min(KEPT_HOURS, QUARTERS_KEPT_S // HOUR_S))
         self._db.executemany(
             'DELETE FROM sums WHERE dimension = ? AND hours = ? AND hour < ?', (
-                (group, hours, before_hour) for group in ('', *GROUPS) for hours in (1, _DAY)))
+                (group, hours, before_hour if hours else before_quarter)
+                for group in ('', *GROUPS) for hours in (_QUARTER, 1, _DAY)))
         if before_hour > self._pruned_hour:
             self._pruned_hour = before_hour
             self._audit.forget(before_hour * HOUR_MS)

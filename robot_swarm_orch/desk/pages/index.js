@@ -12,4 +12,7 @@
 /** @type {{name: string, title: string, load: () => Promise<PageModule>}[]} */
 export const PAGES = [
   { name: 'orders', title: 'Orders', load: () => import('./orders.js') },
+  { name: 'robots', title: 'Robots', load: () => import('./robots.js') },
+  { name: 'audit', title: 'Audit', load: () => import('./audit.js') },
+  { name: 'reports', title: 'Reports', load: () => import('./reports.js') },
 ];

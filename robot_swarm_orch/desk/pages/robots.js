@@ -1,0 +1,99 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+import { button, el, refill } from '../dom.js';
+import { orderLink } from './order_labels.js';
+import { isOutOfService } from './out_of_service.js';
+import { Poll } from './records.js';
+import { batteryOf, placeOf, RobotPage, serviceButton, statePill } from './robots_detail.js';
+import { orderOf, stateOf } from './robot_state.js';
+import { Table } from './table.js';
+
+/**
+ * All robots in a table (`#/robots`), and the page of one (`#/robots/NAME`).
+ *
+ * @typedef {import('../desk.js').Desk} Desk
+ * @typedef {{robot: import('../fleet.js').Robot, state: import('./robot_state.js').State, place: string,
+ *   order: string}} Row
+ */
+
+const GROUPS = {
+  '': 'All robots', working: 'Working', idle: 'Idle', charging: 'At charger', held: 'Paused or manual',
+  out: 'Out of service', attention: 'Need attention',
+};
+const REASONS_PERIOD_MS = 3000;
+
+/** @param {HTMLElement} root @param {Desk} desk */
+export function mount(root, desk) {
+  /** Who took each robot out of service, and why. @type {Map<string, import('./records.js').AuditRecord>} */
+  const reasons = new Map();
+  const reasonOf = (/** @type {Row} */ { robot }) => (
+    isOutOfService(desk, robot) && reasons.get(robot.name)?.reason) || '';
+  /** @type {Table<Row>} */
+  const table = new Table({
+    caption: 'robots', key: ({ robot }) => robot.name, sortBy: 'Robot', pageSize: 100,
+    state: ({ state }) => state.group === 'attention' && (state.tone === 'bad' ? 'bad' : 'warn'),
+    columns: [
+      { title: 'Robot', value: ({ robot }) => robot.name,
+        cell: ({ robot }) => el('a', { href: `#/robots/${robot.name}` }, robot.name) },
+      { title: 'State', value: ({ state }) => state.words, text: (row) => `${row.state.words} ${reasonOf(row)}`,
+        cell: (row) => el('span', {}, statePill(row.state), ' ', el('span', { className: 'faint' }, reasonOf(row))) },
+      { title: 'Battery', value: ({ robot }) => robot.facts.battery, text: () => '',
+        cell: ({ robot }) => batteryOf(robot) },
+      { title: 'Order', value: ({ order }) => order, cell: ({ order }) => order && orderLink(order) },
+      { title: 'Near', value: ({ place }) => place, isMinor: true },
+      { title: 'Service', value: ({ robot }) => Number(isOutOfService(desk, robot)), text: () => '',
+        cell: ({ robot }) => serviceButton(desk, robot.name) },
+    ],
+  });
+  const tiles = el('div', { className: 'tiles choices', role: 'group', 'aria-label': 'Show robots by state' });
+  const list = el('div', { className: 'robots' },
+    el('div', { className: 'page-head' }, el('h2', {}, 'Robots')), tiles, table.element);
+  const detail = new RobotPage(desk);
+  root.append(list, detail.element);
+  let chosen = '';
+
+  const poll = new Poll(REASONS_PERIOD_MS, async () => {
+    if (!desk.view?.drained.length) {
+      reasons.clear();
+      return;
+    }
+    const trail = await desk.link.get('/audit/trail?category=robots&limit=500').catch(() => null);
+    for (const record of trail?.records.reverse() ?? []) {
+      if (record.action === 'out_of_service') reasons.set(record.robot, record);
+    }
+  });
+
+  function update() {
+    if (root.querySelector('button:active')) return;  // a row must not move under a click
+    poll.update();
+    if (detail.name) {
+      detail.update(reasons.get(detail.name));
+      return;
+    }
+    const rows = desk.present.robots.map(
+      (robot) => ({ robot, state: stateOf(desk, robot, false), place: placeOf(desk, robot),
+        order: orderOf(desk, robot.name)?.order_id ?? '' }));
+    const among = (/** @type {string} */ group) => rows.filter(({ state }) => !group || state.group === group);
+    refill(tiles, Object.entries(GROUPS).map(([group, words]) => {
+      const tile = button('', () => {
+        chosen = group;
+        update();
+      }, { 'aria-pressed': group === chosen });
+      tile.append(el('b', {}, among(group).length), ` ${words}`);
+      return tile;
+    }));
+    table.options.empty = chosen ? 'No robot is in this state.' : 'No robots have joined the fleet yet.';
+    table.setRows(among(chosen));
+  }
+
+  return {
+    show(/** @type {string[]} */ [name = '']) {
+      list.hidden = Boolean(name);
+      detail.show(name);
+      update();
+    },
+    hide() {},
+    update,
+  };
+}
