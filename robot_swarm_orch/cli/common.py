@@ -38,6 +38,8 @@ def on_fleet(show, options) -> int:
     from robot_swarm_orch.cli.times import TypedTime
     from robot_swarm_orch.client.simulation import PAUSED
     from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
+    from robot_swarm_orch.util.fast_start import after_client_imports
+    after_client_imports()
     with FleetClient(options.site, options.timeout) as client:
         for name, value in list(vars(options).items()):
             if isinstance(value, TypedTime):
