@@ -4,6 +4,7 @@
 """Options, marks and scheduling of the suite, and which copy of the package it imports."""
 
 from functools import lru_cache
+import gc
 import os
 from pathlib import Path
 import sys
@@ -20,6 +21,9 @@ from suite_durations import Durations  # noqa: E402,I100
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
 
+# With Python's default of 700, a third of the time for collecting the tests is spent in the
+# garbage collector. Older generations keep their defaults, so that dead fleets are still freed.
+GC_THRESHOLD = 50_000
 # Most DDS tests run in real time, so one worker runs them one after another: the DDS lane. They
 # leave most of a core idle. The other workers fill that, at a lower priority.
 DDS_LANE = 'dds'
@@ -46,6 +50,7 @@ def pytest_addoption(parser):
 
 def pytest_configure(config):
     """Name the marks, so that a misspelt one is noticed, and register the plugins."""
+    gc.set_threshold(GC_THRESHOLD)
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
     config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
     config.addinivalue_line('markers', 'dds: talks over DDS; runs in the DDS lane')
@@ -70,6 +75,12 @@ def pytest_collection_modifyitems(config, items):
         is_sampled = config.getoption('--planted-bugs') and item.get_closest_marker('planted_bugs')
         if item.get_closest_marker('slow') and not is_sampled:
             item.add_marker(pytest.mark.skip(reason='slow: run it with --slow'))
+
+
+def pytest_collection_finish():
+    """Keep the garbage collector from searching the modules and tests again and again."""
+    gc.collect()
+    gc.freeze()
 
 
 def pytest_runtest_setup(item):

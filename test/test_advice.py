@@ -9,6 +9,7 @@ parser that would read it from a shell. Words in capitals stand for something of
 
 import ast
 import contextlib
+from functools import cache
 import io
 from pathlib import Path
 import re
@@ -27,6 +28,7 @@ _IN_BLOCK = re.compile(r'(?m)^ *((?:[A-Z_]+=\S+ )*(?:\./|ros2 run robot_swarm_or
                        r'(?: > \S+)?$')
 _READERS_OWN = re.compile(r'\b[A-Z][A-Z_]*\b|\{\w*\}')
 _INSTEAD = ('1', 'r001', 'a=b', 'random')
+_parser = cache(parser)  # building it takes far longer than parsing a line
 
 
 def why_not(command, is_name_enough=True):
@@ -44,7 +46,7 @@ def why_not(command, is_name_enough=True):
         with contextlib.redirect_stdout(io.StringIO()), \
                 contextlib.redirect_stderr(io.StringIO()) as errors:
             try:
-                parser().parse_args([_READERS_OWN.sub(instead, word) for word in words])
+                _parser().parse_args([_READERS_OWN.sub(instead, word) for word in words])
                 return ''
             except SystemExit as end:
                 if end.code == 0:  # --help

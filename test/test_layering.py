@@ -9,6 +9,7 @@ each other in one direction, too.
 
 import ast
 from collections import Counter
+from functools import cache
 from graphlib import TopologicalSorter
 from pathlib import Path
 import re
@@ -97,10 +98,16 @@ CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'loggin
                       'subprocess', 'signal'}
 
 
+@cache
+def import_statements(path):
+    """Return the import statements of a file, late ones too."""
+    tree = ast.parse(path.read_text(encoding='utf-8'), filename=str(path))
+    return [node for node in ast.walk(tree) if isinstance(node, (ast.Import, ast.ImportFrom))]
+
+
 def imports(path):
     """Return (line, module) of every import in a file, late ones too."""
-    tree = ast.parse(path.read_text(encoding='utf-8'), filename=str(path))
-    for node in ast.walk(tree):
+    for node in import_statements(path):
         if isinstance(node, ast.Import):
             for name in node.names:
                 yield node.lineno, name.name
@@ -178,7 +185,7 @@ def test_no_modules_import_each_other_in_a_cycle():
     names = set(map(name_of, sources()))
 
     def imported(path):
-        for node in ast.walk(ast.parse(path.read_text(encoding='utf-8'))):
+        for node in import_statements(path):
             if isinstance(node, ast.Import):
                 yield from (item.name for item in node.names)
             elif isinstance(node, ast.ImportFrom):

@@ -4,6 +4,7 @@
 """Code and docstrings follow the ROS 2 style, with the settings of setup.cfg."""
 
 import contextlib
+from importlib.util import find_spec
 import io
 from pathlib import Path
 
@@ -15,9 +16,21 @@ PATHS = [str(ROOT / name) for name in (
     'setup_interfaces.py', 'setup_requirements.py', 'swarm', 'test', 'training')]
 
 
-def test_code_follows_the_ros_style():
+def leave_docstrings_to_pep257(monkeypatch):
+    """Keep flake8 from running pydocstyle on the files that the other test checks with it."""
+    if find_spec('flake8_docstrings') and find_spec('ament_pep257'):
+        from flake8_docstrings import pep257Checker
+        run = pep257Checker.run
+        monkeypatch.setattr(pep257Checker, 'run',
+                            lambda self: iter(()) if self.filename.endswith('.py') else run(self))
+
+
+def test_code_follows_the_ros_style(tmp_path, monkeypatch):
     """No complaint of flake8 with the plugins and rules of ament."""
     flake8 = pytest.importorskip('ament_flake8.main', reason='ament_flake8 is not installed')
+    # It searches the current folder, .swarm included, and compares each file with all it finds.
+    monkeypatch.chdir(tmp_path)
+    leave_docstrings_to_pep257(monkeypatch)
     with contextlib.redirect_stdout(io.TextIOWrapper(io.BytesIO())):  # it lists every file
         status, errors = flake8.main_with_errors(
             argv=['--config', str(ROOT / 'setup.cfg'), *PATHS])

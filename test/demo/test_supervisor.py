@@ -14,7 +14,9 @@ import pytest
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.bringup.supervisor import ProcessDied, SHARED_MEMORY, Supervisor
 
-OBEDIENT = 'import sys, time; print("up", flush=True); time.sleep(60)'
+# A suite that a shell starts in the background inherits an ignored SIGINT.
+OBEDIENT = ('import signal, sys, time; signal.signal(signal.SIGINT, signal.default_int_handler); '
+            'print("up", flush=True); time.sleep(60)')
 STUBBORN = ('import signal, time; signal.signal(signal.SIGINT, signal.SIG_IGN); '
             'signal.signal(signal.SIGTERM, signal.SIG_IGN); print("up", flush=True); '
             'time.sleep(60)')

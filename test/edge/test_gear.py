@@ -6,7 +6,7 @@ from math import pi
 
 import numpy as np
 import pytest
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Reckoner
 from robot_swarm_orch.edge.ports import Inputs, Outputs
@@ -14,7 +14,7 @@ from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Odometry, Pose, Scan, STANDSTILL
 
@@ -41,7 +41,9 @@ SITE = ring()
 
 def drives(backwards_mps):
     """Return how far robots drove in dead ends and on the ring, backwards [m], and orders done."""
-    fleet = Cluster(SITE, 2, 3, ClusterOptions(robot=RobotConfig(backwards_mps=backwards_mps)))
+    fleet = Cluster(SITE, 2, 3, ClusterOptions(
+        robot=RobotConfig(backwards_mps=backwards_mps),
+        coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     aside = ring_m = 0.0
     while fleet.now_s < 240.0:
         fleet.run(0.1)

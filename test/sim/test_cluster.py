@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig, safe_stop_bound_s
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.sim.ghost import Ghosts
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -57,7 +57,8 @@ def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_
     def driven(lag_s):
         """Return (reports heard, words heard by neighbours, orders done, distance [m])."""
         cluster = Cluster(SITE, 10, seed=4, options=ClusterOptions(
-            coordinator=CoordinatorConfig(lease_s=3.0, voters=('c1',))))
+            coordinator=CoordinatorConfig(lease_s=3.0, voters=('c1',)), step_s=COARSE_STEP_S,
+            robot=RobotConfig(scan_required=False), scans=False))
         told, ticked = {'leader': 0, 'neighbours': 0}, cluster.judges.ticked
 
         def overhear(robot, inputs, outputs):
@@ -134,7 +135,8 @@ def test_one_seed_replays_everything():
 
 @pytest.mark.parametrize('seed', [1, 2])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
-    cluster = Cluster(SITE, 1, seed, ClusterOptions(backlog=1))
+    cluster = Cluster(SITE, 1, seed, ClusterOptions(
+        backlog=1, coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     cluster.run(420.0)
     times = sorted(cluster.client.done_s.values())
     ghost = Ghosts(SITE, 1, seed, backlog=1)

@@ -234,6 +234,8 @@ BUGS = {
 SAMPLE = (lease_kept_without_quorum, ack_before_commit, node_freed_too_early,
           command_carried_out_twice, limiter_speeds_up)
 SAMPLE_SEEDS = 20
+# Tried first, because seed 1 runs for long and misses these bugs. The other seeds follow.
+FIRST_SEED = {node_freed_too_early: 2, command_carried_out_twice: 2}
 
 
 @pytest.mark.slow
@@ -243,7 +245,7 @@ SAMPLE_SEEDS = 20
 def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
     plant(monkeypatch)
     seeds = SAMPLE_SEEDS if plant in SAMPLE else SEEDS
-    for seed in range(1, seeds + 1):
+    for seed in sorted(range(1, seeds + 1), key=lambda seed: seed != FIRST_SEED.get(plant)):
         found = run_trial(Trial(seed)).violations
         if any(BUGS[plant] in text for text in found):
             return
