@@ -39,10 +39,12 @@ def test_the_context_of_the_image_makes_a_whole_package(wheel):
     """Programs, messages and what is shared: a file that is ignored by mistake is missed here."""
     names = ZipFile(wheel).namelist()
     for name in ('robot_swarm_orch/nodes/edge_node.py', 'robot_swarm_orch/desk/index.html',
-                 'robot_swarm_orch/models/lane.onnx', 'robot_swarm_orch/msg/__init__.py'):
+                 'robot_swarm_orch/models/lane.onnx', 'robot_swarm_orch/msg/__init__.py',
+                 'robot_swarm_orch/action/_execute_order.py'):
         assert name in names
     for end in ('share/robot_swarm_orch/config/site.yaml', 'lib/librobot_swarm_orch__rosidl_'
-                'generator_c.so', 'share/robot_swarm_orch/package.xml'):
+                'generator_c.so', 'share/robot_swarm_orch/package.xml',
+                'share/robot_swarm_orch/action/ExecuteOrder.action'):
         assert any(name.endswith(end) for name in names), end
 
 
