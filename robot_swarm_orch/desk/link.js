@@ -106,7 +106,8 @@ export class Link extends EventTarget {
   async send(method, path, body, headers = {}, signal = undefined) {
     /** @type {Record<string, string>} */
     const sent = { ...headers };
-    if (this.token) sent.Authorization = `Bearer ${this.token}`;
+    const { token } = this;
+    if (token) sent.Authorization = `Bearer ${token}`;
     if (this.csrf) sent[CSRF] = this.csrf;
     const isFile = body instanceof Blob;
     if (body !== undefined) {
@@ -129,7 +130,7 @@ export class Link extends EventTarget {
     if (refusal.kind === 'csrf' && this.csrf !== (sent[CSRF] ?? '')) {
       return this.send(method, path, body, headers, signal);
     }
-    if (refusal.kind === 'unauthenticated') this.dispatchEvent(new Event('unauthenticated'));
+    if (refusal.kind === 'unauthenticated' && token === this.token) this.dispatchEvent(new Event('unauthenticated'));
     throw refusal;
   }
 

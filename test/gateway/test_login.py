@@ -39,7 +39,7 @@ def user(tmp_path, monkeypatch, capsys):
 
     def run(*words, typed=PASSWORD):
         monkeypatch.setattr('sys.stdin', io.StringIO(f'{typed}\n'))
-        code = main(['user', *words, '--file', str(tmp_path / 'users.json')])
+        code = main(['user', *words, '--data-dir', str(tmp_path)])
         return code, ''.join(capsys.readouterr())
     assert run('add', 'ann', '--role', 'operator')[0] == 0
     return run
@@ -125,6 +125,16 @@ def test_gateways_with_one_data_dir_share_sign_ins_and_logouts(start, tmp_path):
         'Cookie': headers['Cookie']})) == 'csrf'
     assert other.call('DELETE', '/session', headers=headers).status_code == 204
     assert role_of(one, headers) is None and not stored.exists()
+
+
+def test_an_administrator_ends_the_sessions_of_one_user(start, user):
+    user('add', 'bob')
+    rig = start()
+    browsers = [sign_in(rig), sign_in(rig), sign_in(rig, name='bob')]
+    assert user('logout', 'ann') == (0, 'ended 2 sessions of ann\n')
+    assert [role_of(rig, headers) for headers in browsers] == [None, None, 'viewer']
+    assert user('logout', 'ann')[0] != 0
+    assert {rig.call('GET', '/me', headers=browsers[0]).status_code for _ in range(30)} == {401}
 
 
 def test_a_disk_that_cannot_be_written_prevents_neither_sign_in_nor_logout(start, tmp_path):

@@ -3,6 +3,7 @@
 """`swarm user`: add, list, change and remove the local users of a gateway."""
 
 from argparse import _SubParsersAction, ArgumentParser, Namespace
+import asyncio
 from dataclasses import replace
 from getpass import getpass
 from pathlib import Path
@@ -11,6 +12,7 @@ from typing import Callable, Dict
 
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.config import check, DEFAULT_SITE
+from robot_swarm_orch.gateway.login.sessions import FOLDER_NAME, Sessions
 from robot_swarm_orch.gateway.login.users import (
     editing, FILE_NAME, hash_password, PASSWORD_MIN, read_users, User)
 from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
@@ -36,11 +38,13 @@ def add_user(verbs: _SubParsersAction) -> None:
         if verb is not _list:
             parser.add_argument('name', metavar='NAME', help='user name; recorded with the '
                                 "user's orders and operator commands")
-        parser.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                            help='site ID, which selects the default file (default: %(default)s)')
-        parser.add_argument(
-            '--file', default='', metavar='FILE', help=f"the gateway's users_file, or {FILE_NAME} "
-            'in its data_dir (default: the one in the default data_dir)')
+        add = parser.add_argument
+        add('--site', default=DEFAULT_SITE, metavar='ID',
+            help='site ID, which selects the default data directory (default: %(default)s)')
+        add('--data-dir', default='', metavar='DIR', help="the gateway's data_dir (default: "
+            'robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
+        add('--file', default='', metavar='FILE',
+            help=f"the gateway's users_file (default: {FILE_NAME} in the data directory)")
         parser.set_defaults(verb=verb)
         return parser
 
@@ -52,10 +56,16 @@ def add_user(verbs: _SubParsersAction) -> None:
     change.add_argument('--password', action='store_true',
                         help="set a new password, which ends the user's sessions")
     subcommand('remove', _remove, 'remove a user', "This ends the user's sessions.")
+    subcommand('logout', _logout, 'end all sessions of a user', 'This also works for users of '
+               'single sign-on: run it after you disable their account at the provider.')
+
+
+def _data_dir(options: Namespace) -> Path:
+    return Path(options.data_dir or default_data_dir(options.site)).resolve()
 
 
 def _path(options: Namespace) -> Path:
-    return Path(options.file or default_data_dir(options.site) / FILE_NAME).resolve()
+    return Path(options.file or _data_dir(options) / FILE_NAME).resolve()
 
 
 def _new_password_hash() -> str:
@@ -114,4 +124,16 @@ def _remove(options: Namespace) -> int:
     with editing(_path(options)) as users:
         users.pop(options.name, None)
     print(f'removed {options.name} from {_path(options)}')
+    return 0
+
+
+def _logout(options: Namespace) -> int:
+    folder = _data_dir(options) / FOLDER_NAME
+    sessions = Sessions(folder)
+    ended = sessions.end_all(options.name)
+    asyncio.run(sessions.synchronize(0.0))  # expiry is left to the gateway
+    check(not sessions.trouble.text, sessions.trouble.text)
+    check(ended > 0, f'{folder} has no session of {options.name!r}: use the name that the web UI '
+          'shows, and the --data-dir of the gateway')
+    print(f'ended {ended} session{"s" * (ended > 1)} of {options.name}')
     return 0

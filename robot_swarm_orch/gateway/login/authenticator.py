@@ -11,7 +11,7 @@ from typing import Callable, Dict, Optional, TYPE_CHECKING
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.login.passwords import PasswordChecker
-from robot_swarm_orch.gateway.login.sessions import Session, Sessions
+from robot_swarm_orch.gateway.login.sessions import FOLDER_NAME, Session, Sessions
 from robot_swarm_orch.gateway.login.users import FILE_NAME, read_users, User
 from robot_swarm_orch.gateway.middleware.claims import ClaimRules
 from robot_swarm_orch.gateway.middleware.gate import protocols
@@ -60,7 +60,7 @@ class Authenticator:
                 from robot_swarm_orch.gateway.login import openid
                 self.openid = openid.OpenIdClient(config, self.provider)
         self.passwords = PasswordChecker(clock)
-        self.sessions = Sessions(Path(config.data_dir) / 'sessions')
+        self.sessions = Sessions(Path(config.data_dir) / FOLDER_NAME)
         self._users_path = Path(config.users_file or Path(config.data_dir) / FILE_NAME)
         self._users_trouble = Trouble('local users')
         self.users: Dict[str, User] = {}

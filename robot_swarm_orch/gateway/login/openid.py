@@ -118,4 +118,4 @@ class OpenIdClient:
             {'Content-Type': 'application/x-www-form-urlencoded'},
             prepare_token_request('authorization_code', redirect_uri=self._redirect_uri, code=code,
                                   code_verifier=verifier))
-        return await self._provider.request('POST', url, headers, body)
+        return await self._provider.request('POST', url, dict(headers), body)

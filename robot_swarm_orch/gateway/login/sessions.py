@@ -21,7 +21,7 @@ from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.gateway.supervision import Trouble
 from robot_swarm_orch.util.atomic_files import write_whole
 
-VERSION = 1
+FOLDER_NAME, VERSION = 'sessions', 1
 PER_USER_MAX = 50
 """A further sign-in ends that user's oldest session."""
 
@@ -73,6 +73,13 @@ class Sessions:
     def end(self, cookie: str) -> None:
         """End the session of a cookie, if it has one."""
         self._end(_key(cookie))
+
+    def end_all(self, name: str) -> int:
+        """End the sessions of a user, local or of the provider; return how many there were."""
+        keys = [key for key, one in self._sessions.items() if one.name == name]
+        for key in keys:
+            self._end(key)
+        return len(keys)
 
     def _end(self, key: str) -> None:
         if self._sessions.pop(key, None):

@@ -107,7 +107,8 @@ class Gate:
         except BadToken as error:
             self._count('gateway_refused.token')
             address = address_of(connection)
-            wait_s = self._bad_tokens.wait_s(self._clock(), address)
+            # Open pages that are signed out keep polling; the next one must still get its 401.
+            wait_s = self._bad_tokens.wait_s(self._clock(), address) if token else 0.0
             if wait_s:
                 raise Problem('too-many-requests', 'too many invalid tokens from this address',
                               wait_s) from error
