@@ -107,7 +107,7 @@ class Gateway:
         async def life(app):
             self.couriers.start()
             self.alerts.start()
-            notes_of(self.gate).start()
+            notes_of(self.gate).start(config.data_dir)
             if self.login:
                 self.login.task.start()
             with self.film:

@@ -21,6 +21,7 @@ from robot_swarm_orch.client.retries import pause_s
 from robot_swarm_orch.domain.audit import REASON_FOR, StopNote
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.gateway.audit.note_files import NoteFiles
 from robot_swarm_orch.gateway.audit.stop_watch import StopWatch
 from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.supervision import LOG, Supervised
@@ -46,9 +47,14 @@ class Notes:
         self._all_written = asyncio.Event()
         self._stops = StopWatch()
         self._watcher = Supervised('the audit of emergency stops', self._watch, count)
+        self._files, self._saved, self._saving = None, (), None
 
-    def start(self) -> None:
-        """Begin to note the stops that others send."""
+    def start(self, data_dir: str) -> None:
+        """Take over the notes from before a restart, and begin to note others' stops."""
+        self._files = NoteFiles(data_dir)
+        self._saved = None
+        for note in self._files.load():
+            self._keep(note.operator_id, note.what, note.result)
         self._watcher.start()
 
     def add(self, subject: str, what: str, result: str) -> None:
@@ -93,6 +99,15 @@ class Notes:
         while True:
             self._note_stops()
             await asyncio.sleep(_WATCH_PERIOD_S)
+            await self._save()
+
+    async def _save(self):
+        """Store the notes that wait, in a thread; one write at a time, also when cancelled."""
+        if self._saving is not None:
+            await asyncio.shield(self._saving)
+        if self._files is not None and self._saved != tuple(self._kept):
+            self._saved = tuple(self._kept)
+            self._saving = asyncio.ensure_future(asyncio.to_thread(self._files.save, self._saved))
 
     def _look(self):
         port = self._port
@@ -116,13 +131,17 @@ class Notes:
         return self._keeper.trouble or self._watcher.trouble
 
     async def close(self) -> None:
-        """Give notes under way a moment; what is not written then is lost, and counted."""
+        """Give notes under way a moment; what is not written then is counted as dropped."""
         await self._watcher.stop()
         tasks = list(self._tasks)
         await asyncio.gather(self._keeper.stop(0.2),
                              *([asyncio.wait(tasks, timeout=0.2)] if tasks else []))
         for task in tasks:
             task.cancel()
+        await self._save()
+        if self._saving is not None:
+            await asyncio.wait([self._saving], timeout=1.0)
+        self._files = None  # a second call must not store the emptied queue
         while self._kept:
             self._kept.popleft()
             self._drop()

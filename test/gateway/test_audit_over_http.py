@@ -107,6 +107,22 @@ def test_a_stop_without_a_quorum_shows_at_once_and_is_filed_under_its_own_time(r
     assert after['record'] and {**after, 'record': None} == during['records'][0]
 
 
+def test_a_stop_without_a_quorum_outlasts_a_restart_of_the_gateway(rig, tmp_path):
+    async def start(made):
+        notes_of(made.gateway.gate).start(str(tmp_path / 'data'))
+    rig.run(start(rig))
+    rig.fleet.kill_all()
+    post(rig, '/emergency-stop', reason='oil')
+    post(rig, '/emergency-stop/release', 'ada', 'admin')
+    rig.run(rig.gateway.close())
+    (tmp_path / 'data' / 'audit_notes' / 'damaged.json').write_text('[')
+    again = GatewayRig(tmp_path / 'data', rig.fleet)
+    again.run(start(again))
+    assert lines(again) == [('ada', 'Released the emergency stop of all robots', ''),
+                            ('kim', 'Stopped all robots (emergency stop)', 'oil')]
+    again.close()
+
+
 def test_a_stop_from_a_panel_is_listed_once_however_many_gateways_see_it(rig, tmp_path):
     stops, gate = rig.fleet.cluster.stops, rig.gateway.gate
     stops.publish(rig.fleet.clock(), EmergencyStop('panel', 1, True, 'gate 2'))

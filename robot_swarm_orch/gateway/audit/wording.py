@@ -75,8 +75,8 @@ class Wording:
         if record.kind == 'Enrolled':
             return Words('add_robot', record.robot, f'Added {record.robot} to the fleet at '
                          + node_name(self._site, details['node']))
-        words = _WORDS.get(record.kind)
-        return words(record.robot, details) if words else Words('other', '', record.kind)
+        make = _WORDS.get(record.kind)
+        return make(record.robot, details) if make else Words('other', '', record.kind)
 
     def _ways(self, nodes: Sequence[int], edges: Sequence[Sequence[int]]) -> Tuple[str, str]:
         """Return the name of what is closed, if it has one, and words for it."""

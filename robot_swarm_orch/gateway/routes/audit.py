@@ -22,6 +22,7 @@ from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
 from robot_swarm_orch.site import Site
 
 EXPORT_MAX = 20_000
+_CATEGORIES = COMMANDS + ROUTINE
 _FOR_EVER_MS = 1 << 62
 _CURSOR = r'^[0-9]{1,18}\.[0-9]{1,18}\.[0-9]{1,9}$'
 _RECORD_ID = r'^[0-9]{1,18}\.[0-9]{1,9}$'
@@ -30,7 +31,7 @@ Since = Annotated[QueryMoment, Query(description='default: the oldest record',
                                      examples=['2026-05-04T00:00:00Z'])]
 Until = Annotated[QueryMoment, Query(description='default: now',
                                      examples=['2036-05-05T00:00:00Z'])]
-Categories = Annotated[List[Literal[(*COMMANDS, *ROUTINE)]], Query(  # type: ignore[valid-type]
+Categories = Annotated[List[Literal[_CATEGORIES]], Query(  # type: ignore[valid-type]
     max_length=20, description='default: all but `submissions` of orders and `faults` of robots')]
 OfRobot = Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])]
 Who = Annotated[str, Query(pattern=TEXT, description='only the actions of this user or client')]
@@ -170,7 +171,7 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         if not await notes.add_reason(request.state.caller.subject, subject, given.reason.strip()):
             raise Problem('too-many-requests', 'too many records are waiting for the fleet: add '
                           'the reason when it is available again', 5.0)
-        return ToldAct(done=True, text='Reason added')
+        return ToldAct(done=True, text='Reason added', order_id=None, order=None)
 
 
 def _plain(text: str) -> str:
