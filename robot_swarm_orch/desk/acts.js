@@ -1,8 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field, note } from './dom.js';
+import { ask, el, field, note, notes } from './dom.js';
 import { Refused } from './link.js';
+import { shortId, submitOrder } from './order_ids.js';
 import { byScope, describe, releaseQuestion } from './stops.js';
 
 /**
@@ -41,24 +42,52 @@ export class Acts {
     }
   }
 
-  /** Hand an order in; repeated until it is answered, since its key makes it one order.
-   * @param {object} order */
-  async order(order) {
-    const key = `desk-${crypto.randomUUID?.() ?? `${Date.now()}-${Math.random()}`.replace('.', '-')}`.slice(0, 56);
-    for (let attempt = 0; ; attempt += 1) {
-      try {
-        const told = await this.link.call('POST', '/orders', order, { 'Idempotency-Key': key });
-        note(`Order ${told.order_id ?? key} accepted`);
-        return told;
-      } catch (error) {
-        if (!(error instanceof Refused)) throw error;
-        if (![0, 503].includes(error.problem.status) || attempt > 5) {
-          note(error.message, true);
-          return null;
-        }
-        await new Promise((resolve) => { setTimeout(resolve, 400 * (attempt + 1)); });
-      }
+  /** Submit an order under a short id, and say what came of it; null if it was refused.
+   * @param {Record<string, any>} order @param {string} [done] */
+  async order(order, done = '') {
+    try {
+      const told = await submitOrder(this.link, order);
+      note(done ? `${done} (order ${told.order_id})` : `Order ${told.order_id} accepted`);
+      return told;
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      note(error.message, true);
+      return null;
     }
+  }
+
+  /** @param {string} robot @param {number} [priority] */
+  charge(robot, priority = 100) {
+    return this.order({ kind: 'charge', robot, priority, order_id: shortId(`charge-${robot.slice(0, 40)}`) },
+      `${robot} will charge as soon as it is free`);
+  }
+
+  /** Ask for the reason, which may stay empty, then act; null if nothing was done.
+   * @param {string} verb @param {string} what @param {string} effect @param {string} done
+   * @param {string} path @param {object} [body] */
+  async withReason(verb, what, effect, done, path, body = {}) {
+    const given = await ask(`${verb} ${what}?`, [el('p', {}, effect), field('Reason', {
+      name: 'reason', maxLength: 128, placeholder: 'for example: oil spill', autocomplete: 'off' })], verb);
+    const reason = given?.reason.trim();
+    return given && this.act(`${done} ${what}`, path, { ...body, ...reason && { reason } });
+  }
+
+  /** @param {string} area @param {string} words what people call it */
+  close(area, words) {
+    return this.withReason('Close', words, 'Robots can leave but not enter. Orders for places there wait.',
+      'Closed', '/acts', { verb: 'close', area });
+  }
+
+  /** @param {string[]} nodes @param {string} words what people call them */
+  block(nodes, words) {
+    return this.withReason('Block', words, 'Robots take other routes. One that is about to pass drives on.',
+      'Blocked', '/ways/block', { nodes });
+  }
+
+  /** @param {string} path of the fleet or an area @param {string} words what people call it */
+  pause(path, words) {
+    return this.withReason('Pause', words, 'Robots stop within a few metres and keep their orders. '
+      + 'This is not an emergency stop.', 'Paused', `${path}/pause`);
   }
 
   /** End the wait that was shown, and no later one. @param {import('./orders.js').Order} order */
@@ -69,7 +98,7 @@ export class Acts {
   /** Stop one robot, or all, at once: no question is asked. @param {string} [robot] */
   async stop(robot) {
     note(robot ? `Stopping ${robot} …` : 'Stopping all robots …');
-    await this.act('', '/emergency-stop', { ...robot && { robot }, reason: 'from the web UI' });
+    await this.act('', '/emergency-stop', { ...robot && { robot } });
   }
 
   /** Release the stops of one robot, or of the fleet. Only the stops that the dialog showed are
@@ -101,7 +130,7 @@ export class Acts {
       el('p', {}, 'All robots leave the escape routes, drive to refuges and stop. This does not warn people.'),
       field('Location or cause', { name: 'text', required: true, maxLength: 128 })],
     'Raise the alarm', { isDanger: true });
-    if (given) await this.act('', '/alarm', { text: given.text, why: 'from the web UI' });
+    if (given) await this.act('Alarm raised', '/alarm', { text: given.text });
   }
 
   /** @param {string} alarm what it is */
@@ -109,7 +138,7 @@ export class Acts {
     const given = await ask('End the alarm?', [
       el('p', {}, `${alarm}. Robots resume work immediately. Check that nobody is in their way.`)],
     'End the alarm', { isDanger: true });
-    if (given) await this.act('', '/alarm/end', {});
+    if (given) await this.act('Alarm ended', '/alarm/end', {});
   }
 
   /** Take a robot over, which a person then guards, or give it back.
@@ -120,9 +149,9 @@ export class Acts {
       [el('p', {}, byHand
         ? 'The robot brakes, then obeys only its joystick or panel. It will not stop for people or obstacles: '
           + 'the driver is responsible.'
-        : 'The robot will drive on its own. Check that it is at a node and that nobody is in its way.')],
+        : 'The robot will drive on its own. Check that it stands on a lane and that nobody is in its way.')],
       byHand ? 'Switch to manual' : 'Switch to automatic', { isDanger: true });
-    if (given) await this.act('', `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
+    if (given) await this.act(`${robot} is switching mode`, `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
   }
 
   /** Free the nodes of a robot that is off or gone: two questions, and what is known of it.
@@ -141,19 +170,18 @@ export class Acts {
       }
       facts = error.problem;
     }
-    const { nodes, heard_ago_s: ago, orders, last_place: last } = facts.facts;
-    const where = last && ` Last position: ${last.place ?? last.node}, x ${last.x_m.toFixed(1)} y ${
-      last.y_m.toFixed(1)} m.`;
-    const given = await ask(`Clear ${robot}?`, [
-      el('p', {}, `Other robots will drive through its reserved nodes${nodes?.length ? `: ${nodes.join(', ')}` : ''}. `
-        + `${ago === null ? 'This gateway has no report from it' : `It last reported ${Math.round(ago)} s ago`}`
+    const { heard_ago_s: ago, orders, last_place: last } = facts.facts;
+    const where = last && ` Last position: ${notes.reword(last.place ?? last.node)}.`;
+    const given = await ask(`Remove ${robot} from the fleet?`, [
+      el('p', {}, 'Other robots will drive where it was. '
+        + `${ago === null ? 'It has sent no report' : `It last reported ${Math.round(ago)} s ago`}`
         + `${orders?.length ? `. Orders: ${orders.join(', ')}` : ''}.${where ?? ''}`),
       el('label', {}, el('input', { type: 'checkbox', name: 'off', required: true }),
         ' The robot is switched off or removed'),
       el('label', {}, el('input', { type: 'checkbox', name: 'away', required: true }),
-        ' It blocks no lane, except at the nodes listed below'),
-      field('Nodes or places that it still occupies', { name: 'occupied', placeholder: 'none' })],
-    'Clear robot', { isDanger: true });
+        ' It blocks no lane, except at the places listed below'),
+      field('Places that it still occupies', { name: 'occupied', placeholder: 'none' })],
+    'Remove robot', { isDanger: true });
     if (!given) return;
     const occupied = given.occupied.split(/[\s,;]+/).filter(Boolean);
     let confirmation = facts.confirmation;
@@ -169,7 +197,7 @@ export class Acts {
         confirmation = error.problem.confirmation;
       }
     }
-    await this.act(`${robot} cleared`, path, { occupied, confirmation });
+    await this.act(`${robot} removed from the fleet`, path, { occupied, confirmation });
   }
 
   /** Say whether a pick or drop in doubt took place. @param {string} robot */
@@ -194,13 +222,13 @@ export class Acts {
 
   /** @param {string} robot '' to be asked for its name, too */
   async enrol(robot) {
-    const given = await ask(`Enroll ${robot || 'a robot'}?`, [
-      el('p', {}, 'Enter the node or place where the robot is now. The fleet may then move it.'),
+    const given = await ask(`Add ${robot || 'a robot'} to the fleet?`, [
+      el('p', {}, 'Enter the place where the robot is now. The fleet may then move it.'),
       robot ? '' : field('Robot', { name: 'robot', required: true, list: 'known' }),
-      field('Place or node', { name: 'place', required: true, list: 'known' })], 'Enroll', { isDanger: true });
+      field('Place', { name: 'place', required: true, list: 'known' })], 'Add robot', { isDanger: true });
     if (!given) return;
     const name = robot || given.robot;
-    await this.act(`${name} enrolled`, `/robots/${name}/enrol`, { place: given.place });
+    await this.act(`${name} added to the fleet`, `/robots/${name}/enrol`, { place: given.place });
   }
 
   /** Let a robot bring a load of no order somewhere. @param {string} robot */
@@ -211,9 +239,25 @@ export class Acts {
     if (given) await this.act('', `/robots/${robot}/unload`, { place: given.place });
   }
 
-  /** Say whether a storage place holds a load. @param {string} place @param {boolean} isOccupied */
-  async slot(place, isOccupied) {
-    await this.act('', `/places/${encodeURIComponent(place)}/slot`, { is_occupied: isOccupied });
+  /** Say whether a storage place holds a load. @param {string} place @param {boolean} isOccupied
+   * @param {string} [load] */
+  async slot(place, isOccupied, load = '') {
+    await this.act(`${place} is marked ${isOccupied ? 'occupied' : 'empty'}`,
+      `/places/${encodeURIComponent(place)}/slot`, { is_occupied: isOccupied, load_id: load });
+  }
+
+  /** @param {string} place */
+  async occupy(place) {
+    const given = await ask(`Mark ${place} occupied`, [
+      field('Name of the load, if it has one', { name: 'load', maxLength: 128, autocomplete: 'off' })],
+    'Mark occupied');
+    if (given) await this.slot(place, true, given.load.trim());
+  }
+
+  /** @param {string} place @param {string} load what it holds, '' if that has no name */
+  async vacate(place, load) {
+    if (await ask(`Mark ${place} empty?`, [el('p', {}, `The fleet forgets where ${load || 'its load'} is, and may `
+      + 'bring another load there.')], 'Mark empty')) await this.slot(place, false);
   }
 
   /** Open ways that people have blocked. @param {import('./floor.js').Block[]} blocks */
@@ -224,7 +268,7 @@ export class Acts {
         type: 'checkbox', name: String(number), checked: blocks.length === 1 }), ` ${block.words}`))], 'Unblock');
     const free = blocks.filter((_, number) => given?.[number]);
     if (free.length) {
-      await this.act('', '/ways/unblock', {
+      await this.act('Unblocked', '/ways/unblock', {
         nodes: free.flatMap((block) => block.nodes), streets: free.flatMap((block) => block.streets) });
     }
   }

@@ -20,8 +20,7 @@ export function offerFaults(acts) {
   const buttons = el('div', { className: 'acts' });
   const isWide = matchMedia('(min-width: 46rem)').matches;
   const section = el(
-    'details', { id: 'faults', open: isWide, hidden: true }, el('summary', {}, 'Inject a fault'), buttons,
-    el('p', {}, 'For a network partition, run ', el('code', {}, 'swarm chaos --scenario partition'), '.'));
+    'details', { id: 'faults', open: isWide, hidden: true }, el('summary', {}, 'Inject a fault'), buttons);
   byId('panel', HTMLElement).append(section);
   let shown = '';
   const look = async () => {

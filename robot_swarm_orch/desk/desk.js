@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { Acts } from './acts.js';
+import { Alerts } from './alerts.js';
+import { showBanners } from './banners.js';
 import { Camera } from './camera.js';
-import { areaCard, groupCard, orderCard, placeCard, robotCard } from './card.js';
-import { byId, lasting, meant, note, refill } from './dom.js';
+import { cardOf } from './card.js';
+import { Closures } from './closures.js';
+import { byId, lasting, note, notes, refill } from './dom.js';
 import { Fleet } from './fleet.js';
-import { isStopped, showHead } from './head.js';
+import { showHead } from './head.js';
+import { showLegend } from './legend.js';
 import { Refused } from './link.js';
 import { LISTS } from './lists.js';
 import { Orders } from './orders.js';
@@ -15,7 +19,10 @@ import { paletteOf } from './palette.js';
 import { Past } from './past.js';
 import { Pointer } from './pointer.js';
 import { Router } from './router.js';
+import { Search } from './search.js';
 import { Simulation } from './simulation.js';
+import { Stock } from './stock.js';
+import { plain, textOf } from './wording.js';
 
 /**
  * The desk: what is known of the fleet, what the viewer has chosen, and who shows it.
@@ -26,8 +33,8 @@ import { Simulation } from './simulation.js';
  * @typedef {import('./card.js').Why} Why
  * @typedef {import('./floor.js').Floor} Floor
  * @typedef {import('./link.js').Link} Link
- * @typedef {{robot?: string, order?: string, group?: string, place?: string, area?: string}} Choice  an area '*' is
- *   the fleet
+ * @typedef {{robot?: string, order?: string, group?: string, place?: string, area?: string, load?: string,
+ *   missing?: string, similar?: string[]}} Choice  an area '*' is the fleet; `missing` was searched for in vain
  * @typedef {{leader: string, term: number, coordinators: string[], robots: Record<string, string>,
  *   paused: string[], drained: string[], blocked_nodes: string[], blocked_streets: [string, string][],
  *   orders_waiting: number, orders_open: number, orders_done: number, queue_bound: number,
@@ -36,7 +43,6 @@ import { Simulation } from './simulation.js';
 
 const TEXT_PERIOD_S = 0.4;
 const WHY_PERIOD_S = 2;
-const STALLS_PERIOD_S = 3;
 const HEAT_PERIOD_S = 10;
 const ZOOMED_IN = 14;  // pixels to a metre at which a robot that was searched for is shown
 
@@ -53,15 +59,19 @@ export class Desk {
     /** @type {View | null} */
     this.view = null;
     this.viewAt = -Infinity;
+    /** When the connection was lost last [ms since the epoch]; 0: never. */
+    this.lostAt = 0;
     /** @type {Choice | null} */
     this.choice = null;
     /** @type {Why | null} */
     this.why = null;
+    /** What the gateway says of the chosen order, group or load. @type {any} */
     this.page = null;
     this.whyAt = 0;
-    /** Where robots make no progress. @type {import('./card.js').Cause[]} */
-    this.stalls = [];
-    this.stallsAt = -Infinity;
+    this.alerts = new Alerts(this);
+    this.closures = new Closures(this);
+    this.stock = new Stock(link);
+    this.search = new Search(this);
     this.tab = 'now';
     this.textAt = 0;
     this.shown = '';
@@ -85,7 +95,12 @@ export class Desk {
     this.camera = new Camera(map, floor.plan.bounds);
     this.painter = new Painter(map, this.camera, floor);
     this.camera.addEventListener('pick', (event) => this.pick(/** @type {CustomEvent} */ (event).detail));
-    this.past.addEventListener('change', () => this.refresh());
+    this.past.addEventListener('change', () => {
+      [this.why, this.page, this.whyAt] = [null, null, 0];  // they are of another time
+      this.refresh();
+    });
+    notes.reword = (text) => plain(text, this);
+    link.addEventListener('shut', () => { this.lostAt = Date.now(); });
     link.addEventListener('word', (event) => this.hear(/** @type {CustomEvent} */ (event).detail));
     link.addEventListener('open', () => this.orders.read(link).catch(() => {}));
     new ResizeObserver(() => this.resize()).observe(map);
@@ -95,6 +110,16 @@ export class Desk {
   /** The fleet that is looked at: now, or as it was. */
   get fleet() {
     return this.past.isPast ? this.past.fleet : this.present;
+  }
+
+  /** The fleet's status at the moment that is looked at. @returns {View | null} */
+  get shownView() {
+    return this.past.isPast ? this.past.view : this.view;
+  }
+
+  /** The robots that make no progress. */
+  get stalls() {
+    return this.alerts.of('stall').map(({ robot }) => ({ who: robot }));
   }
 
   /** The time of the fleet [ms since the epoch]: simulation time, else this machine's. */
@@ -113,6 +138,8 @@ export class Desk {
     } else if (type === 'fleet') {
       this.view = data;
       this.viewAt = this.simulation.timeoutClock(now);
+    } else if (type === 'alerts') {
+      this.alerts.take(data);
     } else if (type === 'simulation') {
       this.simulation.take(data);
     } else if (type === 'order') {
@@ -132,6 +159,7 @@ export class Desk {
       this.lands = choice ? 'card' : 'list';
     }
     if (choice && this.router.name) this.router.go();
+    if (choice !== this.choice) byId('card', HTMLElement).scrollTop = 0;
     this.choice = choice;
     this.why = null;
     this.page = null;
@@ -179,19 +207,12 @@ export class Desk {
   // -- buttons ----------------------------------------------------------------------------------
 
   wire() {
-    byId('alarm', HTMLButtonElement).addEventListener('click', () => {
-      if (this.view?.alarm) this.acts.endAlarm(this.view.alarm);
-      else this.acts.alarm();
-    });
-    byId('stop', HTMLButtonElement).addEventListener('click', () => {
-      if (isStopped(this)) this.acts.release();
-      else this.acts.stop();
-    });
-    byId('search', HTMLFormElement).addEventListener('submit', (event) => {
-      event.preventDefault();
-      this.search();
-    });
-    byId('sought', HTMLInputElement).addEventListener('change', () => this.search(true));
+    byId('alarm', HTMLButtonElement).addEventListener('click', () => this.acts.alarm());
+    byId('stop', HTMLButtonElement).addEventListener('click', () => this.acts.stop());
+    const wide = matchMedia('(min-width: 60.01rem)');
+    const fold = () => { byId('legend', HTMLDetailsElement).open = wide.matches; };
+    wide.addEventListener('change', fold);
+    fold();
     for (const tab of document.querySelectorAll('[data-tab]')) {
       tab.addEventListener('click', () => {
         this.tab = /** @type {HTMLElement} */ (tab).dataset.tab ?? 'now';
@@ -234,38 +255,14 @@ export class Desk {
     document.querySelector(`[data-tool=${tool}]`)?.setAttribute('aria-pressed', String(isOn));
   }
 
-  /** @param {boolean} [isQuiet] whether to pass over what is not known, since it may not be typed out */
-  search(isQuiet = false) {
-    const input = byId('sought', HTMLInputElement);
-    const sought = input.value.trim();
-    if (!sought) return;
-    const names = [...this.fleet.byName.keys(), ...this.floor.places.keys(), ...this.floor.areas.keys(),
-      ...this.orders.live.keys()];
-    if (this.chooseByName(meant(sought, names) ?? sought)) input.value = '';
-    else if (!isQuiet) this.seek(sought);
-  }
-
-  /** Show where a load is, or how a group does; what is neither is taken for an order that ended.
-   * @param {string} sought */
-  async seek(sought) {
-    const load = await this.link.get(`/loads/${encodeURIComponent(sought)}`).catch(() => null);
-    // A load without a name is called as its order, and who asks for that means the order.
-    if (!load || load.history.some((/** @type {any} */ one) => one.order_id === load.load_id)) {
-      const path = `/groups/${encodeURIComponent(sought)}`;
-      const group = load ? null : await this.link.get(path).catch(() => null);
-      this.choose(group ? { group: sought } : { order: sought });
-      return;
-    }
-    note(load.text);
-    this.chooseByName(['carried', 'in_doubt'].includes(load.state) ? load.robot : load.place);
-    byId('sought', HTMLInputElement).value = '';
-  }
-
   theme() {
     const chosen = localStorage.getItem('swarm-theme');
     const isDark = chosen ? chosen === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
     document.documentElement.dataset.theme = isDark ? 'dark' : 'light';
-    this.painter.use(paletteOf(isDark));
+    const palette = paletteOf(isDark);
+    const colors = { ...palette, storage: palette.mark };  // here brown means a load
+    this.painter.use(colors);
+    showLegend(colors);
   }
 
   toggleTheme() {
@@ -284,11 +281,7 @@ export class Desk {
 
   resize() {
     if (!this.map.clientWidth) return;  // another page is shown
-    const panel = byId('panel', HTMLElement);
-    const isWide = panel.offsetWidth < 0.6 * this.map.clientWidth;
-    this.camera.margin = isWide
-      ? { top: 10, right: panel.offsetWidth + 25, bottom: 62, left: 60 }
-      : { top: 50, right: 10, bottom: panel.offsetHeight + 70, left: 10 };
+    this.camera.margin = { top: 8, right: 8, bottom: 14, left: 8 };
     this.painter.resize();
   }
 
@@ -319,11 +312,11 @@ export class Desk {
     if (now - this.textAt < TEXT_PERIOD_S) return;
     this.textAt = now;
     this.showTexts(now);
+    if (this.router.name) return;
     if (this.choice && now - this.whyAt > WHY_PERIOD_S) {
       this.whyAt = now;
       this.askWhy(this.choice);
     }
-    if (this.view && this.link.isOpen && now - this.stallsAt > STALLS_PERIOD_S) this.readStalls();
     if (this.heat && now - this.heatAt > HEAT_PERIOD_S) {
       this.heatAt = now;
       this.readHeat();
@@ -332,14 +325,16 @@ export class Desk {
 
   /** What is to be drawn besides floor and robots. @returns {import('./painter.js').Scene} */
   scene() {
-    const { choice, floor, fleet, view } = this;
-    const carrier = choice?.order && this.orders.live.get(choice.order)?.robot;
+    const { choice, closures, floor, fleet, past, stock } = this;
+    const load = choice?.load && !past.isPast ? this.page?.load : null;
+    const carrier = ['carried', 'in_doubt'].includes(load?.state) ? load.robot
+      : choice?.order && fleet.robots.find(({ facts }) => facts.order_id === choice.order)?.name;
     const chosen = fleet.byName.get(choice?.robot ?? (carrier || '')) ?? null;
-    const number = (/** @type {string} */ name) => floor.find(name);
+    const place = choice?.place ?? (load?.state === 'gone' ? null : load?.place);
     return {
-      chosen, place: choice?.place ? floor.find(choice.place) : -1, way: this.wayOf(chosen), chain: this.chain(),
-      blockedNodes: (view?.blocked_nodes ?? []).map(number),
-      blockedStreets: (view?.blocked_streets ?? []).map(([a, b]) => [number(a), number(b)]),
+      chosen, place: place ? floor.find(place) : -1, way: this.wayOf(chosen), chain: this.chain(),
+      overlay: { key: `${closures.changes} ${past.isPast || stock.changes}`, blocks: closures.blocks,
+        paused: closures.paused, occupied: past.isPast ? null : stock.occupied },
       draft: this.pointer.draft ?? [], heat: this.heat,
     };
   }
@@ -367,31 +362,26 @@ export class Desk {
 
   /** @param {Choice} choice */
   async askWhy(choice) {
-    const { robot, order, group } = choice;
-    if (this.past.isPast || (!robot && !order && !group)) return;
+    const { robot, order, group, load } = choice;
+    if (this.past.isPast || (!robot && !order && !group && !load)) return;
     const path = robot ? `/robots/${robot}` : group ? `/groups/${encodeURIComponent(group)}`
-      : `/orders/${encodeURIComponent(order ?? '')}`;
+      : load ? `/stock/search?load_id=${encodeURIComponent(load)}` : `/orders/${encodeURIComponent(order ?? '')}`;
     const [page, why] = await Promise.all([
       robot ? null : this.link.get(path).catch((error) => ({ refused: error })),
-      group ? null : this.link.get(`${path}/why`).catch(() => null)]);
-    if (this.choice !== choice) return;
+      group || load ? null : this.link.get(`${path}/why`).catch(() => null)]);
+    if (this.choice !== choice || this.past.isPast) return;
     if (page?.refused instanceof Refused) {
+      if (page.refused.problem.status !== 404) return;  // the last answer stays; a banner says what is wrong
       note(page.refused.message, true);
       this.choose(null);
       return;
     }
     const isNews = JSON.stringify([page, why]) !== JSON.stringify([this.page, this.why]);
+    const at = load && !this.page && this.floor.nodes[this.floor.find(page.load?.place)];
+    if (at && page.load.state !== 'carried') this.camera.go(at[0], at[1], Math.max(this.camera.scale, ZOOMED_IN));
     this.page = page;
     this.why = why;
     if (isNews) this.refresh();
-  }
-
-  async readStalls() {
-    this.stallsAt = Infinity;  // one request at a time
-    /** @type {Why | null} */
-    const why = await this.link.get('/fleet/why').catch(() => null);
-    this.stallsAt = performance.now() / 1000;
-    if (why) this.stalls = why.causes.filter((cause) => cause.kind === 'stalled');
   }
 
   async readHeat() {
@@ -408,20 +398,21 @@ export class Desk {
   /** @param {number} now */
   showTexts(now) {
     showHead(this, now);
+    showBanners(this);
+    if (this.router.name) return;
     byId('main', HTMLElement).dataset.past = String(this.past.isPast);
-    const { choice } = this;
+    this.closures.update();
+    this.stock.follow();
+    const { choice, shownView: view } = this;
     const robot = choice?.robot ? this.fleet.byName.get(choice.robot) : null;
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,
-      robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], this.view?.paused,
-      this.view?.drained, this.view?.blocked_nodes, this.view?.blocked_streets, this.view?.orders_waiting,
-      this.stalls, robot?.standsSince && Math.round(now / 2)]);
+      robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], view?.drained,
+      view?.orders_waiting, view?.alarm, view?.emergency_stop, this.closures.changes, this.stock.changes,
+      this.alerts.changes, Math.round(now / (robot ? 2 : 10))]);
     if (key === this.shown || document.querySelector('#card button:active, #list button:active')) return;
     this.shown = key;
     const card = byId('card', HTMLElement);
-    refill(card, robot ? robotCard(this, robot, this.why)
-      : choice?.order ? orderCard(this, choice.order, this.page, this.why)
-        : choice?.group ? groupCard(this, choice.group, this.page)
-        : choice?.place ? placeCard(this, choice.place) : choice?.area ? areaCard(this, choice.area) : []);
+    refill(card, cardOf(this));
     for (const tab of document.querySelectorAll('[data-tab]')) {
       const isOn = /** @type {HTMLElement} */ (tab).dataset.tab === this.tab;
       tab.setAttribute('aria-selected', String(isOn));
@@ -441,6 +432,6 @@ export class Desk {
     const key = this.why ? this.why.causes.map((cause) => `${cause.kind} ${cause.who}`).join() : '';
     if (said.dataset.key === key) return;
     said.dataset.key = key;
-    said.textContent = this.why?.text ?? '';
+    said.textContent = this.why?.causes.map((cause) => `${cause.who} ${textOf(cause, this)}`).join('; ') ?? '';
   }
 }

@@ -36,10 +36,13 @@ export function button(text, act, set = {}) {
 
 let timer = 0;
 
+/** Rewords every note; the console sets it, the site editor does not. */
+export const notes = { reword: (/** @type {string} */ text) => text };
+
 /** Say something for a few seconds. @param {string} text @param {boolean} [isBad] */
 export function note(text, isBad = false) {
   const line = byId('note', HTMLParagraphElement);
-  line.textContent = text;
+  line.textContent = notes.reword(text);
   line.dataset.state = isBad ? 'bad' : '';
   line.hidden = false;
   clearTimeout(timer);
@@ -82,7 +85,11 @@ function become(old, fresh) {
   for (const { name } of [...old.attributes]) {
     if (name !== 'open' && !fresh.hasAttribute(name)) old.removeAttribute(name);
   }
-  for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  for (const { name, value } of fresh.attributes) {
+    if (old.getAttribute(name) === value) continue;
+    if (name === 'style') old.style.cssText = value;  // the content security policy forbids setting the attribute
+    else old.setAttribute(name, value);
+  }
   old.onclick = fresh.onclick;
   if (old instanceof HTMLInputElement && fresh instanceof HTMLInputElement) old.checked = fresh.checked;
   refill(old, [...fresh.childNodes]);

@@ -146,37 +146,16 @@ function wrap(angle) {
   return angle - 2 * Math.PI * Math.round(angle / (2 * Math.PI));
 }
 
-// What people must see: [words, how severe (2: at once)]. What belongs to driving is no alarm.
-/** @type {Record<string, [string, 1 | 2]>} */
+// Limits of speed that people must see, and how severe they are (2: at once). What belongs to driving is no alarm.
+/** @type {Record<string, 1 | 2>} */
 const ALARMS = {
-  emergency: ['Emergency stop', 2], pose: ['Position uncertain', 2],
-  in_doubt: ['Load in doubt', 2], fenced: ['Fenced: must rejoin', 2],
-  lease: ['No lease from a leader', 1], stale_odom: ['No odometry', 1], stale_scan: ['No lidar', 1],
-  stale_camera: ['No camera', 1], inactive: ['Not active', 1],
+  emergency: 2, pose: 2, in_doubt: 2, fenced: 2, rival: 2, lease: 1, stale_odom: 1, stale_scan: 1, stale_camera: 1,
+  inactive: 1,
 };
 
-/** What is wrong with a robot, null when all is well.
- * @param {Robot} robot @returns {{words: string, severity: 1 | 2} | null} */
+/** How severe a robot's trouble is, null when all is well; `stateOf` has the words for it.
+ * @param {Robot} robot @returns {{severity: 1 | 2} | null} */
 export function alarmOf({ facts }) {
-  if (!facts.is_heard) return { words: 'Offline', severity: 2 };
-  if (facts.emergency_stop) return { words: 'Emergency stop', severity: 2 };
-  if (facts.mode === 'lost') return { words: 'Lost: position unknown', severity: 2 };
-  const known = ALARMS[facts.limited_by];
-  return known ? { words: known[0], severity: known[1] } : null;
-}
-
-/** What a robot does, in a word. @param {Robot} robot */
-export function doingOf(robot) {
-  const { facts } = robot;
-  const alarm = alarmOf(robot);
-  if (alarm) return alarm.words;
-  if (facts.mode === 'manual') return 'Manual mode';
-  if (facts.mode === 'joining') return 'Joining';
-  if (facts.limited_by === 'payload') return facts.carrying ? 'Setting down' : 'Picking up';
-  if (Math.abs(robot.speed) > 0.02) return facts.carrying ? 'Driving, loaded' : 'Driving';
-  if (facts.goal === null && !facts.order_id) return 'Idle';
-  if (facts.limited_by === 'authority') return 'Waiting for traffic';
-  if (facts.limited_by === 'scan') return 'Obstacle ahead';
-  if (facts.limited_by === 'peer') return 'Another robot is close';
-  return 'En route';
+  const severity = !facts.is_heard || facts.emergency_stop || facts.mode === 'lost' ? 2 : ALARMS[facts.limited_by];
+  return severity ? { severity } : null;
 }

@@ -12,7 +12,7 @@
  * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
  *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons
  * @typedef {{area: string, nodes: number[], robots_max?: number | null}} Area  a part with a name
- * @typedef {{nodes: string[], streets: [string, string][], words: string}} Block  what people blocked
+ * @typedef {{nodes: string[], streets: [string, string][], words: string, area?: Area}} Block  what people blocked
  * @typedef {{place: string, kind: 'storage' | 'station' | 'charger' | 'parking', node: number}} Place
  */
 
@@ -55,6 +55,10 @@ export class Floor {
     this.nodeOf = new Map(plan.node_names.map((name, node) => [name, node]));
     /** @type {Map<string, Footprint | undefined>} */
     this.footprints = new Map();
+    /** The whole aisle of each node in one. @type {Map<number, Area>} */
+    this.aisles = new Map([...plan.aisles].sort(
+      (one, two) => one.nodes.length - two.nodes.length || two.area.length - one.area.length,
+    ).flatMap((aisle) => aisle.nodes.map((node) => [node, aisle])));
   }
 
   /** The footprint of a robot's type; none on a site without polygons. @param {string} robot */
@@ -88,6 +92,21 @@ export class Floor {
    * @param {number} node */
   nameOf(node) {
     return this.placeAt.get(node)?.place ?? this.plan.node_names[node] ?? `node ${node}`;
+  }
+
+  /** Where a node is, for an operator, who knows the places but not the nodes. @param {number} node */
+  describe(node) {
+    if (!this.isPoint(node)) return 'a crossing';
+    const own = this.placeAt.get(node);
+    if (own || !this.places.size) return this.nameOf(node);
+    const [x, y] = this.nodes[node];
+    const gap = (/** @type {Place} */ { node: at }) => Math.hypot(this.nodes[at][0] - x, this.nodes[at][1] - y);
+    return `the lane near ${this.plan.places.reduce((one, two) => (gap(two) < gap(one) ? two : one)).place}`;
+  }
+
+  /** The aisle of a node, else its smallest area. @param {number} node @returns {Area | undefined} */
+  aisleOf(node) {
+    return this.aisles.get(node) ?? this.partsWith(node)[0];
   }
 
   /** The node of a place or of a node's own name.
@@ -124,7 +143,7 @@ export class Floor {
   /** What people have blocked, each area and each stretch of neighbouring nodes as one, by nodes' own names.
    * @param {string[]} names @param {[string, string][]} streets @returns {Block[]} */
   blocks(names, streets) {
-    const left = new Set(names.map((name) => this.find(name)));
+    const left = new Set(names.map((name) => this.find(name)).filter((node) => node >= 0));
     /** @type {Block[]} */
     const found = [];
     for (const first of left) {
@@ -133,19 +152,19 @@ export class Floor {
       for (const node of stretch) {
         for (const next of left) if (this.isStreet(node, next)) stretch.push(next) && left.delete(next);
       }
-      const more = stretch.length - 1;
+      const ends = new Set([first, stretch[stretch.length - 1]].map((node) => this.describe(node)));
       found.push({
         nodes: stretch.map((node) => this.plan.node_names[node]), streets: [],
-        words: this.nameOf(first) + (more ? ` and ${more} adjacent node${more > 1 ? 's' : ''}` : '') });
+        words: [...ends].join(' to ') });
     }
     let single = streets;
     for (const area of [...this.areas.values()].sort((one, two) => two.nodes.length - one.nodes.length)) {
       const ways = this.closedWays(area, single);
-      if (ways.length) found.push({ nodes: [], streets: ways, words: area.area });
+      if (ways.length) found.push({ nodes: [], streets: ways, words: area.area, area });
       single = single.filter((street) => !ways.includes(street));
     }
     return [...found, ...single.map((/** @type {[string, string]} */ street) => ({
-      nodes: [], streets: [street], words: `the lane from ${street.join(' to ')}` }))];
+      nodes: [], streets: [street], words: `the way into ${this.describe(this.find(street[1]))}` }))];
   }
 
   /** The place, or else the node, nearest to a point, within a reach.

@@ -10,7 +10,7 @@
  */
 
 // Pixels to a metre from which places show their names, and streets their direction.
-const NAMES_FROM = { station: 5.5, charger: 22, parking: 22, storage: 52 };
+const NAMES_FROM = { station: 7.5, charger: 22, parking: 22, storage: 52 };
 const MARKS_FROM = 7;
 
 export class Ground {

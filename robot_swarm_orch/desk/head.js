@@ -1,11 +1,10 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { byId, el } from './dom.js';
-import { alarmOf } from './fleet.js';
+import { byId, el, refill } from './dom.js';
 
 /**
- * The line above the map: who leads, how the fleet does, and the emergency stop.
+ * The status in the header, the counts above the map, and the number of new alerts.
  *
  * @typedef {import('./desk.js').Desk} Desk
  */
@@ -18,56 +17,50 @@ export function isStopped({ present }) {
   return heard.length > 0 && heard.every((robot) => robot.facts.emergency_stop);
 }
 
-/** @param {Desk} desk @param {number} now [s, page's clock] @returns {['good' | 'warn' | 'bad', string]} */
-function leading({ link, simulation, view, viewAt }, now) {
-  if (!link.isOpen) return ['bad', 'gateway offline, reconnecting …'];
-  if (!view && simulation.state?.paused) return ['warn', 'leader unknown while paused'];
-  if (!view) return ['warn', 'waiting for a leader'];
-  if (simulation.timeoutClock(now) - viewAt > LEADER_SILENT_S) {
-    return ['warn', 'no leader: robots wait for an election'];
-  }
-  if (view.alarm) {
-    if (view.alarm.endsWith('the site defines no escape routes')) return ['bad', `ALARM: ${view.alarm}`];
-    const inside = view.in_escape_routes.length;
-    return ['bad', `ALARM: ${view.alarm}; ${inside ? `${inside} still in escape routes` : 'escape routes are clear'}`];
-  }
-  return ['good', `leader: ${view.leader}`];
+/** Whether the fleet's status is overdue. @param {Desk} desk @param {number} now [s, page's clock] */
+function isOverdue({ simulation, view, viewAt }, now) {
+  return view !== null && simulation.timeoutClock(now) - viewAt > LEADER_SILENT_S;
 }
 
-/** @param {Desk} desk @returns {[number | string, string][]} */
-function counted({ orders, present, stalls, view }) {
-  const moving = present.robots.filter((robot) => Math.abs(robot.speed) > 0.02 && robot.facts.is_heard).length;
-  const alarms = present.robots.filter((robot) => alarmOf(robot)).length + stalls.length;
-  const rate = orders.perHour;
+/** @param {Desk} desk @param {number} now [s, page's clock] @returns {['good' | 'warn' | 'bad', string]} */
+function status(desk, now) {
+  const { alerts, link, simulation, view } = desk;
+  if (!link.isOpen) return desk.lostAt ? ['bad', 'Not connected'] : ['warn', 'Connecting …'];
+  if (view?.alarm) return ['bad', 'Alarm'];
+  if (isStopped(desk) || alerts.of('stop').some((alert) => !alert.robot)) return ['bad', 'Stopped'];
+  if (alerts.of('no_quorum').length) return ['bad', 'Control down'];
+  if (!view) return ['warn', simulation.state?.paused ? 'Paused' : 'Connecting …'];
+  if (isOverdue(desk, now)) return ['warn', 'No recent status'];
+  if (view.paused.includes('*')) return ['warn', 'Paused'];
+  return alerts.of('coordinator_offline').length ? ['warn', 'Coordinator offline'] : ['good', 'Running'];
+}
+
+/** The counts of the moment that is shown. @param {Desk} desk @returns {[number | string, string][]} */
+function counted({ fleet, orders, past, shownView: view }) {
+  const moving = fleet.robots.filter((robot) => Math.abs(robot.speed) > 0.02 && robot.facts.is_heard).length;
+  const rate = past.isPast ? null : orders.perHour;
   /** @type {[number | string, string][]} */
   const counts = [
-    [`${moving} / ${present.robots.length}`, 'moving'], [view?.orders_open ?? '–', 'in progress'],
+    [`${past.isTold ? '–' : moving} / ${fleet.robots.length}`, 'moving'], [view?.orders_open ?? '–', 'in progress'],
     [view?.orders_waiting ?? '–', 'waiting'], [view?.orders_done ?? '–', 'done']];
   if (rate) counts.push([rate, 'per hour']);
-  if (alarms) counts.push([alarms, alarms > 1 ? 'alarms' : 'alarm']);
   return counts;
 }
 
 /** @param {Desk} desk @param {number} now [s, page's clock] */
 export function showHead(desk, now) {
   const pill = byId('leader', HTMLParagraphElement);
-  const [state, words] = leading(desk, now);
+  const [state, words] = status(desk, now);
   if (pill.textContent !== words) pill.textContent = words;
   pill.dataset.state = state;
-  const counts = counted(desk);
-  const list = byId('counts', HTMLUListElement);
-  const text = counts.flat().join(' ');
-  if (list.dataset.text !== text) {
-    list.dataset.text = text;
-    list.replaceChildren(...counts.map(([count, word]) => el('li', {}, el('b', {}, count), ` ${word}`)));
-  }
-  const stop = byId('stop', HTMLButtonElement);
-  const alarm = byId('alarm', HTMLButtonElement);
-  for (const [button, label] of /** @type {[HTMLButtonElement, string][]} */ ([
-    [stop, isStopped(desk) ? 'Release the stop …' : 'Stop all'],
-    [alarm, desk.view?.alarm ? 'End the alarm …' : 'Alarm …']])) {
-    if (button.textContent !== label) button.textContent = label;
-  }
+  pill.dataset.control = String(desk.link.isOpen && desk.view !== null && !isOverdue(desk, now));
+  document.body.dataset.stale = String(!desk.link.isOpen && desk.lostAt > 0);
+  refill(byId('counts', HTMLUListElement), counted(desk).map(
+    ([count, word]) => el('li', {}, el('b', {}, count), ` ${word}`)));
+  const link = document.getElementById('nav-alerts');
+  const badge = link && (link.querySelector('b') ?? link.appendChild(el('b', { className: 'badge' })));
+  const fresh = String(desk.alerts.unacknowledged.length || '');
+  if (badge && badge.textContent !== fresh) badge.textContent = fresh;
   const known = byId('known', HTMLDataListElement);
   const names = [...desk.present.byName.keys(), ...desk.floor.places.keys()];
   if (known.childElementCount !== names.length) {

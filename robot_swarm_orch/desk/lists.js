@@ -2,104 +2,150 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { confirmButton } from './card.js';
-import { button, el } from './dom.js';
-import { alarmOf, doingOf } from './fleet.js';
+import { button, el, lasting } from './dom.js';
+import { alarmOf } from './fleet.js';
+import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
+import { stateOf } from './pages/robot_state.js';
+import { PLACE_KINDS } from './place_cards.js';
+import { plain } from './wording.js';
 
 /**
  * The lists beside the map: the same robots, orders and places as tables, for who cannot see the
- * map, and for who would rather read.
+ * map, and for who would rather read. In a replay they show only what is known of that moment.
  *
  * @typedef {import('./desk.js').Desk} Desk
+ * @typedef {{name: string, act: () => unknown, cells: (Node | string | null | false)[][], severity?: number}} Row
  */
 
 const ROWS_MAX = 300;
 
-/** @param {string[]} titles @param {HTMLTableRowElement[]} rows @param {string} caption @param {string} none */
-function table(titles, rows, caption, none) {
-  if (!rows.length) return [el('p', {}, none)];
-  const more = rows.length - ROWS_MAX;
+/** @template T @param {string[]} titles @param {T[]} items @param {(item: T) => Row} rowOf
+ * @param {string} caption @param {string} none */
+function table(titles, items, rowOf, caption, none) {
+  if (!items.length) return [el('p', {}, none)];
+  const more = items.length - ROWS_MAX;
   return [
     el('table', {}, el('caption', { className: 'unseen' }, caption),
       el('thead', {}, el('tr', {}, ...titles.map((title) => el('th', { scope: 'col' }, title)))),
-      el('tbody', {}, ...rows.slice(0, ROWS_MAX))),
+      el('tbody', {}, ...items.slice(0, ROWS_MAX).map(rowOf).map(({ name, act, cells, severity }) => el(
+        'tr', { 'data-alarm': severity }, el('td', {}, button(name, act)),
+        ...cells.map((parts) => el('td', {}, ...parts)))))),
     more > 0 && el('p', {}, `${more} more: use the search`)];
 }
 
-/** @param {Desk} desk @param {string} name @param {() => void} act */
-function link(desk, name, act) {
-  return el('td', {}, button(name, act));
+/** @param {string} name @param {() => unknown} act @param {number | undefined} severity
+ * @param {...(Node | string | null | false)} words @returns {Row} */
+const row = (name, act, severity, ...words) => ({ name, act, severity, cells: [words] });
+
+/** What concerns the whole fleet. @param {Desk} desk @returns {Row[]} */
+function ofFleet(desk) {
+  const { alerts, past, shownView: view } = desk;
+  const open = () => (past.isPast ? desk.choose({ area: '*' }) : desk.router.go('alerts'));
+  const active = past.isPast ? [] : alerts.active;
+  const waiting = view?.orders_waiting ?? 0;
+  return [
+    ...view?.alarm ? [row('Alarm', open, 2, view.alarm)] : [],
+    ...isAllStopped(desk) ? [row('The fleet', open, 2, 'Emergency stop')] : [],
+    ...active.filter(({ kind }) => ['no_quorum', 'coordinator_offline'].includes(kind)).map(
+      ({ title, severity }) => row('Control', open, severity === 'critical' ? 2 : 1, title)),
+    ...view?.queue_bound && waiting >= view.queue_bound ? [row('Orders', () => {
+      desk.tab = 'orders';
+      desk.refresh();
+    }, 2, `Queue full: ${waiting} waiting, new orders are rejected`)] : [],
+    ...active.filter(({ kind }) => kind === 'stall').map((alert) => row(
+      alert.robot ?? '', () => desk.chooseByName(alert.robot), 2,
+      `Stuck because ${plain(alert.cause, desk)}. ${alerts.action(alert)}`))];
+}
+
+/** @param {Desk} desk */
+function isAllStopped({ alerts, past, shownView }) {
+  return shownView?.emergency_stop || (!past.isPast && alerts.of('stop').some((alert) => !alert.robot));
+}
+
+/** Robots with a problem of their own. @param {Desk} desk @returns {Row[]} */
+function ofRobots(desk) {
+  const shared = [...isAllStopped(desk) ? ['emergency'] : [],
+    ...!desk.past.isPast && desk.alerts.of('no_quorum').length ? ['lease'] : []];
+  return desk.fleet.robots.flatMap((robot) => {
+    const alarm = alarmOf(robot);
+    return alarm && !(robot.facts.is_heard && shared.includes(robot.facts.limited_by))
+      ? [row(robot.name, () => desk.choose({ robot: robot.name }), alarm.severity, stateOf(desk, robot).words)] : [];
+  }).sort((one, two) => (two.severity ?? 0) - (one.severity ?? 0));
+}
+
+/** Orders that are late or wait for a person. @param {Desk} desk @returns {Row[]} */
+function ofOrders(desk) {
+  const live = desk.past.isPast ? [] : [...desk.orders.live.values()];
+  const late = live.filter((order) => order.missed_deadline);
+  const pick = (/** @type {string} */ order) => () => desk.choose({ order });
+  return [
+    ...live.filter((order) => order.wait).map((order) => row(
+      order.order_id, pick(order.order_id), 1, `${order.robot} ${order.reason} `, confirmButton(desk, order))),
+    ...late.length > 5 ? [row('Late orders', () => desk.router.go('orders', '~late'), 1, `${late.length} are late`)]
+      : late.map((order) => row(
+        order.order_id, pick(order.order_id), 1, `${lasting(lateness(order, desk.fleetTime))} late`))];
+}
+
+/** What people have paused, closed or taken out of service. @param {Desk} desk @returns {Row[]} */
+function ofClosures(desk) {
+  const { closures, fleet, floor, shownView: view } = desk;
+  const pick = (/** @type {string} */ name) => () => desk.choose(
+    fleet.byName.has(name) ? { robot: name } : { area: name });
+  return [
+    ...(view?.paused ?? []).map((name) => row(name === '*' ? 'The fleet' : name, pick(name), 0,
+      `Paused${closures.origin('pause', name === '*' ? '' : name)}`)),
+    ...(view?.drained ?? []).map((name) => row(name, pick(name), 0, 'Out of service')),
+    ...closures.blocks.map(({ area, nodes, streets, words }) => {
+      if (area) return row(words, pick(words), 0, `Closed${closures.origin('close', words)}`);
+      const place = floor.nameOf(floor.find(nodes[0] ?? streets[0][1]));
+      return row(words.replace(/^the lane/, 'Lane'), () => desk.chooseByName(place), 0,
+        `Blocked${closures.origin('close', place)}`);
+    })];
 }
 
 /** @type {Record<string, (desk: Desk) => (Node | false)[]>} */
 export const LISTS = {
   now(desk) {
-    const rows = desk.fleet.robots.flatMap((robot) => {
-      const alarm = alarmOf(robot);
-      return alarm ? [{ robot, alarm }] : [];
-    }).sort((one, two) => two.alarm.severity - one.alarm.severity).map(({ robot, alarm }) => el(
-      'tr', { 'data-alarm': alarm.severity }, link(desk, robot.name, () => desk.choose({ robot: robot.name })),
-      el('td', {}, alarm.words)));
-    const late = [...desk.orders.live.values()].filter((order) => order.missed_deadline).map((order) => el(
-      'tr', { 'data-alarm': 1 }, link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
-      el('td', {}, 'late')));
-    const waits = [...desk.orders.live.values()].filter((order) => order.wait).map((order) => el(
-      'tr', { 'data-alarm': 1 }, link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
-      el('td', {}, `${order.robot} ${order.reason} `, confirmButton(desk, order))));
-    const blocked = (desk.view?.blocked_nodes ?? []).map((name) => el(
-      'tr', {}, link(desk, desk.floor.nameOf(desk.floor.find(name)), () => desk.choose({ place: name })),
-      el('td', {}, 'blocked')));
-    const shut = desk.view?.blocked_streets ?? [];
-    const areas = (shut.length ? [...desk.floor.areas.values()] : []).filter(
-      (area) => desk.floor.closedWays(area, shut).length);
-    const closed = areas.filter((part) => !areas.some(  // a part of an aisle goes without saying
-      (whole) => whole.area.length < part.area.length && part.nodes.every((node) => whole.nodes.includes(node))))
-      .map(({ area }) => el('tr', {}, link(desk, area, () => desk.choose({ area })), el('td', {}, 'closed')));
-    const { paused = [], drained = [], orders_waiting: waiting = 0, queue_bound: bound = 0 } = desk.view ?? {};
-    const isRobot = (/** @type {string} */ name) => desk.fleet.byName.has(name);
-    const held = [
-      ...paused.map((name) => ({ name, words: 'paused' })),
-      ...drained.map((name) => ({ name, words: 'drained: no new orders' })),
-    ].map(({ name, words }) => el(
-      'tr', {}, link(desk, name === '*' ? 'The fleet' : name, () => desk.choose(
-        isRobot(name) ? { robot: name } : { area: name })), el('td', {}, words)));
-    const queue = bound && waiting >= bound ? [el('tr', { 'data-alarm': 2 }, link(desk, 'Orders', () => {
-      desk.tab = 'orders';
-      desk.refresh();
-    }), el('td', {}, `Queue full: ${waiting} waiting, new orders are rejected`))] : [];
-    const stalls = (desk.past.isPast ? [] : desk.stalls).map(({ who, text, remedy }) => el(
-      'tr', { 'data-alarm': 2 }, link(desk, who, () => desk.chooseByName(who)),
-      el('td', {}, `${text.replace(/^is stalled/, 'Stuck')}. To fix it, ${remedy}.`)));
-    return table(['Item', 'Problem'],
-      [...queue, ...stalls, ...rows, ...waits, ...late, ...held, ...closed, ...blocked],
-      'Items that need attention', 'Nothing needs attention.');
+    return table(['Item', 'Problem'], [...ofFleet(desk), ...ofRobots(desk), ...ofOrders(desk), ...ofClosures(desk)],
+      (one) => one, 'Items that need attention',
+      desk.past.isPast ? 'No robot fault is recorded for this time.' : 'Nothing needs attention.');
   },
 
   robots(desk) {
     const robots = [...desk.fleet.robots].sort(
       (one, two) => one.name.localeCompare(two.name, undefined, { numeric: true }));
-    return table(['Robot', 'Status', 'Battery'], robots.map((robot) => el(
-      'tr', { 'data-alarm': alarmOf(robot)?.severity },
-      link(desk, robot.name, () => desk.choose({ robot: robot.name })),
-      el('td', {}, doingOf(robot)),
-      el('td', {}, robot.facts.battery === null ? '' : `${Math.round(100 * robot.facts.battery)} %`))),
-    'All robots', 'No robots yet.');
+    return table(['Robot', 'Status', 'Battery'], robots, (robot) => ({
+      name: robot.name, act: () => desk.choose({ robot: robot.name }), severity: alarmOf(robot)?.severity,
+      cells: [[stateOf(desk, robot).words],
+        [robot.facts.battery === null ? '' : `${Math.round(100 * robot.facts.battery)} %`]],
+    }), 'All robots', 'No robots yet.');
   },
 
   orders(desk) {
+    if (desk.past.isPast) {
+      const busy = desk.fleet.robots.filter(({ facts }) => facts.order_id);
+      return table(['Order', 'Robot'], busy, ({ facts, name }) => row(
+        facts.order_id ?? '', () => desk.choose({ order: facts.order_id ?? '' }), 0, name),
+      'Orders that robots worked on at this time', 'No robot had an order at this time.');
+    }
     const live = [...desk.orders.live.values()].sort(
       (one, two) => two.priority - one.priority || one.index - two.index);
-    return table(['Order', 'State', 'Robot'], [...live, ...desk.orders.ended].map((order) => el(
-      'tr', { 'data-alarm': order.missed_deadline ? 1 : undefined },
-      link(desk, order.order_id, () => desk.choose({ order: order.order_id })),
-      el('td', {}, order.state.replace('_', ' ')), el('td', {}, order.robot ?? ''))),
-    'Open orders, then recently ended orders', 'No open orders. Click a place on the map to create one.');
+    return table(['Order', 'State', 'Robot'], [...live, ...desk.orders.ended], (order) => ({
+      name: order.order_id, act: () => desk.choose({ order: order.order_id }), severity: order.missed_deadline ? 1 : 0,
+      cells: [[stateLabel(order), el('small', {}, KINDS[order.kind ?? ''] ?? '')], [order.robot ?? '']],
+    }), 'Open orders, then recently ended orders', 'No open orders.');
   },
 
   places(desk) {
-    const kinds = ['station', 'charger', 'parking', 'storage'];
-    const places = [...desk.floor.plan.places].sort((one, two) => kinds.indexOf(one.kind) - kinds.indexOf(two.kind));
-    return table(['Place', 'Kind'], places.map((place) => el(
-      'tr', {}, link(desk, place.place, () => desk.choose({ place: place.place })), el('td', {}, place.kind))),
-    'Places of the site', 'This site has no places.');
+    const { areas, places } = desk.floor;
+    const kinds = Object.keys(PLACE_KINDS);
+    return table(['Place', 'Kind'], [
+      row('The fleet', () => desk.choose({ area: '*' }), 0, 'All areas'),
+      ...desk.floor.plan.areas.map(({ area }) => row(area, () => desk.choose({ area }), 0, 'Area')),
+      ...desk.floor.plan.aisles.filter(({ area, nodes }) => desk.floor.aisleOf(nodes[0]) === areas.get(area)).map(
+        ({ area }) => row(area, () => desk.choose({ area }), 0, 'Aisle')),
+      ...[...places.values()].sort((one, two) => kinds.indexOf(one.kind) - kinds.indexOf(two.kind)).map(
+        ({ place, kind }) => row(place, () => desk.chooseByName(place), 0, PLACE_KINDS[kind]))],
+    (one) => one, 'Areas and places of the site', '');
   },
 };

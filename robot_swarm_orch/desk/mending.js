@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button } from './dom.js';
+import { returnToService } from './pages/out_of_service.js';
 
 /**
  * The buttons that mend what keeps a robot or an order: one entry for each kind of cause that
@@ -30,13 +31,13 @@ function resuming(desk, robot) {
     (name) => !robot || name === robot || name === '*' || !(name in (desk.view?.robots ?? {})));
   return names.map((name) => {
     const [words, path] = paused(desk, name);
-    return ['operator', `Resume ${words}`, () => desk.acts.act('', `${path}/resume`)];
+    return ['operator', `Resume ${words}`, () => desk.acts.act(`Resumed ${words}`, `${path}/resume`)];
   });
 }
 
 /** @param {Desk} desk @param {string} robot @returns {Remedy} */
-function undraining({ acts }, robot) {
-  return ['operator', `Undrain ${robot}`, () => acts.act('', `/robots/${robot}/undrain`)];
+function undraining(desk, robot) {
+  return ['operator', `Return ${robot} to service …`, () => returnToService(desk, robot)];
 }
 
 /** @param {Desk} desk @returns {Remedy[]} */
@@ -47,11 +48,12 @@ function opening({ acts, floor, view }) {
 
 /** @type {Record<string, (desk: Desk, cause: Cause) => Remedy[]>} */
 const REMEDIES = {
-  emergency: ({ acts, fleet }, { who }) => [['admin', 'Release the stop …', () => acts.release(
-    fleet.byName.has(who) && !fleet.robots.every((robot) => robot.facts.emergency_stop) ? who : undefined)]],
+  emergency: ({ acts, alerts, fleet }, { who }) => [['admin', 'Release the stop …', () => acts.release(
+    alerts.of('stop').some(({ robot }) => robot === who)
+    || (fleet.byName.has(who) && !fleet.robots.every((robot) => robot.facts.emergency_stop)) ? who : undefined)]],
   paused: (desk, { who }) => resuming(desk, who),
   newcomer: ({ acts }, { who }) => [
-    ['operator', `Resume ${who}`, () => acts.act('', `/robots/${who}/resume`)]],
+    ['operator', `Resume ${who}`, () => acts.act(`Resumed ${who}`, `/robots/${who}/resume`)]],
   drained: (desk, { who }) => [undraining(desk, who)],
   manual: ({ acts }, { who }) => [['operator', 'Automatic mode …', () => acts.drive(who, false)]],
   way_blocked: opening,
@@ -68,22 +70,23 @@ const REMEDIES = {
     ...resuming(desk), ...(desk.view?.drained ?? []).map((name) => undraining(desk, name)), ...opening(desk),
   ].slice(0, HELD_BACK_MAX),
   battery: (desk, { who }) => [...opening(desk), [
-    'operator', `Charge ${who}`, () => desk.acts.order({ kind: 'charge', robot: who, priority: 255 })]],
+    'operator', `Charge ${who}`, () => desk.acts.charge(who, 255)]],
   in_doubt: ({ acts, fleet }, { who, holder }) => {
     const robot = fleet.byName.has(who) ? who : holder;
     return robot ? [['operator', 'Confirm load location …', () => acts.settle(robot)]] : [];
   },
   stray_load: ({ acts }, { who }) => [
     ['operator', 'Unload …', () => acts.unload(who)]],
-  silent: ({ acts }, { who }) => [['admin', `Clear ${who} …`, () => acts.clear(who)]],
-  node_blocked: ({ acts }) => [['admin', 'Enroll the robot there …', () => acts.enrol('')]],
-  unenrolled: ({ acts }, { who }) => [['admin', `Enroll ${who} …`, () => acts.enrol(who)]],
-  fenced: ({ acts }, { who }) => [['admin', `Enroll ${who} …`, () => acts.enrol(who)]],
+  silent: ({ acts }, { who }) => [['admin', `Remove ${who} from fleet …`, () => acts.clear(who)]],
+  node_blocked: ({ acts }) => [['admin', 'Add the robot there …', () => acts.enrol('')]],
+  unenrolled: ({ acts }, { who }) => [['admin', `Add ${who} to fleet …`, () => acts.enrol(who)]],
+  fenced: ({ acts }, { who }) => [['admin', `Add ${who} to fleet …`, () => acts.enrol(who)]],
 };
 
-/** The buttons that mend some causes, of those that the viewer's role allows.
+/** The buttons that mend some causes.
  * @param {Desk} desk @param {Cause[]} causes */
 export function mending(desk, causes) {
   return causes.flatMap((cause) => REMEDIES[cause.kind]?.(desk, cause) ?? [])
-    .filter(([role]) => desk.acts.may(role)).map(([, words, act]) => button(words, act, { className: 'main' }));
+    .filter(([, words], index, all) => all.findIndex(([, other]) => other === words) === index)
+    .map(([role, words, act]) => button(words, act, { className: 'main', 'data-needs': role }));
 }

@@ -4,6 +4,7 @@
 import { alarmOf } from './fleet.js';
 import { Ground } from './ground.js';
 import { Holds } from './holds.js';
+import { drawOverlay } from './overlay.js';
 import { HUES } from './palette.js';
 import { Stamps } from './stamps.js';
 
@@ -17,13 +18,15 @@ import { Stamps } from './stamps.js';
  * @typedef {import('./floor.js').Floor} Floor
  * @typedef {import('./palette.js').Palette} Palette
  * @typedef {{chosen: Robot | null, place: number, way: number[], chain: [number, number][][],
- *   blockedNodes: number[], blockedStreets: [number, number][], draft: number[],
+ *   overlay?: import('./overlay.js').Overlay, draft: number[],
  *   heat: Float32Array | null}} Scene  what is to be seen besides robots and floor
  */
 
 const TAU = 2 * Math.PI;
 const NAMES_FROM = 9;       // pixels to a metre from which robots show their names
 const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
+const NAMES_APART = 16;     // pixels to a metre from which the names of many robots do not overlap
+const FEW = 40;
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
 export class Painter {
@@ -65,15 +68,17 @@ export class Painter {
   draw(fleet, scene) {
     const { pen, camera } = this;
     const key = `${camera.x} ${camera.y} ${camera.scale} ${camera.width}`;
-    if (key !== this.groundOf) {
+    const groundKey = `${key} ${scene.overlay?.key}`;
+    if (groundKey !== this.groundOf) {
       this.ground.draw(this.colors, this.ratio);
-      this.groundOf = key;
+      if (scene.overlay) drawOverlay(this.ground, scene.overlay, this.ratio);
+      this.groundOf = groundKey;
     }
     pen.setTransform(1, 0, 0, 1, 0, 0);
     pen.drawImage(this.ground.canvas, 0, 0);
     camera.aim(pen, this.ratio);
     if (scene.heat) this.drawHeat(scene.heat);
-    this.drawBlocked(scene);
+    this.drawDraft(scene);
     const seen = this.seen(fleet);
     const frame = `${key} ${fleet.time} ${fleet.frame} ${scene.chosen?.name}`;
     if (frame !== this.holdsOf) {
@@ -117,26 +122,12 @@ export class Painter {
     });
   }
 
-  /** @param {Scene} scene */
-  drawBlocked({ blockedNodes, blockedStreets, draft }) {
+  /** The block that is being drawn. @param {Scene} scene */
+  drawDraft({ draft }) {
     const { pen, floor, colors } = this;
+    if (!draft.length) return;
     pen.lineCap = 'round';
     pen.strokeStyle = colors.blocked;
-    pen.lineWidth = 0.22;
-    pen.beginPath();
-    const cross = (/** @type {number} */ x, /** @type {number} */ y) => {
-      pen.moveTo(x - 0.5, y - 0.5);
-      pen.lineTo(x + 0.5, y + 0.5);
-      pen.moveTo(x - 0.5, y + 0.5);
-      pen.lineTo(x + 0.5, y - 0.5);
-    };
-    for (const node of blockedNodes) if (floor.isPoint(node)) cross(...floor.nodes[node]);
-    for (const [a, b] of blockedStreets) {
-      const [[ax, ay], [bx, by]] = [floor.nodes[a], floor.nodes[b]];
-      cross((ax + bx) / 2, (ay + by) / 2);
-    }
-    pen.stroke();
-    if (!draft.length) return;
     pen.lineWidth = 1;
     pen.globalAlpha = 0.45;
     pen.beginPath();
@@ -286,7 +277,7 @@ export class Painter {
     pen.textBaseline = 'middle';
     const size = Math.min(14, 0.62 * camera.scale);
     pen.font = `600 ${Math.max(11, size)}px system-ui, sans-serif`;
-    const isCrowded = camera.scale < NAMES_FROM || robots.length > NAMES_AT_MOST;
+    const isCrowded = camera.scale < (robots.length > FEW ? NAMES_APART : NAMES_FROM) || robots.length > NAMES_AT_MOST;
     for (const robot of robots) {
       const alarm = alarmOf(robot);
       if (isCrowded && robot !== chosen && alarm?.severity !== 2) continue;

@@ -4,6 +4,7 @@
 import { byId, note } from './dom.js';
 import { Fleet } from './fleet.js';
 import { Refused } from './link.js';
+import { clockTime } from './wording.js';
 
 /**
  * Looking back: the slider over the last minutes. The gateway keeps the frames; a piece of them is
@@ -34,6 +35,8 @@ export class Past extends EventTarget {
     this.shownAt = 0;
     /** @type {Frame[]} */
     this.frames = [];
+    /** The fleet's status around that time, oldest first. @type {(import('./desk.js').View & {time: number})[]} */
+    this.views = [];
     this.isReading = false;
     this.timer = 0;
     this.slider = byId('moment', HTMLInputElement);
@@ -47,6 +50,11 @@ export class Past extends EventTarget {
     this.liveButton.addEventListener('click', () => this.leave());
     link.addEventListener('open', () => this.reach());
     setInterval(() => this.reach(), REACH_PERIOD_MS);
+  }
+
+  /** The fleet's status at the moment that is shown; null if it was not recorded. */
+  get view() {
+    return this.views.findLast(({ time }) => time <= this.time) ?? null;
   }
 
   /** Ask how far back the frames go: the gateway may have begun a moment ago. */
@@ -95,6 +103,8 @@ export class Past extends EventTarget {
     this.isTold = false;
     this.time = time;
     this.frames = [];
+    this.views = [];
+    if (!was) this.fleet = new Fleet();
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.read(time), SETTLE_MS);
     this.show();
@@ -119,8 +129,9 @@ export class Past extends EventTarget {
     try {
       const told = await this.link.get(`/frames?since=${time.toFixed(2)}&until=${(time + PIECE_S).toFixed(2)}`);
       this.oldest = told.oldest ?? Infinity;
-      if (!this.isPast || Math.abs(time - this.time) >= PIECE_S) return;
+      if (!this.isPast || this.isTold || Math.abs(time - this.time) >= PIECE_S) return;
       this.frames = told.frames;
+      this.views = told.fleet;
       if (time < this.oldest) this.time = Math.min(this.oldest, this.present);
     } catch {
       this.frames = [];
@@ -150,9 +161,12 @@ export class Past extends EventTarget {
     const back = Math.round(this.present - this.time);
     const ago = `${Math.floor(back / 60)}:${String(back % 60).padStart(2, '0')} ago`;
     const at = new Date(1000 * this.time);
-    const text = this.isTold ? `${at.toLocaleString()}: last positions in the event log`
+    const text = this.isTold ? `${at.toLocaleString()}: last recorded positions`
       : this.isPast ? `${at.toLocaleTimeString()} (${ago})` : 'now';
     if (this.word.value !== text) this.word.value = text;
+    const sign = byId('replay', HTMLParagraphElement);
+    sign.hidden = !this.isPast;
+    if (this.isPast) sign.textContent = `Replay of ${clockTime(1000 * this.time)}`;
     this.liveButton.setAttribute('aria-pressed', String(!this.isPast));
   }
 }

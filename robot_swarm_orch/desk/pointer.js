@@ -4,8 +4,7 @@
 import { button, byId, el, meant, note } from './dom.js';
 
 /**
- * What a click on the map is for when it is not to choose something: to name the place where a load
- * or robot shall go, or to draw a block along streets. Who does not click types its name.
+ * Drawing a block along lanes by clicks on the map. Who does not click types the names of places.
  *
  * @typedef {import('./desk.js').Desk} Desk
  */
@@ -14,60 +13,32 @@ export class Pointer {
   /** @param {Desk} desk */
   constructor(desk) {
     this.desk = desk;
-    /** @type {((place: string) => void) | null} */
-    this.aimed = null;
     /** Nodes of a block that is being drawn; null: none is. @type {number[] | null} */
     this.draft = null;
   }
 
-  /** Let the next click name a place. @param {string} words @param {(place: string) => void} then */
-  aim(words, then) {
-    this.leave();
-    this.aimed = then;
-    this.begin('aim', words);
-  }
-
   /** Draw a block from the next click on. */
   draw() {
-    this.leave();
+    this.desk.past.leave();
     this.draft = [];
-    this.begin('draw', 'Click the first node to block');
-  }
-
-  /** @param {string} mode @param {string} words */
-  begin(mode, words) {
-    this.desk.map.dataset.mode = mode;
-    this.desk.press('block', mode === 'draw');
-    this.hint(words);
+    this.desk.map.dataset.mode = 'draw';
+    this.desk.press('block', true);
+    this.hint('Click where the block starts');
   }
 
   /** Use a click; false if it is to choose something. @param {number} x @param {number} y
    * @param {number} reach [m] */
   click(x, y, reach) {
-    const { floor } = this.desk;
-    if (!this.draft && !this.aimed) return false;
-    this.take(floor.nearest(x, y, Math.max(this.draft ? 2 : 1, reach)));
-    return true;
-  }
-
-  /** Use a node that was clicked or named; -1 for none. @param {number} node */
-  take(node) {
-    const place = this.desk.floor.placeAt.get(node);
-    if (this.draft) {
-      this.add(node);
-    } else if (this.aimed && place) {
-      const then = this.aimed;
-      this.leave();
-      then(place.place);
-    }
+    if (this.draft) this.add(this.desk.floor.nearest(x, y, Math.max(2, reach)));
+    return this.draft !== null;
   }
 
   /** Use what was typed. @param {string} said */
   named(said) {
     const { floor } = this.desk;
     const node = floor.find(meant(said, [...floor.places.keys(), ...floor.nodeOf.keys()]) ?? '');
-    if (node < 0 || (this.aimed && !floor.placeAt.has(node))) note(`Unknown place: ${said}`, true);
-    else this.take(node);
+    if (node < 0) note(`Unknown place: ${said}`, true);
+    else this.add(node);
   }
 
   /** Add the nodes up to one that was clicked, along streets. @param {number} node */
@@ -80,22 +51,19 @@ export class Pointer {
     const way = back.length && (!there.length || back.length < there.length) ? back : there;
     const known = new Set(this.draft);
     this.draft.push(...[...way, node].filter((one) => !known.has(one) && known.add(one)));
-    const count = this.draft.length;
-    this.hint(`${count} node${count > 1 ? 's' : ''} selected: click to extend`,
-      button('Block selected', () => this.block()));
+    this.hint('Click again to extend it', button('Block selected', () => this.block()));
   }
 
   async block() {
     const { acts, floor } = this.desk;
     const nodes = (this.draft ?? []).map((node) => floor.plan.node_names[node]);
-    this.leave();
-    if (nodes.length) await acts.act(`Nodes blocked: ${nodes.length}`, '/ways/block', { nodes });
+    if (nodes.length && await acts.block(nodes, 'the marked lanes')) this.leave();
   }
 
   /** Let clicks choose again; false if they did already. */
   leave() {
-    if (!this.aimed && !this.draft) return false;
-    this.aimed = this.draft = null;
+    if (!this.draft) return false;
+    this.draft = null;
     delete this.desk.map.dataset.mode;
     this.desk.press('block', false);
     this.hint('');

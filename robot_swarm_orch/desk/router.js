@@ -59,6 +59,7 @@ export class Router {
       this.page = null;
     }
     this.name = name;
+    if (entry) this.desk.past.leave();  // pages show the present
     document.title = `${this.desk.floor.plan.name} – ${entry?.title ?? 'Map'}`;
     for (const link of byId('nav', HTMLElement).children) {
       if (link.id === `nav-${name || 'map'}`) link.setAttribute('aria-current', 'page');

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { el } from './dom.js';
+import { clockTime } from './wording.js';
 
 /**
  * The emergency stops of GET /emergency-stop, as the release dialog shows them.
@@ -9,6 +10,8 @@ import { el } from './dom.js';
  * @typedef {{id: string, scope: 'fleet' | 'robot', source: string, reason: string,
  *   time: string | null, robots: string[]}} Stop
  */
+
+const NO_REASON = ['', 'via the gateway', 'from the web UI'];
 
 /** The stops that releasing a robot (without one: the fleet) ends, and those that still hold it then.
  * @param {Stop[]} stops @param {string} [robot] */
@@ -21,15 +24,15 @@ export function byScope(stops, robot) {
 /** @param {Stop} stop */
 export function describe({ scope, robots, source, reason, time }) {
   return `${scope === 'fleet' ? 'all robots' : robots.join(', ')}: stopped by ${source || 'an unknown source'}`
-    + `${time ? ` at ${new Date(time).toLocaleTimeString()}` : ''}${reason ? ` (${reason})` : ''}`;
+    + `${time ? ` at ${clockTime(time)}` : ''}${NO_REASON.includes(reason) ? '' : ` (${reason})`}`;
 }
 
 /** @param {Stop[]} ending @param {Stop[]} remaining */
 export function releaseQuestion(ending, remaining) {
-  const list = (/** @type {string} */ title, /** @type {Stop[]} */ stops) => (stops.length
-    ? [el('p', {}, title), el('ul', {}, ...stops.map((stop) => el('li', {}, describe(stop))))] : []);
+  const list = (/** @type {string} */ title, /** @type {Stop[]} */ stops) => [el('h3', {}, title), stops.length
+    ? el('ul', {}, ...[...new Set(stops.map(describe))].map((text) => el('li', {}, text))) : el('p', {}, 'None.')];
   return [
-    ...list('Stops to release:', ending), ...list('Stops that stay active:', remaining),
+    ...ending.length ? list('Stops that end', ending) : [], ...list('Stops that stay active', remaining),
     el('p', {}, 'Robots without another stop move immediately. '
       + 'Check that the cause is fixed and that nobody is in their way.')];
 }

@@ -3,6 +3,7 @@
 """What a person does on the page again and again."""
 
 from pathlib import Path
+import re
 
 from playwright.sync_api import expect
 import pytest
@@ -10,6 +11,9 @@ from virtual_fleet import SITE
 
 AXE = (Path(__file__).resolve().parents[2] / '.swarm' / 'desk' / 'node_modules' / 'axe-core'
        / 'axe.min.js')
+INTERNAL = re.compile(
+    r'`|\b(leases?|term \d|nodes?|n\d+_\d+|topics?|leader|(un)?drain(ed)?|(un)?enroll?(ed)?|raft'
+    r'|quorum|odom\w*|cmd_vel|ros2?|swarm \w+|docs/\w+|undefined|null|NaN)\b', re.IGNORECASE)
 # Text and controls that stick out of the window sideways, or out of a box that does not scroll.
 _CLIPPED = """() => [...document.querySelectorAll('body *')].filter((one) => {
   const hasText = [...one.childNodes].some((node) => node.nodeType === 3 && node.data.trim());
@@ -52,9 +56,15 @@ def assert_nothing_clipped(page):
     assert not found, f'{page.url} at {page.viewport_size}: {found[:5]}'
 
 
+def assert_plain_words(page):
+    """Fail if the page shows an internal term or a shell command."""
+    found = INTERNAL.search(page.locator('body').inner_text())
+    assert not found, f'{page.url}: {found.string[max(0, found.start() - 60):found.end() + 60]!r}'
+
+
 def expect_leader(page):
     """Wait until the page shows that the fleet has a leader."""
-    expect(page.locator('#leader')).to_have_attribute('data-state', 'good')
+    expect(page.locator('#leader')).to_have_attribute('data-control', 'true')
 
 
 def open_desk(page, served):

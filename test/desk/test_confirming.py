@@ -16,4 +16,4 @@ def test_a_wait_is_confirmed_from_the_list(page):
         page.locator('#list').get_by_role('button', name='Confirm').click()
         expect(page.locator('#list')).not_to_contain_text('Take it')
         choose(page, order_id)
-        expect(page.locator('#card')).to_contain_text('done: confirmed')
+        expect(page.locator('#card')).to_contain_text('Done: confirmed')

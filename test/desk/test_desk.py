@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The page in a real browser, over a fleet that lives: what people see, ask and do."""
 
-import re
 import time
 
 from live_fleet import ServedFleet
@@ -39,7 +38,9 @@ def test_an_order_from_one_place_to_another_is_placed_by_two_clicks_and_cancelle
     click_place(page, storage)
     expect(page.locator('#card h2')).to_contain_text(storage)
     page.get_by_role('button', name='Move load to').click()
+    expect(page.locator('#order-form')).to_be_visible()
     click_place(page, station)
+    page.get_by_role('button', name='Create order').click()
     served.until(lambda: [(one.pick, one.drop) for one in served.orders()]
                  == [(storage, station)])
     order_id = served.orders()[0].order_id
@@ -54,7 +55,7 @@ def test_an_order_from_one_place_to_another_is_placed_by_two_clicks_and_cancelle
 def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     open_desk(page, served)
     served.do(served.fleet.kill_all)
-    expect(page.locator('#leader')).to_contain_text('no leader')
+    expect(page.locator('#leader')).to_contain_text('Control down')
     page.get_by_role('button', name='Stop all').click()
     robots = served.fleet.cluster.robots.values()
     served.until(lambda: all(robot.agent.latch.by for robot in robots))
@@ -72,7 +73,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     find(page, name)
     page.get_by_role('button', name='Stop robot').click()
     expect(page.locator('#note')).to_contain_text(f'emergency stop of {name}')
-    page.locator('#stop').click()
+    page.locator('[data-kind=stop]').get_by_role('button', name='Release the stop').click()
     expect(page.get_by_role('dialog').get_by_role('list')).to_contain_text(
         ['all robots: stopped by', f'{name}: stopped by'])
     page.get_by_role('dialog').get_by_role('button', name='Release the stop').click()
@@ -98,6 +99,7 @@ def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     click_place(page, first)
     click_place(page, last)
     page.get_by_role('button', name='Block selected').click()
+    page.get_by_role('dialog').get_by_role('button', name='Block').click()
 
     def blocked():
         cluster = served.fleet.cluster
@@ -112,19 +114,27 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
     open_desk(page, served)
     fleet, port = served.fleet, served.port
     served.close()
-    expect(page.locator('#leader')).to_contain_text('gateway offline')
+    expect(page.locator('#leader')).to_contain_text('Not connected')
+    expect(page.locator('#banners')).to_contain_text('Connection lost')
     with ServedFleet(fleet=fleet, port=port) as again:
         expect_leader(page)
+        expect(page.locator('#banners')).not_to_contain_text('Connection lost')
         before = page.evaluate('desk.fleet.time')
         again.until(lambda: fleet.epoch_s + fleet.clock() > before + 3.0)
         assert page.evaluate('desk.fleet.time') > before
 
 
-def test_a_new_leader_is_named(page, served):
+def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
     leader = served.do(served.fleet.cluster.leader)
     served.do(lambda: served.fleet.cluster.kill_replica(leader))
-    expect(page.locator('#leader')).to_have_text(re.compile(f'^leader: (?!{leader})'))
+    expect(page.locator('#banners')).to_contain_text(f'Coordinator {leader} is offline')
+    expect_leader(page)
+    page.locator('[data-kind=coordinator]').get_by_role('button', name='Acknowledge').click()
+    expect(page.locator('[data-kind=coordinator]')).to_have_count(0)
+    expect(page.locator('#leader')).to_have_text('Coordinator offline')
+    served.do(lambda: served.fleet.cluster.start_replica(leader))
+    expect(page.locator('#leader')).to_have_text('Running')
 
 
 def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
@@ -133,7 +143,7 @@ def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
     page.wait_for_function('() => Number(desk.past.slider.min) < -20')
     page.locator('#moment').fill('-10')
     expect(page.locator('#when')).to_contain_text('ago')
-    expect(page.locator('main')).to_have_attribute('data-past', 'true')
+    expect(page.locator('#main')).to_have_attribute('data-past', 'true')
     page.wait_for_function('() => Math.abs(desk.past.fleet.time - desk.past.time) < 2')
     assert page.evaluate('desk.past.present - desk.past.time') > 5.0
     page.get_by_role('button', name='Live').click()
@@ -160,7 +170,8 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         expect(page.get_by_role('list', name='Fleet status')).to_contain_text(f'/ {len(robots)} ')
         find(page, robots[0])
         expect(page.locator('#card dl')).to_be_visible()
-        expect(page.locator('#card .acts')).to_have_count(0)
+        expect(page.locator('#card .acts button:enabled')).to_have_count(0)
+        expect(page.get_by_role('button', name='Stop robot')).to_be_disabled()
 
 
 def test_a_token_that_expires_is_asked_for_anew(page, tmp_path):

@@ -15,5 +15,5 @@ def test_a_pallet_is_shown_where_it_stands_however_its_name_is_typed(page):
         page.evaluate("(place) => desk.acts.act('', `/places/${place}/slot`, "
                       "{ is_occupied: true, load_id: 'PAL-7777' })", place)
         find(page, 'pal 7777')
-        expect(page.locator('#card h2')).to_contain_text(place)
+        expect(page.locator('#card dl')).to_contain_text(place)
         expect(page.locator('body')).to_contain_text(f'PAL-7777 is at {place}')

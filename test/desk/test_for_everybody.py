@@ -99,7 +99,7 @@ def test_a_robot_is_sent_and_an_aisle_blocked_without_a_mouse(page, served):
     page.keyboard.press('Tab')
     expect(page.get_by_role('button', name='Close')).to_be_focused()
     press(page, 'Send to …')
-    expect(page.locator('#hint input')).to_be_focused()
+    expect(page.locator('#order-form input:focus')).to_have_count(1)
     page.keyboard.type(station)
     page.keyboard.press('Enter')
     served.until(lambda: [one.drop for one in served.orders()] == [station])
@@ -110,6 +110,8 @@ def test_a_robot_is_sent_and_an_aisle_blocked_without_a_mouse(page, served):
         page.keyboard.type(name)
         page.keyboard.press('Enter')
     press(page, 'Block selected')
+    expect(page.get_by_label('Reason')).to_be_focused()
+    page.keyboard.press('Enter')
     served.until(lambda: {SITE.places[first].node, SITE.places[last].node}
                  <= served.state().keeper.shut_nodes)
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from math import hypot
 
 from live_fleet import HALL, LiveFleet, ServedFleet
-from looks import choose, expect_leader, open_desk
+from looks import assert_plain_words, choose, expect_leader, open_desk
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.coordinator.state.saga import IN_DOUBT
@@ -70,6 +70,7 @@ def reads(page, *words):
     """Wait until the card gives these words as the reason."""
     for word in words:
         expect(page.locator('#card .why')).to_contain_text(word)
+    assert_plain_words(page)
 
 
 def press(page, name, *dialog):
@@ -82,7 +83,7 @@ def press(page, name, *dialog):
 def now(page, name):
     """Choose what needs attention from the list of that."""
     page.locator('#tab-now').click()
-    page.locator('#list').get_by_role('button', name=name).click()
+    page.locator('#list').get_by_role('button', name=name, exact=True).click()
 
 
 def robot(served, name):
@@ -144,11 +145,10 @@ def test_a_pause_of_an_area_that_was_forgotten_is_found_and_ended(desk, served):
 def test_an_aisle_is_closed_by_its_name_and_opened_where_an_order_waits_for_it(desk, served):
     shelf = 'storage_03_1_02'
     choose(desk, shelf)
-    press(desk, 'Show aisle_03')
-    press(desk, 'Close aisle_03')
+    press(desk, 'Close aisle_03', 'Close')
     served.until(lambda: served.state().keeper.shut_edges)
-    reads(desk, 'Closed by an operator')
     now(desk, 'aisle_03')
+    reads(desk, 'Closed')
     choose(desk, order(desk, kind='go', drop=shelf))
     reads(desk, 'waits for a place', 'unreachable')
     press(desk, 'Unblock')
@@ -162,8 +162,8 @@ def test_an_aisle_is_closed_by_its_name_and_opened_where_an_order_waits_for_it(d
 def test_a_drained_robot_that_was_forgotten_is_found_and_gets_orders_again(desk, served):
     tell(desk, f'/robots/{OTHER}/drain')
     now(desk, OTHER)
-    reads(desk, 'it is drained, so it gets no orders')
-    press(desk, f'Undrain {OTHER}')
+    reads(desk, 'it is out of service, so it gets no orders')
+    press(desk, f'Return {OTHER} to service', 'Return to service')
     served.until(lambda: not served.state().pauses.drained)
 
 
@@ -185,7 +185,7 @@ def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
         served.fleet.cluster.world.battery[index] = 0.04
     served.do(empty)
     choose(desk, EMPTY)
-    reads(desk, 'its battery is at 4 %', 'check that a charger is free')
+    reads(desk, 'its battery is at 4 %', 'Check that a charger is free')
     press(desk, 'Unblock')
     dialog = desk.get_by_role('dialog')
     for box in dialog.get_by_role('checkbox').all():
@@ -245,20 +245,20 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
     served.until(lambda: served.state().robots[DEAD].lost)
     choose(desk, DEAD)
     reads(desk, 'offline for', 'last at')
-    press(desk, f'Clear {DEAD}')
+    press(desk, f'Remove {DEAD} from fleet')
     dialog = desk.get_by_role('dialog')
     expect(dialog).to_contain_text('Last position')
     for box in dialog.get_by_role('checkbox').all():
         box.check()
-    dialog.get_by_role('button', name='Clear robot').click()
+    dialog.get_by_role('button', name='Remove robot').click()
     keeper = served.state().keeper
     served.until(lambda: not keeper.enrolled[keeper.numbers[DEAD]])
 
     served.do(lambda: cluster.restart_robot(DEAD))
-    reads(desk, 'it is not enrolled')
-    press(desk, f'Enroll {DEAD}')
-    dialog.get_by_label('Place or node').fill(at)
-    dialog.get_by_role('button', name='Enroll').click()
+    reads(desk, 'it is not part of the fleet')
+    press(desk, f'Add {DEAD} to fleet')
+    dialog.get_by_label('Place').fill(at)
+    dialog.get_by_role('button', name='Add robot').click()
     reads(desk, 'waiting for its first order')
     # The fleet runs on while the page is clicked, and the robot may soon wait behind another one.
     reported, stepped = set(), cluster.judges.stepped
@@ -276,7 +276,7 @@ def test_two_fleets_under_one_name_are_told_and_stopped(desk, served):
     picture = served.fleet.cluster.picture
     served.fleet.cluster.picture = lambda: replace(picture(), logs=frozenset({'one', 'two'}))
     choose(desk, OTHER)
-    reads(desk, 'is the site id of two fleets', 'give one of them another site id')
+    reads(desk, 'is the name of two fleets', 'one of them needs another name')
     del served.fleet.cluster.picture
 
 
@@ -286,9 +286,10 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(des
     dead = served.do(lambda: [cluster.leader()])
     dead += [name for name in cluster.replicas if name not in dead][:1]
     served.do(lambda: [cluster.kill_replica(name) for name in dead])
-    expect(desk.locator('#leader')).to_contain_text('no leader')
+    expect(desk.locator('#leader')).to_contain_text('Control down')
+    expect(desk.locator('#banners')).to_contain_text('Fleet control is down')
     choose(desk, OTHER)
-    reads(desk, 'no leader: of 3 coordinators only', f'start {", ".join(sorted(dead))}')
+    reads(desk, 'fleet control is down', f'restart the coordinators {", ".join(sorted(dead))}')
     desk.get_by_role('button', name='Stop all').click()
     expect(desk.locator('#note')).to_contain_text(
         f'{len(ROBOTS)} of {len(ROBOTS)} robots confirmed')

@@ -30,7 +30,8 @@ def test_the_pause_button_stops_time_and_nothing_times_out_meanwhile(page):
                                arg=page.evaluate('desk.present.frame') + FRAMES_IN_FOUR_SECONDS)
         assert served.do(served.fleet.clock) == paused_s
         assert page.locator('#leader').get_attribute('data-state') == 'good'
-        assert 'alarm' not in page.locator('#counts').inner_text()
+        assert page.locator('#banners').inner_text() == ''
+        assert page.locator('#list').inner_text() == 'Nothing needs attention.'
 
         page.reload()
         expect(page.get_by_text('Simulation paused')).to_be_visible()

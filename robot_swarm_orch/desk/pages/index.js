@@ -13,6 +13,8 @@
 export const PAGES = [
   { name: 'orders', title: 'Orders', load: () => import('./orders.js') },
   { name: 'robots', title: 'Robots', load: () => import('./robots.js') },
+  { name: 'stock', title: 'Stock', load: () => import('./stock.js') },
+  { name: 'alerts', title: 'Alerts', load: () => import('./alerts.js') },
   { name: 'audit', title: 'Audit', load: () => import('./audit.js') },
   { name: 'reports', title: 'Reports', load: () => import('./reports.js') },
 ];

@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
-import { mending } from '../mending.js';
 import { ENDED } from '../orders.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
@@ -144,7 +144,7 @@ export class RobotPage {
     const causes = why?.causes.filter(({ kind }) => !['drained', 'paused'].includes(kind)) ?? [];
     const isExplained = why && causes.length === why.causes.length && why.person_needed;
     return el('section', { className: 'sheet' }, el('h3', {}, 'Status'),
-      isExplained && el('div', {}, el('p', {}, why.text), el('div', { className: 'acts' }, ...mending(desk, causes))),
+      isExplained && el('div', {}, ...whyView(desk, why)),
       el('dl', {}, ...rows.filter(([, value]) => value).flatMap(
         ([title, value]) => [el('dt', {}, title), el('dd', {}, value)])));
   }

@@ -39,7 +39,7 @@ QUORUM_LOST = Condition(
     NO_QUORUM, '', CRITICAL, 'Fleet control is down',
     'Call IT to restart the coordinators or repair the network.',
     'Too few coordinators are reachable, so robots stop and no orders are accepted',
-    delay_s=_DELAY_S)
+    delay_s=1.0)  # the fleet status has been missing for three seconds by then
 
 
 def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:

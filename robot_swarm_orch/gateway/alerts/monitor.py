@@ -32,6 +32,7 @@ from robot_swarm_orch.types import LogLine
 _CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 2.0
 # A gateway that has just started needs this long to discover the fleet [s].
 _DISCOVERY_S = 15.0
+_BELIEVED_S = 30 * 86400.0
 # How `what` of an audit note begins: before titles, with the alerts' ids as result; before an id.
 _ACKNOWLEDGED, _EXPLAINED = 'acknowledged: ', REASON_FOR + stop_subject('')
 _IDS_PER_NOTE = 8
@@ -47,7 +48,7 @@ class AlertMonitor:
         self._gate, self._notes, self._is_watched = gate, notes, is_watched
         self._port: FleetPort = gate.port
         self._path = Path(gate.config.data_dir) / 'alerts.json'
-        self._started_s = gate.wall_clock()
+        self._started_s = self._no_view_s = gate.wall_clock()
         self.book = AlertBook(read_alerts(self._path), self._started_s)
         self.storage = Trouble('alert history')
         self._explained: Optional[List[Condition]] = None
@@ -76,7 +77,12 @@ class AlertMonitor:
         """Update the book from what is known now; nothing is asked of the fleet."""
         port, now_s = self._port, self._gate.wall_clock()
         view, simulation = port.view(), port.simulation()
-        present = list(found.of_stops(port.last_stops()))
+        if view is None:
+            self._no_view_s = now_s
+        # Senders' clocks may be wrong: they date only a stop that may have been missed here.
+        earliest_s = now_s - _BELIEVED_S if now_s < self._no_view_s + _DISCOVERY_S else inf
+        present = [one if earliest_s <= one.since_s <= now_s else replace(one, since_s=0.0)
+                   for one in found.of_stops(port.last_stops())]
         reports = [report for report, age_s in map(port.last_report, port.enrolled() or ())
                    if report is not None and age_s <= SILENT_S * age_scale(simulation)]
         # A gateway that is cut off from everybody cannot know that a stop has ended.

@@ -5,7 +5,7 @@
 from dataclasses import asdict, fields
 import json
 from pathlib import Path
-from typing import List, Sequence
+from typing import cast, List, Sequence, Union
 
 from robot_swarm_orch.gateway.alerts.book import Alert, Condition
 from robot_swarm_orch.gateway.supervision import LOG
@@ -22,9 +22,10 @@ def read_alerts(path: Path) -> List[Alert]:
             raise ValueError(f'format version {content["version"]!r} is unknown')
         alerts = [Alert(**{**row, 'condition': Condition(**row['condition'])})
                   for row in content['alerts']]
-        for record in (*alerts, *(one.condition for one in alerts)):
+        records: List[Union[Alert, Condition]] = [*alerts, *(one.condition for one in alerts)]
+        for record in records:
             for field in fields(record):
-                if not isinstance(getattr(record, field.name), field.type):  # type: ignore
+                if not isinstance(getattr(record, field.name), cast(type, field.type)):
                     raise TypeError(f'{field.name} has the wrong type')
         return alerts
     except (FileNotFoundError, NotADirectoryError):

@@ -153,6 +153,8 @@ def _slot(_: str, details: _Details) -> Words:
 
 def _note(_: str, details: _Details) -> Words:
     what, result = details['what'], details['result']
+    if what.startswith('acknowledged: '):  # its result lists the ids of the alerts
+        return Words('acknowledge', '', what[:1].upper() + what[1:])
     if not result.startswith('refused: '):
         return Words('note', '', what[:1].upper() + what[1:] + (f': {result}' if result else ''))
     for pattern, words in _REQUESTS:

@@ -1,0 +1,61 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+import { button, el } from './dom.js';
+import { mending } from './mending.js';
+import { remedyOf, textOf } from './wording.js';
+
+/**
+ * What the cards beside the map are made of.
+ *
+ * @typedef {import('./desk.js').Desk} Desk
+ * @typedef {import('./card.js').Why} Why
+ * @typedef {Node | false | null | undefined} Part
+ */
+
+/** @param {Desk} desk @param {string} title */
+export function head(desk, title) {
+  return el('h2', { tabIndex: -1 }, title, button('×', () => desk.choose(null), { 'aria-label': 'Close' }));
+}
+
+/** @param {[string, string | number | Part][]} rows */
+export function facts(rows) {
+  return el('dl', {}, ...rows.filter(([, value]) => value || value === 0)
+    .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]));
+}
+
+/** A name that selects something. @param {Desk} desk @param {string | null | undefined} name
+ * @param {keyof import('./desk.js').Choice} kind */
+export function linkTo(desk, name, kind) {
+  return name ? button(name, () => desk.choose({ [kind]: name }), { className: 'link' }) : null;
+}
+
+/** A button for operators. @param {string} text @param {() => void} act @param {Record<string, any>} [set] */
+export function command(text, act, set = {}) {
+  return button(text, act, { 'data-needs': 'operator', ...set });
+}
+
+/** A row of commands; the past has none. @param {Desk} desk @param {...Part} buttons */
+export function commands(desk, ...buttons) {
+  return !desk.past.isPast && el('div', { className: 'acts' }, ...buttons);
+}
+
+/** Why a robot or order waits, what to do, and the buttons that do it. @param {Desk} desk @param {Why} why
+ * @returns {Part[]} */
+export function whyView(desk, why) {
+  const [first, ...others] = why.causes;
+  if (!first) return [];
+  const remedies = [...new Set(why.causes.map((cause) => remedyOf(cause, desk)).filter(Boolean))];
+  const buttons = mending(desk, why.causes);
+  return [
+    el('div', { className: `why${why.person_needed ? ' alarm' : ''}` },
+      el('p', {}, `${first.who.replace(/^order /, 'Order ')} ${textOf(first, desk)}.`),
+      others.length > 0 && el('ol', {}, ...others.map((cause) => el('li', {},
+        button(cause.who, () => desk.chooseByName(cause.who), { className: 'link' }), ` ${textOf(cause, desk)}`))),
+      why.text.includes('; this is a deadlock of ') && el('p', {},
+        'These robots block each other. They reroute within seconds; if not, drive one out manually.'),
+      remedies.length > 0 && el('p', { className: 'remedy' }, remedies.join(' '))),
+    buttons.length > 0 && commands(desk, ...buttons),
+    why.person_needed && desk.acts.may('admin') && el('details', { className: 'technical' },
+      el('summary', {}, 'Details for maintenance'), el('p', {}, why.text))];
+}

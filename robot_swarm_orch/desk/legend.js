@@ -1,0 +1,26 @@
+// Copyright 2026 robot_swarm_orch contributors
+// SPDX-License-Identifier: Apache-2.0
+
+import { byId, el } from './dom.js';
+
+/** The legend below the map. @typedef {import('./palette.js').Palette} Palette */
+
+/** @type {[string, string, keyof Palette][]} words, shape, colour */
+const ENTRIES = [
+  ['Working', 'robot', 'driving'], ['Loaded', 'loaded', 'driving'], ['Idle', 'robot', 'idle'],
+  ['Manual', 'robot', 'manual'], ['Needs attention', 'ring', 'severe'], ['Reserved route', 'route', 'driving'],
+  ['Station', 'place', 'station'], ['Charger', 'place', 'charger'], ['Parking', 'place', 'parking'],
+  ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'], ['Closed', 'band', 'blocked'],
+  ['Paused', 'band', 'warning'],
+];
+
+/** @param {Palette} colors */
+export function showLegend(colors) {
+  const list = byId('legend-entries', HTMLUListElement);
+  list.style.setProperty('--load', colors.load);
+  list.replaceChildren(...ENTRIES.map(([words, shape, color]) => {
+    const swatch = el('i', { 'data-shape': shape });
+    swatch.style.color = colors[color];
+    return el('li', {}, swatch, words);
+  }));
+}
