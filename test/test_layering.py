@@ -46,7 +46,8 @@ ALLOWED = {
     'vda5050': {'devices', 'edge'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'maps', 'perception', 'plugins', 'raft',
             'routing', 'vda5050', 'viz'},
-    'site_editor': {'maps', 'sim'},
+    'sizing': {'client', 'maps', 'sheets', 'sim'},
+    'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'coordinator', 'gateway', 'sheets'},
     'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
               'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
@@ -55,8 +56,8 @@ ALLOWED = {
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
     'cli': {'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight', 'maps',
-            'nodes', 'perception', 'plugins', 'raft', 'security', 'sheets', 'sim', 'telemetry',
-            'vda5050'},
+            'nodes', 'perception', 'plugins', 'raft', 'security', 'sheets', 'sim', 'sizing',
+            'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {

@@ -33,6 +33,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                'export a site as a Gazebo world, with bridges for its robots'),
     'verify': ('simulate.verify.add_verify',
                'check invariants in seeded simulations with injected faults'),
+    'size': ('simulate.size.add_size',
+             'find how many robots and chargers a site needs for a demand'),
     'bench': ('simulate.bench.add_bench', 'run a benchmark on this machine'),
     'order': ('operate.orders.add_order', 'submit an order and follow its progress'),
     'import': ('operate.order_import.add_import',

@@ -56,6 +56,7 @@ from robot_swarm_orch.gateway.site_workers import SiteWorkers
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import SiteWord
+from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.spelling import did_you_mean
 from starlette.exceptions import HTTPException
 
@@ -99,7 +100,8 @@ class Gateway:
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self.app = self._application(config, site)
         if config.desk:
-            add_draft_routes(self.app, self.studio)
+            add_draft_routes(self.app, self.studio,
+                             files=EditorFiles(Path(self.gate.config.data_dir) / 'editor'))
         self.asgi = Shield(self.app, config)
 
     def _application(self, config, site):

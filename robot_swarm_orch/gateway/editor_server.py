@@ -18,10 +18,12 @@ from robot_swarm_orch.gateway.app import add_refusals
 from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute, needs
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.site_editor import add_draft_routes, GivenFile, PATH, SiteFile
+from robot_swarm_orch.gateway.routes.site_editor import (
+    add_draft_routes, GivenFile, PATH, SiteFile, SizingCompute)
 from robot_swarm_orch.gateway.routes.web_ui import add_page
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.text_files import read_text
 
 BODY_BYTES_MAX = 16 * 2 ** 20
@@ -39,10 +41,11 @@ class _NoFleet:
 class EditorServer:
     """An application that edits one file; `server.WebServer` serves it."""
 
-    def __init__(self, path: Path, port: int):
+    def __init__(self, path: Path, port: int, compute: SizingCompute = SizingCompute(2)):
         """Edit a file, which need not be there yet. Raises ConfigError if it can't be read."""
         self.config = GatewayConfig(port=port, local_role='admin', body_max_bytes=BODY_BYTES_MAX)
         self._path, self._studio = path, SiteWorkers(WORKER_MEMORY_MB)
+        self._compute = compute
         self._file()
         self._app = self._application()
         self.asgi = Shield(self._app, self.config)
@@ -62,7 +65,8 @@ class EditorServer:
         app.router.route_class = GuardedRoute
         app.state.gate = Gate(self.config, None, _NoFleet())
         add_page(app)
-        add_draft_routes(app, self._studio, self._file)
+        add_draft_routes(app, self._studio, self._file, EditorFiles.beside(self._path),
+                         self._compute)
 
         @app.post(f'{PATH}/save', include_in_schema=False, openapi_extra=needs('admin'))
         async def save(given: GivenFile) -> Response:

@@ -14,7 +14,7 @@ from contextlib import suppress
 import json
 import subprocess
 import time
-from typing import AsyncIterator, Optional
+from typing import AsyncGenerator, Optional
 
 import psutil
 from robot_swarm_orch.bringup.site_worker_protocol import command, environment, line_of, refusal_in
@@ -23,9 +23,10 @@ from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.precedence import PRECEDENCE
 
-TRY_S = 1200.0
+TRY_S, SIZE_S = 1200.0, 6 * 3600.0
 WAITING_MAX = 16
 _POLL_S = 0.05
+_HANDOVER_S = 2.0  # for the server to notice that the client of the previous trial has left
 
 Told = Document
 ANSWER_S = GatewayConfig.worker_s  # kept for programs written against release 0.1
@@ -134,15 +135,19 @@ class SiteWorkers:
         finally:
             self._waiting -= 1
 
-    async def attempt(self, **question: Json) -> AsyncIterator[Told]:
+    async def attempt(self, within_s: float = TRY_S,
+                      **question: Json) -> AsyncGenerator[Told, None]:
         """Yield answers to a question that takes long; raise Problem if another one does."""
+        until_s = time.monotonic() + _HANDOVER_S
+        while self._trying is not None and time.monotonic() < until_s:
+            await asyncio.sleep(_POLL_S)
         if self._trying is not None:
             raise Problem('conflict', 'a site simulation is already running: wait for it to '
                           'finish, or stop it')
         worker = self._trying = _Worker(self._memory_mb)
-        until_s = time.monotonic() + TRY_S
+        until_s = time.monotonic() + within_s
         try:
-            answer = json.loads(await self._answer(worker, question, TRY_S))
+            answer = json.loads(await self._answer(worker, question, within_s))
             yield answer
             while not answer.get('is_over', True):
                 answer = json.loads(await self._answer(worker, None, until_s - time.monotonic()))

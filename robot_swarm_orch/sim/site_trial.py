@@ -3,16 +3,16 @@
 """
 Simulates a draft site in virtual time: orders per hour, and where robots wait.
 
-Robots have no lasers here and one coordinator leads them: that takes a third less time, and what
-a street takes stays the same.
+Robots have no lasers here and one coordinator leads them: that is faster, and what a street takes
+stays the same.
 """
 
 from collections import defaultdict
-from typing import Dict, Iterator, NamedTuple, Optional, Tuple
+from typing import Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.client.waiting import is_waiting
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import aisles_of
@@ -44,7 +44,8 @@ def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION
     robot = RobotConfig(scan_required=False, footprint_radius_m=site.footprint_radius_m,
                         position_error_m=site.pose_error_m)
     cluster = Cluster(site, robots, seed, ClusterOptions(
-        robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=False))
+        robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=False,
+        step_s=COARSE_STEP_S))
     waits: Dict[int, float] = defaultdict(float)
     told_s = 0.0
     while cluster.now_s < duration_s - _SLICE_S / 2:
@@ -66,7 +67,8 @@ def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
     assert cluster.client is not None  # it hands orders in
     done = cluster.client.done_between(settle_s, cluster.now_s)
     total_s = sum(waits.values())
-    name, most_s = _bottleneck(cluster.site, waits)
+    name, nodes = bottleneck_of(cluster.site, waits)
+    most_s = sum(waits[node] for node in nodes)
     return Tried(
         cluster.now_s, done, 3600.0 * done / counted_s if done >= _FEW else None, dict(waits),
         name, most_s / total_s if total_s else 0.0,
@@ -74,17 +76,18 @@ def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
         len(cluster.stuck(_STUCK_S)), None)
 
 
-def _bottleneck(site: Site, waits: Dict[int, float]) -> Tuple[str, float]:
-    """Return where robots waited most, and how long: an aisle, or the streets near a place."""
+def bottleneck_of(site: Site, waits: Dict[int, float]) -> Tuple[str, List[int]]:
+    """Return name and nodes of where robots waited most: an aisle, or the lanes near a place."""
     aisle_at = {node: aisle.name for aisle in aisles_of(site) for node in aisle.nodes}
     places = sorted(site.places.values(), key=lambda place: place.node)
-    sums: Dict[str, float] = defaultdict(float)
-    for node, waited_s in waits.items():
+    nodes: Dict[str, List[int]] = defaultdict(list)
+    for node in waits:
         name = aisle_at.get(node)
         if name is None and places and node < site.real_count:
             x, y = site.xy[node]
             near = min(places, key=lambda place: (site.xy[place.node][0] - x) ** 2
                        + (site.xy[place.node][1] - y) ** 2)
             name = f'near {near.name}'
-        sums[name or ''] += waited_s
-    return max(sums.items(), key=lambda one: one[1], default=('', 0.0))
+        nodes[name or ''].append(node)
+    return max(nodes.items(), key=lambda one: sum(waits[node] for node in one[1]),
+               default=('', []))

@@ -8,6 +8,7 @@ Serves requests about site drafts, one JSON line each, on standard input and out
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
     {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
+    {"do": "size", "site", "settings", "orders"} likewise; see `sizing/sweep.py`
 
 What cannot be done is answered with {"refused": why}. The process ends with its standard input,
 and when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
@@ -17,9 +18,11 @@ niceness.
 from base64 import b64decode
 import json
 import os
+from pathlib import Path
 import resource
 import signal
 import sys
+from tempfile import TemporaryDirectory
 import traceback
 from typing import Callable, Dict, Iterator
 
@@ -36,6 +39,7 @@ from robot_swarm_orch.util.codec import unpack
 from robot_swarm_orch.util.documents import Document
 
 MEMORY_BYTES_MAX = 3 * 2 ** 30
+_RAY_BYTES_MAX = 2 ** 46  # Ray maps its whole object store
 ANSWER_BYTES_MAX = 16 * 2 ** 20
 _REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
 _PROGRESS_NODES_MAX = 10_000  # the check runs after every edit
@@ -88,15 +92,47 @@ def attempt(asked: Answer) -> Iterator[Answer]:
     _allow(MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
     from robot_swarm_orch.sim.site_trial import (  # half of the package
         DURATION_S, SETTLE_S, try_out)
-    for told in try_out(site, asked['robots']):
-        yield {**told._asdict(), 'of_s': DURATION_S, 'is_over': told.without_traffic is not None,
+    duration_s = asked.get('duration_s', DURATION_S)
+    for told in try_out(site, asked['robots'], duration_s=duration_s):
+        yield {**told._asdict(), 'kind': 'trial', 'site': site.name, 'robots': asked['robots'],
+               'of_s': duration_s, 'is_over': told.without_traffic is not None,
                'counted_s': max(0.0, told.time_s - SETTLE_S),
                'waits_s': {site.node_names[node]: round(waited_s, 1)
                            for node, waited_s in told.waits_s.items() if node < site.real_count}}
 
 
+def size(asked: Answer) -> Iterator[Answer]:
+    """Find the fleet for a demand; `workers` and `ray` are the server's, not the page's."""
+    load_site(asked['site'])  # under the memory limit
+    _allow(_RAY_BYTES_MAX if asked['ray'] else
+           MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
+    from robot_swarm_orch.sizing.executors import executor
+    from robot_swarm_orch.sizing.settings import SizingSettings
+    from robot_swarm_orch.sizing.study import make_study
+    from robot_swarm_orch.sizing.sweep import sweep
+    settings = SizingSettings(**asked['settings'])
+    with TemporaryDirectory() as folder:
+        path = ''
+        if asked['orders']:
+            path = f'{folder}/{Path(asked["orders"]["name"]).name}'
+            try:
+                Path(path).write_bytes(b64decode(asked['orders']['data'], validate=True))
+            except (OSError, ValueError) as error:
+                raise ConfigError('the file of orders cannot be read: rename it, or select it '
+                                  'again') from error
+        try:
+            study = make_study(asked['site'], settings, path)
+        except ConfigError as error:
+            raise ConfigError(str(error).replace(f'{folder}/', '')) from error
+    with executor(asked['workers'], asked['ray']) as submit:
+        for told in sweep(study, submit):
+            if 'stage' in told:
+                yield {**told, 'is_over': False}
+    yield {**told, 'is_over': True}  # only now, because the last answer ends this process
+
+
 ACTS: Dict[str, Callable[[Answer], Iterator[Answer]]] = {
-    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt}
+    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt, 'size': size}
 
 
 def _allow(address_bytes: int) -> None:

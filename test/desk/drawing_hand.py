@@ -23,17 +23,22 @@ def tutorial():
 class Hand:
     """Draws into a site file with mouse and keyboard; a context manager."""
 
-    def __init__(self, page, path: Path):
-        """Edit a file."""
-        self.page, self.path = page, path
+    def __init__(self, page, path: Path, *compute):
+        """Edit a file; compute: where sizing runs, if not as usual."""
+        self.page, self.path, self._compute = page, path, compute
 
     def __enter__(self):
         """Serve the editor and open it."""
-        board = EditorServer(self.path, 0)
+        board = EditorServer(self.path, 0, *self._compute)
         self._server = WebServer(lambda loop: board, board.config)
         self._server.start()
-        self.page.goto(f'{self._server.url}/desk/editor/')
+        if self.page is not None:
+            self.open()
         return self
+
+    def open(self):
+        """Load the editor anew."""
+        self.page.goto(f'{self._server.url}/desk/editor/')
 
     def __exit__(self, *_):
         """End it."""

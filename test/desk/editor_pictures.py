@@ -36,10 +36,10 @@ def take(folder: Path) -> None:
                 else:
                     hand.draw(tool, start, end)
             page.keyboard.press('Escape')
-            hand.press('Simulate …')
-            page.get_by_role('spinbutton', name='Robots', exact=True).fill('24')
+            hand.press('Size the fleet …')
+            page.get_by_label('Orders per hour').fill('220')
             hand.press('Start')
-            expect(page.locator('#rate')).to_be_visible()
+            expect(page.locator('#recommended')).to_be_visible()
             page.screenshot(path=folder / 'editor.png')
 
 

@@ -86,6 +86,12 @@ def test_the_site_of_a_fleet_is_drawn_on_and_handed_over(page):
         page.get_by_role('button', name='Apply to fleet …').click()
         expect(page.locator('#dialog li')).to_contain_text(['removed nodes'])
         page.get_by_label('Note for the history').fill('a wall')
-        page.get_by_role('button', name='Apply', exact=True).click()
-        expect(page.locator('#handover')).to_be_visible()
+        with page.expect_response('**/site/versions') as asked:
+            page.get_by_role('button', name='Apply', exact=True).click()
+        # This gateway gets no news of the site, like one that has not heard of the change yet.
+        old = asked.value.json()
+        assert (old['version'], old['is_changing']) == (0, False)
+        expect(page.locator('#handover')).to_have_text('Applying the new version …')
+        page.route('**/site/versions', lambda route: route.fulfill(json={**old, 'version': 1}))
+        expect(page.locator('#handover')).to_have_text('Version 1 is active')
     assert page.complaints == []

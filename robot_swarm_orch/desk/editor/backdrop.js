@@ -7,12 +7,13 @@ import { readDxf } from './dxf.js';
 
 /**
  * The plan beneath a drawing: a picture, the map of a laser as Nav2 saves it, or a DXF. It is there to draw on, and
- * no part of the site.
+ * no part of the site. The event `change` follows each change.
  *
  * @typedef {import('./drawing.js').Point} Point
- * @typedef {{picture?: CanvasImageSource, lines?: Path2D, width: number, height: number, x: number, y: number,
- *   turn: number, scale: number}} Plan  width, height: in pixels or units; x, y: where its lower left corner lies [m];
- *   turn: against the clock [rad]; scale: metres to a pixel or unit
+ * @typedef {{picture?: ImageBitmap, image?: Blob, lines?: Path2D, polylines?: number[][][], width: number,
+ *   height: number, x: number, y: number, turn: number, scale: number}} Plan
+ *   image, polylines: what `picture` or `lines` is made from; width, height: in pixels or units;
+ *   x, y: where its lower left corner lies [m]; turn: against the clock [rad]; scale: metres to a pixel or unit
  */
 
 const OPACITY = 0.55;
@@ -32,9 +33,26 @@ export function readPgm(data) {
   return new ImageData(pixels, width, height);
 }
 
-export class Backdrop {
+/** @param {number[][][]} polylines */
+export function pathOf(polylines) {
+  const path = new Path2D();
+  for (const line of polylines) line.forEach(([x, y], index) => (index ? path.lineTo(x, y) : path.moveTo(x, y)));
+  return path;
+}
+
+/** @param {ImageData} pixels */
+function pngOf(pixels) {
+  const canvas = el('canvas', { width: pixels.width, height: pixels.height });
+  canvas.getContext('2d')?.putImageData(pixels, 0, 0);
+  return /** @type {Promise<Blob>} */ (new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('This map is too large: scale it down'))));
+  }));
+}
+
+export class Backdrop extends EventTarget {
   /** @param {import('./editor.js').Editor} editor */
   constructor(editor) {
+    super();
     this.editor = editor;
     /** @type {Plan | null} */
     this.plan = null;
@@ -104,8 +122,8 @@ export class Backdrop {
 
   /** @param {File} file @param {string} map the text of a map.yaml, '' without */
   async show(file, map) {
-    const source = /\.pgm$/i.test(file.name) ? readPgm(await file.arrayBuffer()) : file;
-    const picture = await createImageBitmap(source).catch(() => {
+    const image = /\.pgm$/i.test(file.name) ? await pngOf(readPgm(await file.arrayBuffer())) : file;
+    const picture = await createImageBitmap(image).catch(() => {
       throw new Error(`This browser cannot display ${file.name}: save it as PNG`);
     });
     const { width, height } = picture;
@@ -115,12 +133,12 @@ export class Backdrop {
       ?? [...map.matchAll(/^\s*-\s*([\d.eE+-]+)\s*$/gm)].map((found) => Number(found[1]));
     if (map && (!(scale > 0) || !(origin.length >= 2))) throw new Error('map.yaml needs resolution and origin');
     if (map) {
-      this.put({ picture, width, height, x: origin[0], y: origin[1], turn: origin[2] ?? 0, scale });
+      this.put({ picture, image, width, height, x: origin[0], y: origin[1], turn: origin[2] ?? 0, scale });
       if (!this.editor.drawing.nodes.size) {
         this.editor.fit([origin[0], origin[1], origin[0] + scale * width, origin[1] + scale * height]);
       }
     } else {
-      this.put({ picture, width, height, x: left, y: bottom, turn: 0, scale: (right - left) / width });
+      this.put({ picture, image, width, height, x: left, y: bottom, turn: 0, scale: (right - left) / width });
       this.measure();
     }
   }
@@ -132,13 +150,11 @@ export class Backdrop {
     for (const [x, y] of lines.flat()) {
       [x0, y0, x1, y1] = [Math.min(x0, x), Math.min(y0, y), Math.max(x1, x), Math.max(y1, y)];
     }
-    const path = new Path2D();
-    for (const line of lines) {  // from its lower left corner: far from it, pens are not exact
-      line.forEach(([x, y], index) => (index ? path.lineTo(x - x0, y - y0) : path.moveTo(x - x0, y - y0)));
-    }
+    // From its lower left corner: far from it, pens are not exact.
+    const polylines = lines.map((line) => line.map(([x, y]) => [rounded(x - x0), rounded(y - y0)]));
     const [x, y] = this.editor.hall;
     const [width, height] = [x1 - x0, y1 - y0];
-    this.put({ lines: path, width, height, x, y, turn: 0, scale: unit });
+    this.put({ lines: pathOf(polylines), polylines, width, height, x, y, turn: 0, scale: unit });
     if (!this.editor.drawing.nodes.size) this.editor.fit([x, y, x + width * unit, y + height * unit]);
     const kinds = [...left].sort((one, two) => two[1] - one[1]).slice(0, 4).map(([kind, count]) => `${count} ${kind}`);
     note(`${rounded(width * unit)} × ${rounded(height * unit)} m`
@@ -163,5 +179,6 @@ export class Backdrop {
     this.plan = plan;
     this.editor.version += 1;
     byId('plan', HTMLButtonElement).setAttribute('aria-pressed', String(plan !== null));
+    this.dispatchEvent(new Event('change'));
   }
 }

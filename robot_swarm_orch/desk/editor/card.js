@@ -6,6 +6,7 @@ import { direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
 import { docksOf, setDock, setDockKey } from './docks.js';
 import { rounded } from './drawing.js';
+import { escapeNames, setEscape } from './escape.js';
 import { pointOf } from './laying.js';
 import {
   headingOf, isNoTurn, listOf, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
@@ -72,6 +73,16 @@ function turningFields(editor, key, name) {
     (value) => editor.change((paper) => setNoTurn(paper, key, name, scope, value === 'no')))]);
 }
 
+/** @param {Editor} editor @param {'keep_clear' | 'refuges'} list @param {string[]} names of one item; the first is
+ *   written */
+function escapeField(editor, list, names) {
+  const listed = escapeNames(editor.drawing, list);
+  return checkbox(list === 'refuges' ? 'Refuge in a fire alarm' : 'Escape route',
+    names.some((name) => listed.includes(name)), (isOn) => editor.change((paper) => {
+      for (const name of isOn ? names.slice(0, 1) : names) setEscape(paper, list, name, isOn);
+    }));
+}
+
 /** @param {Editor} editor @param {string} place */
 function headingFields(editor, place) {
   return perScope(editor, (scope, suffix) => {
@@ -120,6 +131,7 @@ function nodeCard(editor, name) {
   const { drawing } = editor;
   const [x, y] = pointOf(drawing, name);
   const place = drawing.placeAt(name);
+  const names = place ? [place[0], name] : [name];
   const put = (/** @type {number} */ px, /** @type {number} */ py) => editor.change(
     (paper) => paper.put('nodes', name, { ...paper.nodes.get(name), x: rounded(px), y: rounded(py) }));
   const call = (/** @type {'nodes' | 'places'} */ part, /** @type {string} */ old) => (/** @type {string} */ text) => {
@@ -137,7 +149,8 @@ function nodeCard(editor, name) {
     el('div', { className: 'pair' }, number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value))),
     ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name),
-    ...(place?.[1].node ? dockFields(editor, place[0]) : [])];
+    ...(place?.[1].node ? dockFields(editor, place[0]) : []),
+    escapeField(editor, 'keep_clear', names), escapeField(editor, 'refuges', names)];
 }
 
 /** @param {Editor} editor @param {string} name */
@@ -154,7 +167,7 @@ function areaCard(editor, name) {
       editor.change((paper) => rename(paper, 'areas', name, text));
     }),
     number('Robot limit, 0: none', editor.drawing.areas.get(name)?.robots_max ?? 0, set,
-      { min: 0, step: 1 }), ...turningFields(editor, 'areas', name)];
+      { min: 0, step: 1 }), ...turningFields(editor, 'areas', name), escapeField(editor, 'keep_clear', [name])];
 }
 
 /** @param {Editor} editor @param {string} key */

@@ -10,6 +10,7 @@ import { copied, paste } from './copies.js';
 import { Drawing } from './drawing.js';
 import { Hand } from './hand.js';
 import { streetNear } from './laying.js';
+import { removedReferences } from './references.js';
 import { snapped } from './snap.js';
 import { rectOf, TOOLS, USUAL } from './tools.js';
 import { View } from './view.js';
@@ -41,6 +42,10 @@ export class Editor extends EventTarget {
     this.wrong = new Set();
     /** @type {Map<string, number> | null} */
     this.heat = null;
+    /** Where robots waited longest. @type {{node: string, words: string} | null} */
+    this.bottleneck = null;
+    /** Points at which lanes come too close to a line of the floor plan. @type {Point[]} */
+    this.conflicts = [];
     /** Where a line or rectangle begins, and where the pointer is now. @type {Point | null} */
     this.from = null;
     /** @type {Point | null} */
@@ -63,7 +68,7 @@ export class Editor extends EventTarget {
     this.drawing.addEventListener('change', () => {
       this.version += 1;
       this.choice = alive(this.drawing, this.choice);
-      this.heat = null;
+      this.heat = this.bottleneck = null;
       const [x0, y0, x1, y1] = this.drawing.bounds() ?? this.hall;
       const [left, bottom, right, top] = this.hall;
       this.hall = [Math.min(left, x0), Math.min(bottom, y0), Math.max(right, x1), Math.max(top, y1)];
@@ -211,6 +216,8 @@ export class Editor extends EventTarget {
       this.drawing.revert();
       note(refused, true);
     }
+    const removed = removedReferences(this.drawing);
+    if (removed.length) note(`Also removed: ${removed.join(', ')}`);
     this.drawing.commit();
     this.dispatchEvent(new Event('choose'));
   }
@@ -281,7 +288,7 @@ export class Editor extends EventTarget {
   resize() {
     const [panel, map] = [byId('panel', HTMLElement), this.view.canvas];
     const isWide = panel.offsetWidth < 0.6 * map.clientWidth;
-    this.hand.margin = isWide ? { top: 8, right: panel.offsetWidth + 20, bottom: 8, left: 108 }
+    this.hand.margin = isWide ? { top: 8, right: panel.offsetWidth + 20, bottom: 8, left: 132 }
       : { top: 90, right: 8, bottom: 0.38 * map.clientHeight, left: 8 };
     this.view.resize();
   }
@@ -299,6 +306,7 @@ export class Editor extends EventTarget {
       const isRect = this.pull === 'box' || (this.tool && TOOLS[this.tool].shape === 'rect');
       this.view.draw(this.drawing, this.hall, `${this.version}`, {
         choice: this.choice, wrong: this.wrong, heat: this.heat, grid: this.how.spacing,
+        bottleneck: this.bottleneck, conflicts: this.conflicts,
         aim: this.tool ? this.aim : null, from: this.tool ? this.from : null,
         words: [(this.aim ?? []).join(' | '), this.from && this.words].filter(Boolean).join(': '),
         box: isRect && this.from && this.aim ? rectOf(this.from, this.aim) : null });

@@ -7,7 +7,7 @@ import { Refused } from '../link.js';
 
 /**
  * The site file: begun, opened and saved. With `swarm map edit` it is written where it lies, else downloaded.
- * Its text is kept, so that comments and order stay as people wrote them.
+ * Its text is kept, so that comments and order stay as people wrote them. The event `open` follows another site.
  *
  * @typedef {import('./editor.js').Editor} Editor
  */
@@ -47,6 +47,7 @@ export class SiteFile extends EventTarget {
       this.editor.drawing.open(site);
       this.editor.fit();
       this.show();
+      this.dispatchEvent(new Event('open'));
       return true;
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
@@ -70,6 +71,7 @@ export class SiteFile extends EventTarget {
     if (!given) return;
     this.clear();
     this.measure(given);
+    this.dispatchEvent(new Event('open'));
   }
 
   /** Change how large the hall and its robots are. */

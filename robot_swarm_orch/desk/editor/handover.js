@@ -20,6 +20,8 @@ export class Handover {
     this.timer = 0;
     /** Whether the viewer may change the site. */
     this.isAdmin = false;
+    /** The version that was applied. The gateway hears of a change later than it confirms it. */
+    this.awaited = 0;
   }
 
   /** Show the button where there is a fleet. */
@@ -27,6 +29,11 @@ export class Handover {
     const me = this.file.canSave ? null : await this.link.get('/me').catch(() => null);
     this.isAdmin = me?.role === 'admin';
     byId('apply', HTMLButtonElement).hidden = !me || me.role === 'viewer';
+    /** @type {Versions | null} */
+    const told = me && await this.link.get('/site/versions').catch(() => null);
+    if (!told?.is_changing) return;
+    this.awaited = told.version;
+    await this.follow();
   }
 
   /** Say what would change, and let the fleet go over to it if the viewer wants that. */
@@ -47,6 +54,7 @@ export class Handover {
       if (!given || !this.isAdmin) return;
       await this.link.call('POST', '/site/apply', { site, note: given.note });
       this.file.kept(site);
+      this.awaited = version;
       await this.follow();
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
@@ -61,9 +69,10 @@ export class Handover {
     const told = await this.link.get('/site/versions').catch(() => null);
     const part = byId('handover', HTMLElement);
     part.hidden = false;
+    const isDone = told !== null && !told.is_changing && told.version >= this.awaited;
     refill(part, [
-      el('h2', {}, !told || told.is_changing ? 'Applying the new version …' : `Version ${told.version} is active`),
+      el('h2', {}, isDone ? `Version ${told.version} is active` : 'Applying the new version …'),
       ...(told?.in_the_way ?? []).map((line) => el('p', {}, line))]);
-    if (!told || told.is_changing) this.timer = setTimeout(() => this.follow(), LOOK_MS);
+    if (!isDone) this.timer = setTimeout(() => this.follow(), LOOK_MS);
   }
 }

@@ -9,6 +9,11 @@ import { Editor } from './editor.js';
 import { SiteFile } from './files.js';
 import { Handover } from './handover.js';
 import { Panel } from './panel.js';
+import { PlanCheck } from './plan_check.js';
+import { PlanStore } from './plan_store.js';
+import { Results } from './results.js';
+import { Simulations } from './simulations.js';
+import { Sizing } from './sizing.js';
 import { TOOLS } from './tools.js';
 import { Trial } from './trial.js';
 
@@ -21,7 +26,13 @@ const panel = new Panel(editor, checker);
 const file = new SiteFile(editor, link);
 const backdrop = new Backdrop(editor);
 const handover = new Handover(file, link);
-const trial = new Trial(editor, link, () => {
+const planStore = new PlanStore(editor, backdrop, link);
+const planCheck = new PlanCheck(editor, backdrop);
+const simulations = new Simulations(editor, link);
+const trial = new Trial(editor, simulations);
+const sizing = new Sizing(editor, simulations);
+const results = new Results(link, (result) => (result.kind === 'sizing' ? sizing : trial).present(result));
+simulations.addEventListener('done', () => {
   panel.hasTried = true;
   panel.show();
 });
@@ -42,7 +53,7 @@ async function repeat() {
 const acts = {
   new: () => file.renew(), open: () => file.open(), save: () => file.save(),
   plan: () => backdrop.change(), apply: () => handover.plan(),
-  hall: () => file.resize(),
+  hall: () => file.resize(), size: () => sizing.begin(), compare: () => results.open(),
   undo: () => editor.step('undo'), redo: () => editor.step('redo'), try: () => trial.begin(),
   in: () => editor.hand.zoom(1.4), out: () => editor.hand.zoom(1 / 1.4), fit: () => editor.fit(editor.hall),
   theme: () => {
@@ -60,6 +71,7 @@ file.addEventListener('clear', () => {
   panel.hasTried = panel.hasSaved = false;
   panel.show();
 });
+file.addEventListener('open', () => planStore.load());
 file.addEventListener('save', () => {
   panel.hasSaved = true;
   panel.show();
@@ -89,6 +101,6 @@ matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => edit
 editor.theme();
 editor.take('');
 editor.run();
-Object.assign(window, { editor, checker, backdrop });  // for whoever looks under the bonnet
+Object.assign(window, { editor, checker, backdrop, planStore, planCheck });  // for whoever looks under the bonnet
 await file.begin();
 await handover.offer();

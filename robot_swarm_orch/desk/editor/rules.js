@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { renameDocks } from './docks.js';
+import { dropDeletedReferences, renameReferences } from './references.js';
 
 /**
  * Headings, lane orientations and no-turn nodes of a drawing: the file's lists, read and changed in place.
@@ -166,6 +167,7 @@ export function pasteRules(drawing, rules, names, laneOf) {
 
 /** @param {Drawing} drawing @param {'nodes' | 'places' | 'areas'} part @param {string} old @param {string} name */
 export function renameInRules(drawing, part, old, name) {
+  renameReferences(drawing, part, old, name);
   if (part === 'places') renameDocks(drawing, (place) => (place === old ? name : place));
   for (const [list, key] of NAMES.filter((row) => row[2] === part)) {
     store(drawing, list, entriesOf(drawing, list).map((entry) => (listOf(entry[key]).includes(old)
@@ -175,6 +177,7 @@ export function renameInRules(drawing, part, old, name) {
 
 /** Take out the rules for what has been deleted. @param {Drawing} drawing */
 export function dropOrphanedRules(drawing) {
+  dropDeletedReferences(drawing);
   renameDocks(drawing, (place) => (drawing.places.has(place) ? place : ''));
   for (const [list, key, part] of NAMES.filter((row) => row[1] !== 'along')) {
     store(drawing, list, entriesOf(drawing, list).flatMap(

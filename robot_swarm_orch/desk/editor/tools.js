@@ -4,6 +4,7 @@
 import { freeName } from './changes.js';
 import { rounded } from './drawing.js';
 import { layPockets, layRacks, layStations, runsAcross } from './blocks.js';
+import { setEscape } from './escape.js';
 import { layLoop, layStreet } from './laying.js';
 
 /**
@@ -33,7 +34,7 @@ export function rectOf([ax, ay], [bx, by]) {
 }
 
 /** @param {number} number @param {string} word */
-function many(number, word) {
+export function many(number, word) {
   return `${number} ${word}${number === 1 ? '' : 's'}`;
 }
 
@@ -46,6 +47,13 @@ function count(drawing, kind) {
  * @param {number} gap from one lane to the next [m] */
 function columns(drawing, rect, { spacing, run }, gap) {
   return { spacing, gap, isAcross: run ? run === 'across' : runsAcross(drawing, rect) };
+}
+
+/** @param {Drawing} drawing @param {string} name @param {Rack} rect @returns {string} its size, '' if it is empty */
+function layArea(drawing, name, [x0, y0, x1, y1]) {
+  if (x0 === x1 || y0 === y1) return '';
+  drawing.put('areas', name, { polygon: [[x0, y0], [x1, y0], [x1, y1], [x0, y1]] });
+  return `${rounded(x1 - x0)} × ${rounded(y1 - y0)} m`;
 }
 
 /** @type {Record<string, Tool>} */
@@ -113,11 +121,17 @@ export const TOOLS = {
   area: {
     name: 'Area', letter: 'a', shape: 'rect', options: [],
     help: 'Drag a rectangle to name a part of the site and, optionally, limit the number of robots in it.',
+    lay: (drawing, from, to) => layArea(drawing, freeName(drawing.areas, 'area_'), rectOf(from, to)),
+  },
+  escape: {
+    name: 'Escape route', letter: 'e', shape: 'rect', options: [],
+    help: 'Drag a rectangle over lanes that people need in an emergency. Robots cross it but do not rest there, '
+      + 'and leave it in a fire alarm. Select a place to make it a refuge.',
     lay(drawing, from, to) {
-      const [x0, y0, x1, y1] = rectOf(from, to);
-      if (x0 === x1 || y0 === y1) return '';
-      drawing.put('areas', freeName(drawing.areas, 'area_'), { polygon: [[x0, y0], [x1, y0], [x1, y1], [x0, y1]] });
-      return `${rounded(x1 - x0)} × ${rounded(y1 - y0)} m`;
+      const name = freeName(drawing.areas, 'escape_');
+      const words = layArea(drawing, name, rectOf(from, to));
+      if (words) setEscape(drawing, 'keep_clear', name, true);
+      return words;
     },
   },
 };

@@ -3,6 +3,7 @@
 
 import { Floor } from '../floor.js';
 import { Ground } from '../ground.js';
+import { escapeNames } from './escape.js';
 import { lineOf, pointOf } from './laying.js';
 import { marksOf } from './marks.js';
 import { drawMarks } from './symbols.js';
@@ -16,7 +17,8 @@ import { drawMarks } from './symbols.js';
  * @typedef {import('./changes.js').Choice} Choice
  * @typedef {import('../palette.js').Palette} Palette
  * @typedef {{choice: Choice, wrong: Set<string>, grid: number, box: Rack | null, from: Point | null, aim: Point | null,
- *   words: string, heat: Map<string, number> | null}} Scene  what is to be seen besides the drawing; heat: 0 to 1
+ *   words: string, heat: Map<string, number> | null, bottleneck: {node: string, words: string} | null,
+ *   conflicts: Point[]}} Scene  what is to be seen besides the drawing; heat: 0 to 1
  */
 
 const TAU = 2 * Math.PI;
@@ -97,6 +99,7 @@ export class View {
     pen.lineCap = 'round';
     pen.lineJoin = 'round';
     if (scene.grid * hand.scale >= GRID_FROM) this.drawGrid(scene.grid, hall);
+    this.drawEscape(drawing);
     this.drawAreas(drawing, scene.choice);
     if (hand.scale >= NODES_FROM) this.dots(drawing.nodes.keys(), drawing, 0.13, this.colors.mark);
     if (hand.scale >= LIMITS_FROM) this.drawLimits(drawing);
@@ -106,7 +109,9 @@ export class View {
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
     drawMarks(pen, this.marks, hand, this.colors);
     pen.restore();
-    this.drawWrong(drawing, scene.wrong);
+    this.rings(scene.conflicts, 0.5, this.colors.warning);
+    this.rings([...scene.wrong].map((name) => pointOf(drawing, name)), 0.85, this.colors.severe);
+    if (scene.bottleneck) this.drawBottleneck(pointOf(drawing, scene.bottleneck.node), scene.bottleneck.words);
     this.drawAim(scene);
   }
 
@@ -219,19 +224,42 @@ export class View {
     this.dots(choice.nodes, drawing, Math.max(0.3, 5 / hand.scale), colors.driving);
   }
 
-  /** @param {Drawing} drawing @param {Set<string>} wrong */
-  drawWrong(drawing, wrong) {
-    const { pen, colors, hand } = this;
-    pen.strokeStyle = colors.severe;
+  /** @param {Point[]} points @param {number} size [m] @param {string} color */
+  rings(points, size, color) {
+    const { pen, hand } = this;
+    pen.strokeStyle = color;
     pen.lineWidth = Math.max(0.12, 2.5 / hand.scale);
-    const radius = Math.max(0.85, 8 / hand.scale);
+    const radius = Math.max(size, 8 / hand.scale);
     pen.beginPath();
-    for (const name of wrong) {
-      const [x, y] = pointOf(drawing, name);
+    for (const [x, y] of points) {
       pen.moveTo(x + radius, y);
       pen.arc(x, y, radius, 0, TAU);
     }
     pen.stroke();
+  }
+
+  /** @param {Point} at @param {string} words */
+  drawBottleneck([x, y], words) {
+    const radius = Math.max(1.5, 14 / this.hand.scale);
+    this.rings([[x, y]], radius, this.colors.severe);
+    this.write(words, x + 0.7 * radius, y + 0.7 * radius, this.colors.severe, true);
+  }
+
+  /** Escape routes as green floor, and refuges as green rings. @param {Drawing} drawing */
+  drawEscape(drawing) {
+    const { pen, colors } = this;
+    const nodeOf = (/** @type {string} */ name) => drawing.places.get(name)?.node ?? name;
+    const known = (/** @type {string[]} */ names) => names.map(nodeOf).filter((node) => drawing.nodes.has(node));
+    pen.globalAlpha = 0.25;
+    for (const name of escapeNames(drawing, 'keep_clear')) {
+      const { polygon = [], nodes = [name] } = drawing.areas.get(name) ?? {};
+      this.dots(known(nodes), drawing, 0.9, colors.station);
+      pen.beginPath();
+      polygon.forEach(([x, y]) => pen.lineTo(x, y));
+      pen.fill();
+    }
+    pen.globalAlpha = 1;
+    this.rings(known(escapeNames(drawing, 'refuges')).map((node) => pointOf(drawing, node)), 1, colors.station);
   }
 
   /** Streets on which robots waited, from yellow to red. @param {Drawing} drawing @param {Map<string, number>} heat */

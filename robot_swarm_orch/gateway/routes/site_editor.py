@@ -3,25 +3,31 @@
 """
 Routes of the site editor (docs/how_to/sites.md): read, check, write and simulate drafts.
 
-They keep nothing: a page sends its whole drawing. They belong to that page and may change with it,
-so the description of the interface leaves them out.
+A page sends its whole drawing; only results and floor plans are kept (`util/editor_files.py`). The
+routes belong to that page and may change with it, so the OpenAPI description leaves them out.
 """
 
+from contextlib import aclosing
 import json
-from typing import Annotated, AsyncIterator, Callable, Dict, NamedTuple
+from typing import (
+    Annotated, AsyncGenerator, AsyncIterator, Callable, Dict, NamedTuple, Optional, TypeVar)
 
-from fastapi import FastAPI
+from fastapi import FastAPI, Request
 from fastapi.responses import JSONResponse, Response, StreamingResponse
 from pydantic import Field
 from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import Given
-from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.gateway.site_workers import SiteWorkers, SIZE_S
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.editor_files import EditorFiles
+from starlette.concurrency import run_in_threadpool
 
 PATH = '/drafts'
 ROBOTS_MAX = 200
 _VIEWER, _OPERATOR = needs('viewer'), needs('operator')
+
+_Value = TypeVar('_Value')
 
 
 class SiteFile(NamedTuple):
@@ -30,6 +36,13 @@ class SiteFile(NamedTuple):
     name: str = 'site.yaml'
     text: str = ''
     can_save: bool = False
+
+
+class SizingCompute(NamedTuple):
+    """Where sizing runs: in so many processes (0: in the worker itself), or on a Ray cluster."""
+
+    workers: int = 0
+    ray: str = ''
 
 
 class GivenText(Given):
@@ -57,15 +70,41 @@ class GivenCheck(GivenDraft):
     robots: Annotated[int, Field(ge=0, le=100_000)] = 0
 
 
-class GivenTrial(GivenDraft):
+class GivenLabeled(GivenDraft):
+    """A draft and a name for the result; `drawing` is the page's fingerprint of the draft."""
+
+    label: Annotated[str, Field(max_length=80)] = ''
+    drawing: Annotated[str, Field(max_length=64)] = ''
+
+
+class GivenTrial(GivenLabeled):
     """A draft and the number of robots to simulate on it."""
 
     robots: Annotated[int, Field(ge=1, le=ROBOTS_MAX)]
+    duration_s: Annotated[float, Field(ge=180.0, le=3600.0)] = 600.0
 
 
-def add_draft_routes(app: FastAPI, studio: SiteWorkers,
-                     begin: Callable[[], SiteFile] = SiteFile) -> None:
+class GivenOrders(Given):
+    """A CSV or XLSX file, in Base64."""
+
+    name: Annotated[str, Field(min_length=1, max_length=200)]
+    data: str
+
+
+class GivenSizing(GivenLabeled):
+    """A draft, the fields of `SizingSettings`, and a file of orders."""
+
+    settings: Document
+    orders: Optional[GivenOrders] = None
+
+
+def add_draft_routes(app: FastAPI, studio: SiteWorkers, begin: Callable[[], SiteFile] = SiteFile,
+                     files: Optional[EditorFiles] = None,
+                     compute: SizingCompute = SizingCompute()) -> None:
     """Add the routes to an application; begin() returns the file that the editor opens."""
+    if files is not None:
+        _add_file_routes(app, files)
+
     @app.get(PATH, include_in_schema=False, openapi_extra=_VIEWER)
     async def begin_draft() -> Response:
         """Get the site file that the editor opens first."""
@@ -90,9 +129,51 @@ def add_draft_routes(app: FastAPI, studio: SiteWorkers,
     @app.post(f'{PATH}/try', include_in_schema=False, openapi_extra=_OPERATOR)
     async def try_draft(given: GivenTrial) -> Response:
         """Simulate robots on a draft and stream the progress line by line."""
-        return StreamingResponse(
-            _lines(studio.attempt(do='try', site=given.site, robots=given.robots)),
-            media_type='application/x-ndjson', headers={'X-Accel-Buffering': 'no'})
+        return _stream(studio.attempt(do='try', site=given.site, robots=given.robots,
+                                      duration_s=given.duration_s), given, files)
+
+    @app.post(f'{PATH}/size', include_in_schema=False, openapi_extra=_OPERATOR)
+    async def size_draft(given: GivenSizing) -> Response:
+        """Find the fleet that a draft needs and stream the progress line by line."""
+        return _stream(studio.attempt(
+            SIZE_S, do='size', site=given.site, settings=given.settings,
+            orders=given.orders and dict(given.orders), **compute._asdict()), given, files)
+
+
+def _add_file_routes(app: FastAPI, files: EditorFiles) -> None:
+    @app.get(f'{PATH}/results', include_in_schema=False, openapi_extra=_VIEWER)
+    async def list_results() -> Response:
+        """List the kept results of sizing and simulation, newest first."""
+        return await _on_disk(files, lambda: JSONResponse({'results': files.results()}))
+
+    @app.delete(PATH + '/results/{result_id}', include_in_schema=False, openapi_extra=_OPERATOR)
+    async def delete_result(result_id: str) -> Response:
+        """Delete a kept result."""
+        await _on_disk(files, lambda: files.delete_result(result_id))
+        return Response(status_code=204)
+
+    @app.get(f'{PATH}/plan', include_in_schema=False, openapi_extra=_VIEWER)
+    async def get_floor_plan(site: str = '') -> Response:
+        """Get the floor plan of a site as the page stored it; empty if it has none."""
+        return Response(await _on_disk(files, lambda: files.plan(site)),
+                        media_type='application/octet-stream')
+
+    @app.post(f'{PATH}/plan', include_in_schema=False,
+              openapi_extra=needs('operator', **{'x-file': True}))
+    async def set_floor_plan(request: Request, site: str = '') -> Response:
+        """Store the floor plan of a site; an empty body deletes it."""
+        data = await request.body()
+        await _on_disk(files, lambda: files.set_plan(site, data))
+        return Response(status_code=204)
+
+
+async def _on_disk(files: EditorFiles, work: Callable[[], _Value]) -> _Value:
+    """Do file operations off the event loop; raise Problem."""
+    try:
+        return await run_in_threadpool(work)
+    except OSError as error:
+        raise Problem('conflict', f'cannot use the folder {files.folder}: {error.strerror}'
+                      ) from error
 
 
 async def _relay(studio: SiteWorkers, **question: Json) -> Response:
@@ -100,10 +181,26 @@ async def _relay(studio: SiteWorkers, **question: Json) -> Response:
     return Response(await studio.ask_json(**question), media_type='application/json')
 
 
-async def _lines(answers: AsyncIterator[Document]) -> AsyncIterator[str]:
-    """Yield answers as lines; a refusal is the last one: by then the status is sent."""
+def _stream(answers: AsyncGenerator[Document, None], given: GivenLabeled,
+            files: Optional[EditorFiles]) -> Response:
+    """Send answers as lines, and keep the last. A refusal is a line, as the status is sent."""
+    async def lines() -> AsyncIterator[str]:
+        try:
+            async with aclosing(answers):
+                async for answer in answers:
+                    if answer['is_over'] and files is not None:
+                        answer = await _kept(files, {**answer, 'label': given.label,
+                                                     'drawing': given.drawing})
+                    yield json.dumps(answer) + '\n'
+        except Problem as problem:
+            yield json.dumps({'refused': problem.detail}) + '\n'
+    return StreamingResponse(lines(), media_type='application/x-ndjson',
+                             headers={'X-Accel-Buffering': 'no'})
+
+
+async def _kept(files: EditorFiles, result: Document) -> Document:
+    """Return a result as it is kept, or with the reason why it is not."""
     try:
-        async for answer in answers:
-            yield json.dumps(answer) + '\n'
+        return await _on_disk(files, lambda: files.add_result(result))
     except Problem as problem:
-        yield json.dumps({'refused': problem.detail}) + '\n'
+        return {**result, 'not_kept': problem.detail}

@@ -1,0 +1,123 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The result of a sweep as a document: what the editor and `swarm size` show and keep."""
+
+from dataclasses import asdict
+from typing import List, Optional, Sequence
+
+from robot_swarm_orch.sizing.capacity import CapacityCurve
+from robot_swarm_orch.sizing.measurement import Measurement, PACED
+from robot_swarm_orch.sizing.search import best_fleet, recommended
+from robot_swarm_orch.sizing.study import Study
+from robot_swarm_orch.util.documents import Document
+
+_CONGESTED = 0.05  # share of the robots' time from which waiting for each other matters
+_FEW_ROBOTS = 3  # with so few, the absence of one is not evened out by the others
+
+
+def rows_of(study: Study, done: Sequence[Measurement]) -> List[Document]:
+    """
+    Return what is known of each fleet size.
+
+    per_hour: with charging. peak_per_hour: while no robot charges. The times are None for a fleet
+    that was not run at the target rate.
+    """
+    if not done:
+        return []
+    curve = CapacityCurve(done, study.settings)
+    paced = {one.run.fleet: one for one in done if one.run.kind == PACED}
+    rows = []
+    for fleet in sorted({one.run.robots for one in curve.points} | paced.keys()):
+        run, is_measured = paced.get(fleet), fleet <= curve.largest
+        rows.append({
+            'robots': fleet, 'chargers': curve.chargers(fleet),
+            'per_hour': round(curve.sustained(fleet), 1) if is_measured else None,
+            'peak_per_hour': round(curve.peak(fleet), 1) if is_measured else None,
+            **{name: _rounded(getattr(run, name, None))
+               for name in ('wait_s', 'wait_p95_s', 'lead_s')}})
+    return rows
+
+
+def _rounded(value: Optional[float]) -> Optional[float]:
+    return None if value is None else round(value, 1)
+
+
+def summary(study: Study, done: Sequence[Measurement]) -> Document:
+    """Return the result of a complete sweep; `robots` and `chargers` are None without a fleet."""
+    curve, found = CapacityCurve(done, study.settings), recommended(study, done)
+    rows = rows_of(study, done)
+    fleet = found.run.fleet if found else best_fleet(curve)
+    row = next(row for row in rows if row['robots'] == fleet)
+    run = curve.nearest(fleet if found else curve.largest)
+    bottleneck = {'name': run.bottleneck, 'node': run.bottleneck_node, 'robots': run.run.robots,
+                  'blocked_share': round(run.blocked_share, 3), 'blocked': run.blocked}
+    return {
+        'kind': 'sizing', 'site': str(study.drawing.get('name', 'site')),
+        'settings': {**asdict(study.settings), 'robot_type': study.robot_type},
+        'orders_file': study.demand.source, 'target': round(study.demand.rate, 1),
+        'robots': fleet if found else None, 'chargers': row['chargers'] if found else None,
+        'per_hour': row['per_hour'], 'peak_per_hour': row['peak_per_hour'],
+        'wait_s': row['wait_s'] if found else None,
+        'error': round(curve.nearest(fleet).error, 3),
+        'verdict': _recommendation(study, row) if found else _refusal(study, curve, rows),
+        'notes': [*_notes(study, curve, fleet if found else 0), *_congestion(run),
+                  *(f'With {one.run.robots} robots the fleet came to a standstill.'
+                    for one in done if one.is_stalled), *study.demand.notes],
+        'bottleneck': bottleneck if run.bottleneck_node else None, 'rows': rows}
+
+
+def _many(count: int, word: str) -> str:
+    return f'{count} {word}' + 's' * (count != 1)
+
+
+def _recommendation(study: Study, row: Document) -> str:
+    return (f'{_many(row["robots"], "robot")} and {_many(row["chargers"], "charger")} can do '
+            f'{row["per_hour"]:.0f} orders per hour. At the target of {study.demand.rate:.0f}, an '
+            f'order waits {row["wait_s"]:.0f} s for a robot on average.')
+
+
+def _refusal(study: Study, curve: CapacityCurve, rows: Sequence[Document]) -> str:
+    """Say why no fleet is recommended, and what to change."""
+    rate, best = study.demand.rate, best_fleet(curve)
+    waiting = [row for row in rows if row['wait_s'] is not None]
+    if waiting:
+        row = min(waiting, key=lambda row: row['wait_s'])
+        return (f'No fleet of up to {_many(waiting[-1]["robots"], "robot")} does {rate:.0f} '
+                f'orders per hour with a mean wait of {study.settings.wait_s:g} s. The shortest '
+                f'is {row["wait_s"]:.0f} s, with {row["robots"]}: accept a longer wait, spread '
+                'the orders out, or allow more robots.')
+    most = (f'The most is {curve.sustained(best):.0f}, with {_many(best, "robot")}')
+    if curve.has_leveled_off:
+        return (f'No fleet reaches {rate:.0f} orders per hour. {most}; more robots only wait for '
+                'each other. Change the layout at the bottleneck, or shorten the handling times.')
+    return (f'No fleet of up to {_many(curve.largest, "robot")} reaches {rate:.0f} orders per '
+            f'hour. {most}: ' + ('allow a larger fleet.' if curve.largest
+                                 == study.settings.robots_max else 'add parking for more robots.'))
+
+
+def _notes(study: Study, curve: CapacityCurve, fleet: int) -> List[str]:
+    """Return what a recommended fleet needs from the site, and what charging costs it."""
+    if not fleet:
+        return []
+    chargers = curve.chargers(fleet)
+    notes = [f'Charging takes {100 * (1 - curve.working(fleet) / fleet):.0f} % of the time. While '
+             f'no robot charges, the fleet can do {curve.peak(fleet):.0f} orders per hour.']
+    if fleet <= _FEW_ROBOTS:
+        notes.append(f'A robot is away for {curve.charge_stop_s(fleet) / 60:.0f} min to charge. '
+                     'In so small a fleet, orders then wait longer than shown.')
+    if chargers > study.chargers:
+        notes.append(f'The site has {_many(study.chargers, "charger")}: add '
+                     f'{chargers - study.chargers}.')
+    lacking = fleet - study.parking - max(chargers, study.chargers)
+    if lacking > 0:
+        notes.append(f'Add {_many(lacking, "parking place")}, so that idle robots block no lane.')
+    return notes
+
+
+def _congestion(run: Measurement) -> List[str]:
+    if not run.bottleneck_node:
+        return []
+    where = run.bottleneck if run.bottleneck.startswith('near ') else f'in {run.bottleneck}'
+    return [('Bottleneck: ' if run.blocked_share >= _CONGESTED else 'Little congestion: ')
+            + f'{_many(run.run.robots, "busy robot")} wait for each other '
+            f'{100 * run.blocked_share:.0f} % of the time, mostly {where}.']
