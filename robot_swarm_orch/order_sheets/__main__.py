@@ -4,26 +4,25 @@
 Runs one task of a gateway (`gateway/order_tools/sheet_worker.py`), and prints its result.
 
 Standard input has the gateway's pickle of (task, time zone, arguments); an uploaded file is only
-bytes in it. The argument is a memory limit [MB].
+bytes in it. The arguments are the limits of memory [MB] and of CPU time [s].
 """
 
-from importlib import resources
+from importlib import import_module, resources
 import os
 from pathlib import Path
 import pickle
 import resource
+import signal
 import sys
 import time
-from typing import Callable, Dict
 import zoneinfo
 
 import psutil
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.order_tools import REJECTED
-from robot_swarm_orch.order_sheets.export import example, export
-from robot_swarm_orch.order_sheets.preview import for_page, preview
 
-TASKS: Dict[str, Callable[..., bytes]] = {'preview': preview, 'example': example, 'export': export}
+# The module of each task. Only one is imported: that of the preview takes half a second.
+_MODULES = {'preview': 'preview', 'example': 'export', 'export': 'export'}
 
 
 def _use_zone(name: str) -> None:
@@ -43,15 +42,16 @@ def _limit_memory(memory_mb: int) -> None:
 
 def main() -> int:
     """Return 0 with the result, or REJECTED with the reason."""
-    os.nice(5)
+    signal.setitimer(signal.ITIMER_PROF, float(sys.argv[2]))  # its signal ends the process
     task, zone, arguments = pickle.load(sys.stdin.buffer)
+    run = getattr(import_module(f'{__package__}.{_MODULES[task]}'), task)
     _use_zone(zone)
     _limit_memory(int(sys.argv[1]))
     try:
-        sys.stdout.buffer.write(TASKS[task](**arguments))
+        sys.stdout.buffer.write(run(**arguments))
         return 0
     except ConfigError as error:
-        reason = for_page(str(error))
+        reason = str(error)
     except MemoryError:
         reason = f'this spreadsheet takes more than {sys.argv[1]} MB of memory: use fewer rows'
     sys.stdout.buffer.write(reason[:2000].encode('utf-8', 'replace'))

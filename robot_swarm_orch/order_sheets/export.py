@@ -8,7 +8,6 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import OrderStatus
 from robot_swarm_orch.sheets.orders import local_cell
 from robot_swarm_orch.sheets.writing import Cell, table_bytes
-from robot_swarm_orch.site import PlaceKind, Site
 
 COLUMNS = ('order', 'kind', 'from', 'to', 'load', 'priority', 'deadline', 'group', 'state',
            'minutes late', 'done by', 'submitted by', 'submitted at', 'ended at', 'why')
@@ -38,12 +37,10 @@ def _row(status: OrderStatus, now_s: float) -> List[Cell]:
             words_of(status.reason)]
 
 
-def example(file_type: str, site: Site) -> bytes:
-    """Return a file with the usual columns and one order that the site accepts."""
-    names = [name for kind in (PlaceKind.STORAGE, PlaceKind.STATION)
-             for name in sorted(site.places) if site.places[name].kind == kind]
+def example(file_type: str, places: Sequence[str]) -> bytes:
+    """Return a file with the usual columns and one order, between two of some places."""
     rows: List[List[Cell]] = []
-    if len(names) > 1:
-        rows.append([names[0], names[-1], 'pallet 1', 'normal', None, None])
+    if len(places) > 1:
+        rows.append([places[0], places[-1], 'pallet 1', 'normal', None, None])
     return table_bytes(f'.{file_type}', ('From', 'To', 'Load', 'Priority', 'Deadline', 'Group'),
                        rows)

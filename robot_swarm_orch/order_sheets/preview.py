@@ -11,6 +11,7 @@ from pydantic import ValidationError
 from robot_swarm_orch.coordinator.intake import why_refused
 from robot_swarm_orch.domain.error_codes import faults_of
 from robot_swarm_orch.domain.orders import content_digest, Order
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.given import words_of
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
 from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
@@ -42,7 +43,10 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
     A row has its number, `errors`, and if it could be read its `order` and that one's `content`
     digest. What depends on the orders that exist already is left to the caller.
     """
-    found = read_orders(name, datetime.fromtimestamp(now_s), Settings(*settings), data)
+    try:
+        found = read_orders(name, datetime.fromtimestamp(now_s), Settings(*settings), data)
+    except ConfigError as error:
+        raise ConfigError(for_page(str(error))) from error
     rows: Dict[int, Document] = {}
     for row, column, words in found.problems:
         rows.setdefault(row, {'row': row, 'errors': []})['errors'].append(
@@ -64,7 +68,7 @@ def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Docum
         submitted = GivenOrder.model_validate(body).value(order.order_id, '', '')
     except ValidationError as error:
         return {'order': body, 'errors': [
-            _error(str(one['loc'][0]) if one['loc'] else '', words_of(one))
+            _error(str(one['loc'][0]) if one['loc'] else '', words_of(dict(one)))
             for one in error.errors()[:3]]}
     reason = why_refused(submitted, site, robots)
     return {'order': body, 'content': str(content_digest(submitted)), 'errors': [

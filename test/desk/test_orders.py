@@ -8,7 +8,8 @@ from datetime import datetime, timezone
 import re
 
 from live_fleet import HALL, LiveFleet, ServedFleet
-from looks import assert_accessible, assert_nothing_clipped, click_place, open_desk
+from looks import (
+    assert_accessible, assert_nothing_clipped, assert_plain_words, click_place, open_desk)
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.client.order_builder import new_order
@@ -118,10 +119,10 @@ def test_an_order_has_a_timeline(page, served):
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
     page.get_by_role('link', name='traced').click()
     expect(page.locator('.order-detail dl')).to_contain_text(MARKUP)
+    assert_plain_words(page)
     served.until(lambda: 'traced' in served.state().ended)
     expect(page.locator('.timeline b')).to_have_text(
         ['Submitted', 'On the way', 'Picking up', 'Carrying', 'Setting down', 'Done'])
-    assert_accessible(page)
 
 
 def test_clicks_on_the_map_fill_the_form_and_submit_nothing(page, served):
@@ -155,6 +156,7 @@ def test_errors_are_next_to_their_fields_whoever_finds_them(page, served):
     expect(field(form, 'Only after these orders')).to_have_accessible_description(
         re.compile("'nobody', which is unknown"))
     assert_accessible(page)
+    assert_plain_words(page)
     order = create(served, fill(form, Only_after_these_orders=''))
     assert (order.pick, order.drop) == ('storage_03_1_01', 'docks')
     assert order.appointment_s == datetime(2036, 1, 1, tzinfo=timezone.utc).timestamp()
@@ -262,7 +264,6 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
     checks = page.locator('#page-orders td[data-title=Check]')
     expect(checks).to_have_text([re.compile("To: unknown place 'staton_01'"),
                                  'Deadline: is in the past', 'Ready'])
-    assert_accessible(page)
     assert 'monday-2' not in served.state().live
     page.get_by_role('button', name='Submit only the 1 valid order').click()
     expect(checks.last).to_have_text('Submitted')

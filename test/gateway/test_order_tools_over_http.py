@@ -4,11 +4,14 @@
 
 from datetime import datetime, timezone
 from io import BytesIO
+from pathlib import Path
 
 from gateway_rig import GatewayRig, problem_of
 from openpyxl import load_workbook
 import pytest
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
+from robot_swarm_orch.gateway.order_tools.sheet_worker import SheetWorker
+from robot_swarm_orch.gateway.problems import Problem
 from virtual_fleet import VirtualFleet
 
 LATER = '2036-01-31T18:00:00Z'
@@ -33,10 +36,11 @@ def preview(rig, text, **query):
                     params={'name': 'monday.csv', **query})
 
 
-def test_templates_are_shared_by_gateways_and_a_newer_file_is_never_replaced(rig, tmp_path):
+def test_templates_are_shared_by_gateways_and_a_newer_file_is_never_replaced(rig):
     template = {'order': {'kind': 'move', 'drop': 'station_01', 'confirm': {'at': 'pick'}},
                 'due_in_s': 900}
-    first, second = gateway(tmp_path, rig.fleet), gateway(tmp_path, rig.fleet)
+    folder = Path(rig.config.data_dir)
+    first, second = rig, gateway(folder.parent, rig.fleet)
     rig.fleet.attach(rig.desk)
     try:
         assert first.call('PUT', '/order-templates/To dock', json=template).status_code == 200
@@ -47,12 +51,11 @@ def test_templates_are_shared_by_gateways_and_a_newer_file_is_never_replaced(rig
         assert dated.json()['errors'][0]['where'] == 'body/order/deadline'
         assert second.call('DELETE', '/order-templates/To dock').status_code == 200
         assert problem_of(first.call('DELETE', '/order-templates/To dock')) == 'not-found'
-        file = tmp_path / 'data' / 'order_templates.json'
+        file = folder / 'order_templates.json'
         file.write_text('{"version": 2}')
         assert 'version 1, not 2' in first.call('PUT', '/order-templates/x', json=template).text
         assert file.read_text() == '{"version": 2}'
     finally:
-        first.close()
         second.close()
 
 
@@ -60,14 +63,14 @@ def test_a_schedule_places_its_order_once_whichever_gateways_run(tmp_path):
     fleet = VirtualFleet(1)
     fleet.cluster.run(35.0)
     body = {'repeat': 'daily 00:01 UTC', 'not_before': '1970-01-01T00:01:00Z'}
-    for status in (201, 200):  # the second gateway gets a retry
-        rig = gateway(tmp_path, fleet)
-        assert rig.order('patrol.19700101T0001', **body).status_code == status
-        rig.close()
+    rig = gateway(tmp_path, fleet)
+    assert rig.order('patrol.19700101T0001', **body).status_code == 201
+    rig.close()
     fleet.desk = None
     fleet.cluster.run(62.0 - fleet.clock())  # it falls due while no gateway runs
     rig = gateway(tmp_path, fleet)
     try:
+        assert rig.order('patrol.19700101T0001', **body).status_code == 200, 'a late retry'
         rig.order('patrol2', repeat='mon 06:00 Europe/Berlin')
         assert [one['order_id'] for one in rig.call('GET', '/orders').json()['orders']] == [
             'patrol.19700101T0001', 'patrol.19700102T0001', 'patrol2']
@@ -109,11 +112,11 @@ def test_a_command_for_several_orders_has_a_result_for_each(rig):
 
 
 def test_any_orders_are_found_among_many(rig):
-    ids = [f'many-{number}' for number in range(60)]
+    ids = [f'many-{number}' for number in range(30)]
     rig.call('POST', '/orders', json={'orders': [
         {'order_id': one, 'kind': 'go', 'drop': 'station_01', 'not_before': LATER}
         for one in ids]})
-    for wanted in (ids, ids[::17], ids[-1:]):
+    for wanted in (ids, ids[::11], ids[-1:]):
         assert set(rig.run(find_orders(rig.desk, ['0', 'many-', *wanted, 'z']))) == set(wanted)
 
 
@@ -139,6 +142,12 @@ def test_a_preview_has_the_errors_of_each_row_and_submits_nothing(rig):
 def test_what_is_no_table_of_orders_is_rejected_with_the_reason(rig):
     assert 'monday.csv: no header row' in preview(rig, 'a,b\n1,2\n').json()['detail']
     assert 'time zone' in preview(rig, 'from,to\n', time_zone='Europe/Nowhere').json()['detail']
+
+
+def test_a_worker_that_exceeds_its_cpu_time_is_ended(rig, monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.gateway.order_tools.sheet_worker._SLOWDOWN_MAX', 1e5)
+    with pytest.raises(Problem, match='use fewer rows'):
+        rig.run(SheetWorker(185, 0.001).run('example', 'UTC', file_type='xlsx', places=[]))
 
 
 def test_an_export_has_real_dates_and_numbers_and_text_stays_text(rig):

@@ -1,9 +1,11 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
+import { plain } from '../wording.js';
 import { cancelOrders, changeDeadline, changePriority } from './order_actions.js';
 import { parametersText } from './order_fields.js';
 import { openOrderForm } from './order_form.js';
@@ -26,6 +28,7 @@ const EVENTS = {
   TaskAssigned: 'Assigned', WaitConfirmed: 'Confirmed', WaitTimedOut: 'Nobody confirmed in time',
   OrderRedirected: 'Sent to another destination', PlaceChosen: 'Place chosen', OrderRepeated: 'Due by its schedule',
   TaskPreempted: 'Robot taken by a more urgent order', OrderCancelled: 'Cancellation requested' };
+const WAIT = /^waits for confirmation \d+ /;
 const SECONDS = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
 /** An order as the form takes it, without what applies only once. @param {Body} order */
@@ -42,7 +45,8 @@ function milestones(history) {
     const reason = one.reason === before?.reason ? '' : one.reason;
     if (!event && !reason && one.state === before?.state && one.robot === before.robot) return [];
     const state = index ? STATES[one.state] ?? one.state : 'Submitted';
-    return [{ ...one, reason, title: ENDED.has(one.state) ? state : event ?? state }];
+    const title = ENDED.has(one.state) ? state : event ?? (WAIT.test(reason) ? 'Waiting for confirmation' : state);
+    return [{ ...one, reason: reason.replace(WAIT, ''), title, isNewState: one.state !== before?.state }];
   });
 }
 
@@ -103,7 +107,8 @@ export class OrderDetail {
         await act();
         this.read();
       }, { className, 'data-needs': 'operator' });
-    const explanation = why?.text ?? status.reason;
+    const explanation = why?.causes.length && !status.wait ? whyView(desk, why)
+      : [sentence(plain(status.reason.replace(WAIT, 'waiting '), desk))];
     refill(this.element, [
       this.head(
         Boolean(status.wait) && operate('Confirm', () => desk.acts.confirm(status), 'main'),
@@ -114,7 +119,7 @@ export class OrderDetail {
         isOpen && operate('Cancel …', () => cancelOrders(desk, [status]))),
       el('div', { className: 'sheet summary' }, statePill(status),
         late > 0 && el('b', { className: 'late' }, `${duration(late)} late`),
-        explanation && el('span', {}, sentence(explanation))),
+        el('div', {}, ...explanation)),
       el('div', { className: 'columns' },
         el('section', { className: 'sheet' }, el('h3', {}, 'Details'), this.facts(order ?? {}, status)),
         el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline(history, status)))]);
@@ -150,16 +155,19 @@ export class OrderDetail {
     if (!entries.length) return el('p', { className: 'faint' }, 'No history is stored for this order.');
     const now = this.desk.fleetTime;
     const times = entries.map(({ time }) => (time ? new Date(time) : null));
-    return el('ol', { className: 'timeline' }, ...entries.map(({ title, state, robot, reason, who, kind }, index) => {
+    return el('ol', { className: 'timeline' }, ...entries.map((entry, index) => {
+      const { title, state, robot, reason, who, kind, isNewState } = entry;
       const time = times[index];
-      const until = times[index + 1]?.getTime() ?? (ENDED.has(status.state) ? 0 : now);
-      const took = time ? (until - time.getTime()) / 1000 : 0;
+      const next = entries.findIndex((one, other) => other > index && one.isNewState);
+      const until = times[next]?.getTime() ?? (ENDED.has(status.state) ? 0 : now);
+      const took = time && isNewState ? (until - time.getTime()) / 1000 : 0;
       const isNewDay = time?.toDateString() !== (times[index - 1] ?? new Date(now)).toDateString();
       return el('li', { 'data-state': kind === 'DeadlinesMissed' ? 'failed' : state },
         el('time', {}, time && isNewDay && el('span', {}, time.toLocaleDateString()), time && SECONDS.format(time)),
         el('div', {}, el('b', {}, title), el('span', { className: 'faint' },
-          [robot, who && `by ${who}`, took >= 1 && `for ${duration(took)}`].filter(Boolean).map(
-            (part) => ` · ${part}`).join('')), reason && el('p', {}, sentence(reason))));
+          [robot !== entries[index - 1]?.robot && robot, who && `by ${who}`, took >= 1 && `for ${duration(took)}`]
+            .filter(Boolean).map((part) => ` · ${part}`).join('')),
+        reason && el('p', {}, sentence(plain(reason, this.desk)))));
     }));
   }
 }

@@ -3,6 +3,7 @@
 
 import { el, lasting } from '../dom.js';
 import { ENDED } from '../orders.js';
+import { plain } from '../wording.js';
 
 /**
  * What the pages call the kinds, states, priorities and times of orders.
@@ -14,6 +15,9 @@ import { ENDED } from '../orders.js';
 /** @type {Record<string, string>} */
 export const KINDS = { move: 'Move a load', go: 'Send a robot', charge: 'Charge', park: 'Park', inspect: 'Inspect',
   act: 'Run an action', sequence: 'Several steps' };
+/** For tables, where a move shows by its arrow. @type {Record<string, string>} */
+export const SHORT_KINDS = { go: 'Go to', charge: 'Charge', park: 'Park at', inspect: 'Inspect', act: 'Action',
+  sequence: 'Steps, now' };
 /** @type {Record<string, string>} */
 export const STATES = { accepted: 'Waiting', assigned: 'On the way', picking: 'Picking up', carrying: 'Carrying',
   dropping: 'Setting down', working: 'Working', setting_down: 'Returning the load', in_doubt: 'Needs a check',
@@ -27,13 +31,16 @@ export const TIME_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
 const DATE = new Intl.DateTimeFormat(undefined,
   { weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' });
+const DATE_WITH_YEAR = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 
-/** A time; with its date unless that is today. @param {string | number | null | undefined} time
+/** A time; with its date unless that is the day of `now`.
+ * @param {string | number | null | undefined} time
  * @param {number} [now] [ms] */
 export function when(time, now = 0) {
   if (!time) return '';
   const date = new Date(time);
-  return (date.toDateString() === new Date(now).toDateString() ? CLOCK : DATE).format(date);
+  if (date.toDateString() === new Date(now).toDateString()) return CLOCK.format(date);
+  return (date.getFullYear() === new Date().getFullYear() ? DATE : DATE_WITH_YEAR).format(date);
 }
 
 /** @param {number} seconds */
@@ -53,7 +60,7 @@ export function priorityLabel(priority) {
 
 /** @param {Order} order */
 export function stateLabel(order) {
-  return order.wait ? 'Needs confirmation' : STATES[order.state] ?? order.state;
+  return order.wait ? 'To confirm' : STATES[order.state] ?? order.state;
 }
 
 /** @param {Order} order */
@@ -109,7 +116,7 @@ export function ruleLabel(rule) {
 
 /** A sentence of the gateway, with a capital letter. @param {unknown} error */
 export function sentence(error) {
-  const text = (error instanceof Error ? error.message : String(error)).replace(/^(body|query)\/\S*: /, '');
+  const text = (error instanceof Error ? plain(error.message) : String(error)).replace(/^(body|query)\/\S*: /, '');
   return text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 }
 

@@ -6,8 +6,8 @@ import { retrying } from '../order_ids.js';
 import { ENDED } from '../orders.js';
 import { cancelOrders, changeDeadline, changePriority, exportOrders } from './order_actions.js';
 import {
-  counted, duration, KINDS, lateness, needsPerson, orderLink, priorityLabel, routeOf, sentence, stateLabel, statePill,
-  taskOf, when,
+  counted, duration, lateness, needsPerson, orderLink, priorityLabel, routeOf, sentence, SHORT_KINDS, stateLabel,
+  statePill, taskOf, when,
 } from './order_labels.js';
 import { Table } from './table.js';
 
@@ -66,8 +66,9 @@ export class OrderList {
     const { acts } = this.desk;
     return [
       { title: 'Order', value: (order) => order.order_id, cell: (order) => orderLink(order.order_id) },
-      { title: 'Task', value: taskOf, cell: (order) => el('span', {},
-        el('span', { className: 'faint' }, `${KINDS[order.kind ?? ''] ?? ''} `), routeOf(order)) },
+      { title: 'Task', value: taskOf, text: (order) => `${SHORT_KINDS[order.kind ?? ''] ?? ''} ${taskOf(order)}`,
+        cell: (order) => el('span', {},
+          el('span', { className: 'faint' }, SHORT_KINDS[order.kind ?? '']), ' ', routeOf(order)) },
       { title: 'Load', value: (order) => order.load_id, isMinor: true },
       { title: 'State', value: stateLabel, cell: (order) => el('span', {}, statePill(order), ' ',
         Boolean(order.wait) && button('Confirm', () => acts.confirm(order), { 'data-needs': 'operator' })) },

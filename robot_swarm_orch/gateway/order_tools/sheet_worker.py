@@ -10,6 +10,7 @@ spare. One worker runs at a time, and ends with its answer.
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 import pickle
+import signal
 import subprocess
 import sys
 
@@ -19,15 +20,16 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.util.precedence import PRECEDENCE
 
 WAITING_MAX = 4
+_SLOWDOWN_MAX = 4.0  # elapsed time for each second of CPU time, on a busy machine
 _THREAD = ThreadPoolExecutor(1, 'gateway-sheets', PRECEDENCE.mark_bulk_thread)
 
 
 class SheetWorker:
     """Queues the requests of one gateway."""
 
-    def __init__(self, memory_mb: int, within_s: float):
+    def __init__(self, memory_mb: int, cpu_s: float):
         """Set the limits of each request."""
-        self._memory_mb, self._within_s, self._waiting = memory_mb, within_s, 0
+        self._memory_mb, self._cpu_s, self._waiting = memory_mb, cpu_s, 0
 
     async def run(self, task: str, time_zone: str, **arguments: object) -> bytes:
         """Return the result of a task, for which local time is that of a zone; raise Problem."""
@@ -44,12 +46,16 @@ class SheetWorker:
     def _run(self, request: object) -> bytes:
         try:
             done = subprocess.run(
-                [sys.executable, '-m', 'robot_swarm_orch.order_sheets', str(self._memory_mb)],
-                input=pickle.dumps(request), stdout=subprocess.PIPE, timeout=self._within_s,
-                env=environment(self._memory_mb))
+                [sys.executable, '-m', 'robot_swarm_orch.order_sheets', str(self._memory_mb),
+                 str(self._cpu_s)],
+                input=pickle.dumps(request), stdout=subprocess.PIPE,
+                env=environment(self._memory_mb), timeout=_SLOWDOWN_MAX * self._cpu_s)
         except subprocess.TimeoutExpired as error:
-            raise Problem('invalid', f'this spreadsheet takes more than {self._within_s:g} s to '
-                          'process: use fewer rows') from error
+            raise Problem('too-many-requests', 'the server is too busy to process this '
+                          'spreadsheet: try again later, or use fewer rows', 30.0) from error
+        if done.returncode == -signal.SIGPROF:
+            raise Problem('invalid', f'this spreadsheet takes more than {self._cpu_s:g} s to '
+                          'process: use fewer rows')
         if done.returncode == REJECTED:
             raise Problem('invalid', done.stdout.decode('utf-8', 'replace'))
         if done.returncode:

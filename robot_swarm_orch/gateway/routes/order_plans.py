@@ -15,7 +15,7 @@ from fastapi.responses import Response
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.domain.operator_commands import Cancellation
 from robot_swarm_orch.domain.recurrence import next_s
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.order_tools.lookup import (
     next_occurrences, PLAIN_IDS_MAX, repeating_orders, series_of)
@@ -107,7 +107,7 @@ def add_template_routes(app: FastAPI, gate: Gate) -> None:
         await asyncio.to_thread(file.replace, name, {
             'order': given.order.model_dump(exclude_unset=True, exclude=set(_ONE_USE)),
             'due_in_s': given.due_in_s, 'saved_by': request.state.caller.subject})
-        gate.note(request.state.caller, what_of(request), 'template saved')
+        gate.keep_note(request.state.caller, 'saved an order template', name)
         return _done(f'template {name} is saved')
 
     @app.delete('/order-templates/{name}', tags=['orders'], response_model=ToldAct,
@@ -116,7 +116,7 @@ def add_template_routes(app: FastAPI, gate: Gate) -> None:
         """Delete an order template."""
         if not await asyncio.to_thread(file.replace, name, None):
             raise Problem('not-found', f'there is no template {name!r}')
-        gate.note(request.state.caller, what_of(request), 'template deleted')
+        gate.keep_note(request.state.caller, 'deleted an order template', name)
         return _done(f'template {name} is deleted')
 
 

@@ -18,6 +18,7 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
 from robot_swarm_orch.gateway.order_tools.sheet_worker import SheetWorker
 from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, NAME, ORDER_ID, TEXT
+from robot_swarm_orch.site import PlaceKind
 
 PATH = '/order-sheets'
 ORDERS_MAX = 25_000
@@ -82,7 +83,9 @@ def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     @app.get(f'{PATH}/example', include_in_schema=False, openapi_extra=needs('viewer'))
     async def get_example(file_type: Format = 'xlsx') -> Response:
         """Get a spreadsheet to fill in, with one order between places of this site."""
-        return Response(await worker.run('example', 'UTC', file_type=file_type, site=names.site),
+        places = [name for kind in (PlaceKind.STORAGE, PlaceKind.STATION)
+                  for name, place in names.site.places.items() if place.kind == kind]
+        return Response(await worker.run('example', 'UTC', file_type=file_type, places=places),
                         media_type=_MEDIA_TYPES[file_type])
 
     @app.post(f'{PATH}/export', include_in_schema=False, openapi_extra=needs('viewer'))
