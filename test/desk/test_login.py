@@ -108,9 +108,12 @@ def expect_user(page, text):
 def stop_fleet(page, plant, button):
     """Press a stop button; return the sources of the fleet's stops, and release them."""
     with page.expect_response(lambda response: response.url.endswith('/emergency-stop')
-                              and response.request.method == 'POST') as stop:
+                              and response.request.method == 'POST' and response.status != 403
+                              ) as stop:  # an outdated CSRF token gets 403, and the page retries
         button.click()
     assert stop.value.status == 200, stop.value.text()
+    if not page.locator('#sign-in').count():  # an operator learns this before trying
+        expect(page.locator('#banners button', has_text='Release the stop')).to_be_disabled()
     stops = stop.value.json()['stops']
     release = EmergencyStop('test', time.time_ns(), False, '', tuple(one['id'] for one in stops))
     plant.served.do(lambda: plant.served.fleet.send_stop(release, ''))
@@ -137,6 +140,9 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     assert_nothing_clipped(page)
     with_password(page, 'ann')
     expect_user(page, 'ann Operator')
+    for tab in page.locator('#nav a[href^="#/"]').all():  # each page loads below the sub-path
+        tab.click()
+        expect(tab).to_have_attribute('aria-current', 'page')
     cookie, = page.context.cookies()
     assert (cookie['path'], cookie['httpOnly'], cookie['secure'], cookie['sameSite']) == (
         '/fleet', True, True, 'Strict')
@@ -144,7 +150,8 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     with page.expect_websocket():
         plant.restart()
     page.wait_for_function('() => desk.link.isOpen')
-    page.evaluate("desk.link.csrf = 'of an earlier sign-in in another tab'")
+    page.evaluate("addEventListener('click', () => { desk.link.csrf = 'outdated'; }, "
+                  '{capture: true, once: true})')
     assert 'ann' in stop_fleet(page, plant, page.locator('#stop'))
 
     page.get_by_role('button', name='Sign out').click()
@@ -153,6 +160,7 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     assert page.request.get(f'{plant.root}/me').status == 401
 
 
+@pytest.mark.slow
 def test_an_open_console_follows_expiry_a_new_role_and_removal(page, plant):
     page.goto(f'{plant.root}/desk/')
     with_password(page, 'bob')
@@ -177,6 +185,7 @@ def test_an_open_console_follows_expiry_a_new_role_and_removal(page, plant):
     expect(dialog.get_by_role('button', name='Stop all')).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_single_sign_on_returns_to_the_editor_and_the_api_docs_work(page, plant):
     page.goto(f'{plant.root}/desk/editor')
     with page.expect_request(re.compile(r'/auth\?')) as authorization:

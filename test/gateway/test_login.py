@@ -180,7 +180,7 @@ def test_streams_need_the_csrf_token_and_the_origin_and_end_with_the_session(sta
     assert answers[-1]['code'] == 4001 and 'secret' not in str(answers)
     rig.gateway.login.users.update(known)
     answers = rig.raw([{'type': 'http.request'}, 0.01, remove_user], path='/events',
-                      headers=[cookie], until=lambda answers: answers[-1].get('more_body') is False)
+                      headers=[cookie], until=lambda sent: sent[-1].get('more_body') is False)
     assert answers[0]['status'] == 200 and 'secret' not in str(answers)
     assert rig.gateway.gate.streams.total == 0
 
