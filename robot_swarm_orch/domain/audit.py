@@ -17,7 +17,7 @@ from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Ta
 
 COMMANDS = ('stops', 'closures', 'robots', 'orders', 'stock', 'site', 'rejected', 'other')
 """Categories of operator commands."""
-ROUTINE = ('submissions', 'faults')
+ROUTINE = ('submissions', 'faults', 'logins')
 """Categories with many records, which are listed only on request and kept for a shorter time."""
 PAGE_MAX = 500
 QUERY_MARK = '~audit '

@@ -8,7 +8,7 @@ import os
 import re
 
 from live_fleet import LiveFleet, ServedFleet
-from looks import assert_accessible, assert_nothing_clipped, open_desk
+from looks import assert_accessible, assert_nothing_clipped, assert_plain_words, open_desk
 from playwright.sync_api import expect
 import pytest
 from recorded_fleet import Recorded
@@ -52,13 +52,15 @@ def exported(page, tmp_path, name):
 
 def check_looks(page, name):
     """Check the page on a phone, then on a laptop; SCREENSHOTS names a folder for pictures."""
-    for width, height, theme in ((390, 844, 'dark'), (1366, 768, 'light')):
+    for width, height, theme in (*[(1920, 1080, 'dark')] * ('SCREENSHOTS' in os.environ),
+                                 (390, 844, 'dark'), (1366, 768, 'light')):
         page.set_viewport_size({'width': width, 'height': height})
         assert_nothing_clipped(page)
         if os.environ.get('SCREENSHOTS'):
             page.emulate_media(color_scheme=theme)
             page.screenshot(path=f'{os.environ["SCREENSHOTS"]}/{name}_{width}.png')
     assert_accessible(page)
+    assert_plain_words(page)
     assert page.locator('#pages img').count() == 0 and page.complaints == []
 
 

@@ -10,7 +10,7 @@ from io import BytesIO, StringIO
 from gateway_rig import GatewayRig, problem_of
 import pytest
 from recorded_fleet import RecordedFleet
-from robot_swarm_orch.domain.operator_commands import Drain, Together
+from robot_swarm_orch.domain.operator_commands import AuditNote, Drain, Together
 from robot_swarm_orch.gateway.routes.acts import notes_of, WithReason
 from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import EmergencyStop
@@ -139,6 +139,14 @@ def test_a_stop_from_a_panel_is_listed_once_however_many_gateways_see_it(rig, tm
     watch(rig, 12)
     assert lines(rig, 'robot=r002') == [('ada', 'Released the emergency stop of r002', 'fixed'),
                                         ('kim', 'Stopped r002 (emergency stop)', '')]
+
+
+def test_notes_of_other_routes_are_in_words_and_sign_ins_are_listed_on_request(rig):
+    for what, result in (('sign in', 'as admin'), ('acknowledged: Fire', 'a1b2'),
+                         ('PUT /order-templates/Milk run', 'template saved')):
+        rig.run(rig.desk.operate(AuditNote(what, result, 'kim')))
+    assert [text for _, text, _ in lines(rig) + lines(rig, 'category=logins')] == [
+        'Saved the order template Milk run', 'Acknowledged: Fire', 'Signed in as admin']
 
 
 def test_exports_have_real_dates_and_no_formulas(rig):

@@ -28,6 +28,7 @@ CREATE TABLE IF NOT EXISTS audit (
     time_ms INTEGER, idx INTEGER, position INTEGER, category TEXT, kind TEXT, who TEXT, robot TEXT,
     details TEXT, reasons TEXT, subject TEXT, PRIMARY KEY (time_ms, idx, position)) WITHOUT ROWID;
 CREATE INDEX IF NOT EXISTS audit_subject ON audit (subject, time_ms) WHERE subject IS NOT NULL;
+CREATE INDEX IF NOT EXISTS audit_robot ON audit (robot, time_ms);
 CREATE INDEX IF NOT EXISTS audit_idx ON audit (idx, position);
 """
 COMMANDS_KEPT, ROUTINE_KEPT = 200_000, 20_000
@@ -36,6 +37,7 @@ _REASON_WITHIN_MS = 3_600_000  # a gateway repeats a reason until there is a lea
 _SAME_RELEASE_MS = 15_000      # other gateways see a release some seconds later
 _SEVERAL = re.compile(r'(.*) \+([0-9]{1,5})', re.DOTALL).fullmatch
 _RECORD = re.compile(record_subject(r'([0-9]{1,18})\.([0-9]{1,9})')).fullmatch
+_GAP = 'gap'
 _AT = 'time_ms = ? AND idx = ? AND position = ?'
 
 _CATEGORIES: Mapping[type, str] = {
@@ -69,13 +71,17 @@ class AuditStore:
 
     def page(self, query: AuditQuery) -> List[AuditRecord]:
         """Return records, newest first. Gaps are listed whatever the filters are."""
-        rows = self._db.execute(
-            'SELECT * FROM audit WHERE time_ms >= ? AND (time_ms, idx, position) < (?, ?, ?) AND '
-            f"(kind = 'Gap' OR category IN ({', '.join('?' * len(query.categories))}) AND "
-            "? IN ('', robot) AND ? IN ('', who)) "
-            'ORDER BY time_ms DESC, idx DESC, position DESC LIMIT ?',
-            (query.since_ms, *query.before, *query.categories, query.robot, query.who,
-             query.limit)).fetchall()
+        def newest(condition: str, *values: str) -> List[Tuple[Any, ...]]:
+            return self._db.execute(
+                f'SELECT * FROM audit WHERE {condition} AND time_ms >= ? AND (time_ms, idx, '
+                'position) < (?, ?, ?) ORDER BY time_ms DESC, idx DESC, position DESC LIMIT ?',
+                (*values, query.since_ms, *query.before, query.limit)).fetchall()
+        wanted = {name: value for name, value in (('robot', query.robot), ('who', query.who))
+                  if value}
+        found = newest(f"kind != 'Gap' AND category IN ({', '.join('?' * len(query.categories))})"
+                       + ''.join(f' AND {name} = ?' for name in wanted),
+                       *query.categories, *wanted.values())
+        rows = sorted(found + newest('subject = ?', _GAP), reverse=True)[:query.limit]
         return [AuditRecord(time_ms, index, position, category, kind, who, robot,
                             json.loads(details), json.loads(reasons))
                 for time_ms, index, position, category, kind, who, robot, details, reasons, _
@@ -97,7 +103,7 @@ class AuditStore:
     def add_gap(self, index: int, since_ms: int, until_ms: int) -> None:
         """Record that this coordinator has missed the entries of some time, up to an index."""
         self._insert(AuditRecord(until_ms, index, 0, 'other', 'Gap',
-                                 details={'since_ms': since_ms}))
+                                 details={'since_ms': since_ms}), _GAP)
 
     def forget(self, before_ms: int) -> None:
         """Remove what is older than a time, and the oldest records beyond the limits."""
@@ -120,8 +126,10 @@ class AuditStore:
             self._add_stop(stop, stop.record(record.who, *record.cursor))
         elif note.what.startswith(REASON_FOR):
             self._add_reason(record, note.what.removeprefix(REASON_FOR), note.result)
-        elif note.result.startswith('refused: '):
+        elif note.result.startswith('refused'):
             self._insert(replace(record, category='rejected'))
+        elif note.what in ('sign in', 'sign out'):
+            self._insert(replace(record, category='logins'))
         else:
             self._insert(record)
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, el, field, refill } from '../dom.js';
-import { dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll, select } from './records.js';
+import { actionOf, dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll, select } from './records.js';
 
 /**
  * The audit trail (`#/audit`, or `#/audit/ROBOT`): who did what, when and why. The gateway filters it,
@@ -15,7 +15,7 @@ import { dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll,
 const CATEGORIES = {
   '': 'All actions', stops: 'Stops and alarms', closures: 'Closures and pauses', robots: 'Robots',
   orders: 'Order changes', stock: 'Stock corrections', site: 'Site changes', rejected: 'Rejected attempts',
-  other: 'Other actions', submissions: 'New orders', faults: 'Robot faults',
+  other: 'Other actions', submissions: 'New orders', faults: 'Robot faults', logins: 'Sign-ins',
 };
 const RANGES = { all: 'Any time', today: 'Today', yesterday: 'Yesterday', week: 'Last 7 days', custom: 'Custom range' };
 const PAGE = 50;
@@ -67,14 +67,15 @@ export function mount(root, desk) {
   /** @param {() => boolean} isCurrent */
   async function read(isCurrent) {
     const before = pages[pages.length - 1];
-    const isFiltered = String(query()) !== '';
     /** @type {{records: AuditRecord[], next: string | null, warning: string}} */
     const trail = await desk.link.get(`/audit/trail?${query()}&limit=${PAGE}${before && `&before=${before}`}`).catch(
       (error) => ({ records: [], next: null, warning: failure(error) }));
     if (!isCurrent()) return;
+    const none = trail.next ? 'Nothing matches among these actions. Choose Older to search on.'
+      : String(query()) ? 'No action matches these filters.' : 'No actions are recorded yet.';
     warning.textContent = trail.warning;
-    refill(body, [trail.records.length ? table(trail.records) : !trail.warning && el(
-      'p', { className: 'empty' }, isFiltered ? 'No action matches these filters.' : 'No actions are recorded yet.')]);
+    refill(body, [trail.records.length ? table(trail.records)
+      : !trail.warning && el('p', { className: 'empty' }, none)]);
     /** @param {string} text @param {string[] | null} others */
     const turn = (text, others) => button(text, () => {
       pages = others ?? pages;
@@ -92,8 +93,9 @@ export function mount(root, desk) {
       el('thead', {}, el('tr', {}, ...titles.map((title) => el('th', { scope: 'col' }, title)))),
       el('tbody', {}, ...records.map((record) => el(
         'tr', { 'data-state': URGENT.includes(record.action) ? 'bad' : null },
-        ...[dateTime(record.time), record.who || (record.action === 'release' ? 'Not recorded' : 'System'), record.text,
-          record.reason || reasonButton(record)].map((cell, at) => el('td', { 'data-title': titles[at] }, cell))))));
+        ...[dateTime(record.time), record.who || (record.action === 'release' ? 'Not recorded' : 'System'),
+          actionOf(desk, record), record.reason || reasonButton(record),
+        ].map((cell, at) => el('td', { 'data-title': titles[at] }, cell))))));
   }
 
   /** @param {AuditRecord} record */
@@ -125,7 +127,7 @@ export function mount(root, desk) {
     hide() {},
     update() {
       listRobots(robot.value);
-      poll.update();
+      if (!search.value) poll.update();  // a search may read the whole trail
     },
   };
 }

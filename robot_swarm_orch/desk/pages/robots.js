@@ -21,7 +21,8 @@ const GROUPS = {
   '': 'All robots', working: 'Working', idle: 'Idle', charging: 'At charger', held: 'Paused or manual',
   out: 'Out of service', attention: 'Need attention',
 };
-const REASONS_PERIOD_MS = 3000;
+const REASONS_PERIOD_MS = 20e3;
+const REASON_LOGGED_MS = 1500;  // a reason is logged just after its command
 
 /** @param {HTMLElement} root @param {Desk} desk */
 export function mount(root, desk) {
@@ -51,13 +52,10 @@ export function mount(root, desk) {
     el('div', { className: 'page-head' }, el('h2', {}, 'Robots')), tiles, table.element);
   const detail = new RobotPage(desk);
   root.append(list, detail.element);
-  let chosen = '';
+  let [chosen, drained] = ['', ''];
 
   const poll = new Poll(REASONS_PERIOD_MS, async () => {
-    if (!desk.view?.drained.length) {
-      reasons.clear();
-      return;
-    }
+    if (!desk.view?.drained.length) return;
     const trail = await desk.link.get('/audit/trail?category=robots&limit=500').catch(() => null);
     for (const record of trail?.records.reverse() ?? []) {
       if (record.action === 'out_of_service') reasons.set(record.robot, record);
@@ -66,6 +64,12 @@ export function mount(root, desk) {
 
   function update() {
     if (root.querySelector('button:active')) return;  // a row must not move under a click
+    if (drained !== String(desk.view?.drained)) {
+      drained = String(desk.view?.drained);
+      for (const name of reasons.keys()) if (!isOutOfService(desk, name)) reasons.delete(name);
+      poll.restart();
+      setTimeout(() => poll.restart(), REASON_LOGGED_MS);
+    }
     poll.update();
     if (detail.name) {
       detail.update(reasons.get(detail.name));

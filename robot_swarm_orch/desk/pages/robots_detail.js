@@ -6,7 +6,7 @@ import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
-import { dateTime, Poll } from './records.js';
+import { actionOf, dateTime, Poll } from './records.js';
 import { pauseOf, stateOf } from './robot_state.js';
 
 /**
@@ -172,8 +172,8 @@ export class RobotPage {
   history() {
     const { ended, records } = this.known;
     const items = [
-      ...(records ?? []).map(({ time, text, who, reason }) => ({
-        time, content: [text, el('small', {}, [who, reason].filter(Boolean).join(': '))] })),
+      ...(records ?? []).map((record) => ({ time: record.time, content: [
+        actionOf(this.desk, record), el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
       ...(ended ?? []).map((order) => ({ time: order.ended_at ?? '', content: [
         `${stateLabel(order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
     ].filter(({ time }) => time).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, HISTORY_MAX);

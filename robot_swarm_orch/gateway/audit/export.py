@@ -4,7 +4,7 @@
 
 import asyncio
 from datetime import datetime, time, timedelta, tzinfo
-from typing import Annotated, Any, Dict, Literal, Sequence, Union
+from typing import Annotated, Any, Dict, Iterable, Literal, Sequence, Union
 
 from fastapi import Query
 from fastapi.responses import Response
@@ -35,7 +35,7 @@ def range_name(since: datetime, until: datetime) -> str:
 
 
 async def download(name: str, form: str, titles: Sequence[str],
-                   rows: Sequence[Sequence[Cell]]) -> Response:
+                   rows: Iterable[Sequence[Cell]]) -> Response:
     """Return a table as a file; it is written in a thread, so that no stop waits for it."""
     try:
         data = await asyncio.to_thread(table_bytes, f'.{form}', titles, rows)

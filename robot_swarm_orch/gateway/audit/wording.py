@@ -22,6 +22,12 @@ _ON_ROBOT = {
     'automatic': 'switch {} to automatic mode', 'clear': 'remove {} from the fleet',
     'enrol': 'add {} to the fleet', 'settle': 'report where the load of {} is',
     'strand': 'report that the load was taken off {}', 'unload': 'unload {}'}
+# Notes of other parts of the gateway: `what` and `result` on two lines, action, words.
+_NOTES = (
+    ('sign in\n(.*)', 'sign_in', 'Signed in {}'), ('sign out\n.*', 'sign_out', 'Signed out'),
+    ('acknowledged: (.*)\n.*', 'acknowledge', 'Acknowledged: {}'),
+    ('.*?templates/(.*)\ntemplate saved', 'save_template', 'Saved the order template {}'),
+    ('.*?templates/(.*)\ntemplate deleted', 'delete_template', 'Deleted the order template {}'))
 _REQUESTS: Tuple[Tuple[str, str], ...] = (
     *((f'POST /(?:robots|areas)/([^/]+)/{verb}', words) for verb, words in _ON_ROBOT.items()),
     ('POST /fleet/(pause|resume)', '{} all robots'),
@@ -31,9 +37,11 @@ _REQUESTS: Tuple[Tuple[str, str], ...] = (
     ('POST /ways/unblock', 'open lanes'), ('POST /acts', 'change an area or several robots'),
     ('DELETE /(?:orders|groups)/(.+)', 'cancel {}'),
     ('PATCH /(?:orders|groups)/(.+)', 'change {}'),
-    ('POST /orders/(.+)/confirm', 'confirm order {}'), ('POST /orders.*', 'submit orders'),
+    ('POST /orders/(.+)/confirm', 'confirm order {}'),
+    ('POST /orders(?:/batch)?', 'submit orders'),
+    ('POST /order.*', 'change orders'),
     (r'\w+ /(?:places|slots|loads).*', 'correct the stock'), (r'\w+ /site.*', 'change the site'),
-    (r'\w+ /([\w-]+).*', 'use {}'))
+    (r'[A-Z]+ /([\w-]+).*', 'change {}'))
 
 
 class Words(NamedTuple):
@@ -153,17 +161,19 @@ def _slot(_: str, details: _Details) -> Words:
 
 def _note(_: str, details: _Details) -> Words:
     what, result = details['what'], details['result']
-    if what.startswith('acknowledged: '):  # its result lists the ids of the alerts
-        return Words('acknowledge', '', what[:1].upper() + what[1:])
-    if not result.startswith('refused: '):
+    if not result.startswith('refused'):
+        for pattern, action, words in _NOTES:
+            found = re.fullmatch(pattern, f'{what}\n{result}', re.DOTALL)
+            if found:
+                return Words(action, '', words.format(*found.groups()))
         return Words('note', '', what[:1].upper() + what[1:] + (f': {result}' if result else ''))
     for pattern, words in _REQUESTS:
-        found = re.fullmatch(pattern, what)
+        found = re.fullmatch(pattern, what.replace(' /v1/', ' /', 1))
         if found:
             what = words.format(*found.groups())
             break
-    return Words('rejected', '', f'Tried to {what}, which was rejected: '
-                 + _ERROR_CODE.sub('', result.removeprefix('refused: ')))
+    return Words('rejected', '', f'Tried to {what}, which was rejected'
+                 + _ERROR_CODE.sub('', result.removeprefix('refused')))
 
 
 def _failure(robot: str, details: _Details) -> Words:

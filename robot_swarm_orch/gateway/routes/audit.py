@@ -32,7 +32,7 @@ Since = Annotated[QueryMoment, Query(description='default: the oldest record',
 Until = Annotated[QueryMoment, Query(description='default: now',
                                      examples=['2036-05-05T00:00:00Z'])]
 Categories = Annotated[List[Literal[_CATEGORIES]], Query(  # type: ignore[valid-type]
-    max_length=20, description='default: all but `submissions` of orders and `faults` of robots')]
+    max_length=20, description='default: all but `submissions` (of orders), `faults`, `logins`')]
 OfRobot = Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])]
 Who = Annotated[str, Query(pattern=TEXT, description='only the actions of this user or client')]
 Search = Annotated[str, Query(
@@ -126,9 +126,9 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         Read the audit trail, newest first: who did what, when and why.
 
         It has the commands from every interface, for 400 days and up to 200,000 records, plus the
-        newest 20,000 `submissions` and `faults`. Emergency stops from the command line or ROS are
-        recorded while a gateway runs, their releases without a name. Without a leader the answer
-        has only the stops that wait to be logged, and a `warning`.
+        newest 20,000 `submissions`, `faults` and `logins`. Emergency stops from the command line
+        or ROS are recorded while a gateway runs, their releases without a name. Without a leader
+        the answer has only the stops that wait to be logged, and a `warning`.
         """
         found = await find(_Filter(since, until, category, robot, who, search), before, limit)
         return answer(ToldTrail(
@@ -154,8 +154,8 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         return await download(
             f'audit_{range_name(local(since_s, place), local(until_s, place))}', form,
             ('Time', 'Time zone', 'Who', 'What', 'Reason', 'Category', 'Robot'),
-            [(local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
-              reason_of(one), one.category, one.robot) for one in found.records])
+            ((local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
+              reason_of(one), one.category, one.robot) for one in found.records))
 
     @app.post('/audit/reasons', tags=['acts'], response_model=ToldAct,
               openapi_extra=needs('operator'))

@@ -3,6 +3,7 @@
 """The routes for reports on fleet activity over the last year, by shifts or any time range."""
 
 from datetime import datetime, tzinfo
+from itertools import chain
 import re
 from typing import Annotated, Any, Dict, List, Literal, NamedTuple, Optional, Sequence
 
@@ -151,8 +152,8 @@ def add_report_routes(app: FastAPI, port: FleetPort, shifts: Sequence[str]) -> N
             'report', range_name(local(total.since_s, place), local(total.until_s, place)), shift,
             *(f'by-{word}' for word in dict.fromkeys(by))))), form,
             ['From', 'To', 'Time zone', 'Shift', label, *(TITLES[name] for name in names)],
-            [cells(row, 'Fleet' if row.name is None else row.name or 'Within storage')
-             for row in table.rows if by] + [cells(row, 'Total') for row in total.rows])
+            chain((cells(row, 'Fleet' if row.name is None else row.name or 'Within storage')
+                   for row in table.rows if by), [cells(row, 'Total') for row in total.rows]))
 
 
 async def _read(port: FleetPort, daily: Sequence[DailyShift], since: Optional[float],
