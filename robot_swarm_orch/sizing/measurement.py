@@ -32,7 +32,7 @@ from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
 
 COARSE, FINE, PACED = 'coarse', 'fine', 'paced'
-ERROR_GOAL = 0.015
+ERROR_GOAL = 0.02
 """A fine run ends when the relative standard error of its throughput is below this."""
 
 _SAMPLE_S = 0.5
@@ -98,7 +98,7 @@ class _Customer(Client):
         seed, self._cluster = study.settings.seed, cluster
         self._backlog = 0 if run.kind == PACED else max(10, run.robots // 4)
         self._trips = study.demand.trips(seed)
-        count = max(20, 3 * run.robots) if study.settings.quick else max(100, 6 * run.robots)
+        count = max(20, 3 * run.robots) if study.settings.quick else max(80, 6 * run.robots)
         self.coming = deque((time_s / run.speedup, trip) for time_s, trip in (
             study.demand.arrivals(count, seed) if run.kind == PACED else ()))
         self.skipped_s = -_IDLE_S  # added to the fleet's time; robots enroll before the first
@@ -242,7 +242,7 @@ class _Observer:
             return not self._customer.coming and self._done == len(self._customer.released_s)
         if self._run.kind == COARSE:
             return counted >= max(6 if self._settings.quick else 12, 3 * robots)
-        return counted >= max(250, 5 * robots) or (
+        return counted >= max(160, 5 * robots) or (
             counted >= max(40, 4 * robots) and self._throughput()[1] <= ERROR_GOAL)
 
     def _result(self, is_stalled: bool) -> Measurement:

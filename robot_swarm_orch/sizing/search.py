@@ -19,7 +19,7 @@ _FIRST = (3, 6)
 _GROWTH_MIN, _GROWTH_MAX = 1.45, 2.5
 _NEARLY = 0.92  # coarse runs that reach this share of the target do not rule it out
 _FINE_RUNS_MAX = 4
-_PACED_AT_ONCE, _PACED_ROUNDS_MAX = 3, 4
+_PACED_AT_ONCE, _PACED_ROUNDS_MAX = 2, 5
 _STEP = 0.05  # between paced runs, as a share of the fleet
 
 

@@ -25,7 +25,7 @@ class SizingSettings:
     battery_h: float = param(8.0, 'driving time on a full battery [h]', 0.1, 1000.0)
     charge_h: float = param(1.0, 'time to charge an empty battery [h]', 0.01, 100.0)
     robots_max: int = param(200, 'largest fleet to consider', 1, ROBOTS_MAX)
-    quick: bool = param(False, 'use short runs: several times faster, accurate to about 10 %')
+    quick: bool = param(False, 'use short runs: faster, but less accurate')
     seed: int = param(1, 'random seed of the orders', 0, 2 ** 31)
 
     def __post_init__(self) -> None:

@@ -12,6 +12,7 @@ from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util.documents import Document
 
 _CONGESTED = 0.05  # share of the robots' time from which waiting for each other matters
+_TIGHT = 0.9  # utilization above which a fleet has hardly any reserve
 _FEW_ROBOTS = 3  # with so few, the absence of one is not evened out by the others
 
 
@@ -39,7 +40,7 @@ def rows_of(study: Study, done: Sequence[Measurement]) -> List[Document]:
 
 
 def _rounded(value: Optional[float]) -> Optional[float]:
-    return None if value is None else round(value, 1)
+    return None if value is None else float(round(value))
 
 
 def summary(study: Study, done: Sequence[Measurement]) -> Document:
@@ -86,7 +87,7 @@ def _refusal(study: Study, curve: CapacityCurve, rows: Sequence[Document]) -> st
                 f'orders per hour with a mean wait of {study.settings.wait_s:g} s. The shortest '
                 f'is {row["wait_s"]:.0f} s, with {row["robots"]}: accept a longer wait, spread '
                 'the orders out, or allow more robots.')
-    most = (f'The most is {curve.sustained(best):.0f}, with {_many(best, "robot")}')
+    most = f'The most is {curve.sustained(best):.0f}, with {_many(best, "robot")}'
     if curve.has_leveled_off:
         return (f'No fleet reaches {rate:.0f} orders per hour. {most}; more robots only wait for '
                 'each other. Change the layout at the bottleneck, or shorten the handling times.')
@@ -102,6 +103,10 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int) -> List[str]:
     chargers = curve.chargers(fleet)
     notes = [f'Charging takes {100 * (1 - curve.working(fleet) / fleet):.0f} % of the time. While '
              f'no robot charges, the fleet can do {curve.peak(fleet):.0f} orders per hour.']
+    utilization = study.demand.rate / curve.sustained(fleet)
+    if utilization > _TIGHT:
+        notes.append(f'The target takes {100 * utilization:.0f} % of the capacity, so a backlog '
+                     'clears slowly. Consider a reserve.')
     if fleet <= _FEW_ROBOTS:
         notes.append(f'A robot is away for {curve.charge_stop_s(fleet) / 60:.0f} min to charge. '
                      'In so small a fleet, orders then wait longer than shown.')

@@ -28,7 +28,8 @@ its waiting time. Exit status 1 means that no fleet reaches the target.
 With --rate alone, orders go from every storage place to every station and
 arrive at random. With --orders alone, the busiest hour of the file is replayed
 by its column "Not before". With both, the file's trips arrive at that rate.
-Only the places of move orders are used, and storage never fills up.
+Only the places of move orders are used, and storage never fills up. Waiting
+time includes what the allocator waits for a nearer robot that is almost free.
 
 Charging is not simulated but calculated from the measured share of driving,
 as if the target rate lasted all day and charging were spread evenly. Chargers

@@ -289,7 +289,7 @@ export class Editor extends EventTarget {
     const [panel, map] = [byId('panel', HTMLElement), this.view.canvas];
     const isWide = panel.offsetWidth < 0.6 * map.clientWidth;
     this.hand.margin = isWide ? { top: 8, right: panel.offsetWidth + 20, bottom: 8, left: 132 }
-      : { top: 90, right: 8, bottom: 0.38 * map.clientHeight, left: 8 };
+      : { top: 120, right: 8, bottom: 0.38 * map.clientHeight, left: 8 };
     this.view.resize();
   }
 

@@ -62,9 +62,11 @@ export class Sizing {
       this.orders.value = '';
       this.orders.dispatchEvent(new Event('change'));
     });
+    const rateInput = /** @type {HTMLInputElement} */ (rate.lastChild);
+    this.orders.oninput = () => { rateInput.value = ''; };  // a rate would override the times in the file
     this.orders.onchange = () => {
       remove.hidden = !this.orders.value;
-      Object.assign(/** @type {Node} */ (rate.lastChild), {
+      Object.assign(rateInput, {
         required: !this.orders.value, placeholder: this.orders.value ? 'busiest hour of the file' : '' });
     };
     this.orders.dispatchEvent(new Event('change'));
@@ -80,7 +82,7 @@ export class Sizing {
       pair(number('speed_mps'), number('acceleration_mps2')), pair(number('battery_h'), number('charge_h')),
       pair(number('robots_max'), field('Name for this result', { name: 'label', maxLength: 80 })),
       el('label', {}, el('input', { type: 'checkbox', name: 'quick', checked: this.settings.quick }),
-        ' Quick estimate, accurate to about 10 %')];
+        ' Quick estimate: faster, but less accurate')];
   }
 
   async begin() {
