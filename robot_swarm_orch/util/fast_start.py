@@ -9,8 +9,6 @@ Programs that only import this package are not affected.
 import gc
 import os
 
-# SciPy does `from numpy import *`, which would load a Fortran wrapper generator and unittest.
-_UNUSED_IN_NUMPY = ('f2py', 'testing', 'ma', 'polynomial', 'ctypeslib')
 _USUAL_THRESHOLDS = gc.get_threshold()
 _program = ''
 
@@ -26,7 +24,7 @@ def prepare(program: str) -> None:
 
 
 def before_client_imports() -> None:
-    """Call it before `swarm` imports ROS. `prepare` leaves NumPy out, to keep --help fast."""
+    """Call it before `swarm` imports ROS."""
     if _program == 'swarm':
         _shorten_imports()
 
@@ -40,5 +38,3 @@ def after_client_imports() -> None:
 
 def _shorten_imports() -> None:
     gc.set_threshold(200_000)  # imports leave no garbage to collect
-    import numpy
-    numpy.__all__[:] = [name for name in numpy.__all__ if name not in _UNUSED_IN_NUMPY]
