@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import Problem
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 
-WAIT_WEIGHT = 0.3
+WAIT_WEIGHT = 0.4
 """
 Seconds of empty travel that one second of waiting for a busy robot is worth, in a busy fleet.
 
