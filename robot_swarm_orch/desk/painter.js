@@ -25,7 +25,7 @@ import { Stamps } from './stamps.js';
 const TAU = 2 * Math.PI;
 const NAMES_FROM = 9;       // pixels to a metre from which robots show their names
 const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
-const NAMES_APART = 16;     // pixels to a metre from which the names of many robots do not overlap
+const NAMES_APART = 14;     // pixels to a metre from which the names of many robots do not overlap
 const FEW = 40;
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
