@@ -282,7 +282,7 @@ export class Painter {
       const alarm = alarmOf(robot);
       if (isCrowded && robot !== chosen && alarm?.severity !== 2) continue;
       const [x, y] = camera.toScreen(robot.nowX, robot.nowY);
-      const inside = camera.scale > 2.2 * NAMES_FROM;
+      const inside = camera.scale > 4 * NAMES_FROM;
       const below = inside ? 0 : 1.3 * camera.scale + 8;
       pen.lineWidth = 3;
       pen.strokeStyle = inside ? this.colorOf(robot) : colors.halo;

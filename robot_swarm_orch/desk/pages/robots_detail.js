@@ -118,7 +118,7 @@ export class RobotPage {
       button('Show on map', () => desk.chooseByName(name)),
       button(isPaused ? 'Resume' : 'Pause', () => acts.act(
         `${name} is ${isPaused ? 'resumed' : 'paused'}`, `/robots/${name}/${isPaused ? 'resume' : 'pause'}`), needs),
-      button('Charge', () => acts.order({ kind: 'charge', robot: name }), needs),
+      button('Charge', () => acts.charge(name), needs),
       button(isManual ? 'Automatic mode …' : 'Manual mode …', () => acts.drive(name, !isManual), needs),
       serviceButton(desk, name, 'main'),
       button('Stop robot', () => acts.stop(name), { className: 'danger', ...needs })];
