@@ -36,7 +36,7 @@ class Order:
     drop: str
     priority: int
     waited_s: float
-    urgency_s: float  # what age, priority, deadline and appointment are worth in travel time
+    urgency_s: float  # age, priority, deadline, appointment; subtract it from travel time
 
 
 @dataclass(frozen=True)
