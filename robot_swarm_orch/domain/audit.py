@@ -8,7 +8,7 @@ never change, so what they lack travels in notes (`AuditNote`), which every rele
 reason for a command, and emergency stops, which bypass the log.
 """
 
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import dataclass, field, replace
 import json
 import re
 from typing import Any, Dict, Optional, Sequence, Tuple
@@ -62,7 +62,7 @@ class AuditRecord:
 
     def to_json(self) -> str:
         """Return it as `from_json` reads it."""
-        return json.dumps(asdict(self))
+        return json.dumps(vars(self))
 
     @classmethod
     def from_json(cls, text: str) -> 'AuditRecord':

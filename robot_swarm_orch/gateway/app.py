@@ -132,7 +132,7 @@ class Gateway:
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         add_sight_routes(app, self.gate, names)
         add_audit_routes(app, self.gate, site)
-        add_report_routes(app, self.gate.port, config.shifts)
+        add_report_routes(app, self.gate, config.shifts)
         add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)
         add_webhook_routes(app, self.couriers)
         add_map_routes(app, site, self.film, self.film.heat, self.gate.port, bool(config.demo_dir))

@@ -30,7 +30,8 @@ _NOTES_PER_S, _NOTES_BURST, _NOTES_OPEN_MAX = 0.2, 10, 32
 _NOTE_MAX = 250
 # Notes of stops that wait for a leader; how long until one is said again, at first and at most.
 KEPT_MAX, _AGAIN_S, _AGAIN_MAX_S = 500, 0.5, 10.0
-_WATCH_PERIOD_S = 0.25
+_OTHERS_MAX = KEPT_MAX // 2  # the rest of the room is for stops
+_WATCH_PERIOD_S, _LAST_SAVE_S = 0.25, 1.0
 
 
 class Notes:
@@ -71,16 +72,19 @@ class Notes:
         stop = StopNote.of(what, result)
         if stop is not None:
             stop = replace(stop, time_ms=int(1000 * self._port.time_s()))
-            what, result = self._stops.sent(subject, stop, self._port.last_stops()).texts()
-        self._keep(subject, what, result)
+            self._keep(subject, *self._stops.sent(subject, stop, self._port.last_stops()).texts())
+        elif len(self._kept) < _OTHERS_MAX:
+            self._keep(subject, what, result)
+        else:
+            self._drop()
 
     async def add_reason(self, who: str, subject: str, reason: str) -> bool:
         """
         Note the reason for something (`domain/audit.py`), and wait briefly until it is logged.
 
-        Returns False if too many notes wait: half of the room is kept for stops.
+        Returns False if too many notes wait.
         """
-        if len(self._kept) >= KEPT_MAX // 2:
+        if len(self._kept) >= _OTHERS_MAX:
             self._drop()
             return False
         self._note_stops(flush=True)  # a stop is logged before its reason
@@ -99,12 +103,15 @@ class Notes:
         while True:
             self._note_stops()
             await asyncio.sleep(_WATCH_PERIOD_S)
-            await self._save()
+            self._save()
 
-    async def _save(self):
-        """Store the notes that wait, in a thread; one write at a time, also when cancelled."""
-        if self._saving is not None:
-            await asyncio.shield(self._saving)
+    def _is_saving(self):
+        return self._saving is not None and not self._saving.done()
+
+    def _save(self):
+        """Begin to store the notes that wait, unless the last write is still running."""
+        if self._is_saving():
+            return
         if self._files is not None and self._saved != tuple(self._kept):
             self._saved = tuple(self._kept)
             self._saving = asyncio.ensure_future(asyncio.to_thread(self._files.save, self._saved))
@@ -138,9 +145,10 @@ class Notes:
                              *([asyncio.wait(tasks, timeout=0.2)] if tasks else []))
         for task in tasks:
             task.cancel()
-        await self._save()
-        if self._saving is not None:
-            await asyncio.wait([self._saving], timeout=1.0)
+        for _ in range(2):  # a write that is running may lack the newest notes
+            self._save()
+            if self._is_saving():
+                await asyncio.wait([self._saving], timeout=_LAST_SAVE_S)
         self._files = None  # a second call must not store the emptied queue
         while self._kept:
             self._kept.popleft()

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Runs one task of a gateway (`gateway/order_tools/sheet_worker.py`), and prints its result.
+Runs one task of a gateway (`gateway/sheet_worker.py`), and prints its result.
 
 Standard input has the gateway's pickle of (task, time zone, arguments); an uploaded file is only
 bytes in it. The arguments are the limits of memory [MB] and of CPU time [s].
@@ -22,7 +22,8 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.order_tools import REJECTED
 
 # The module of each task. Only one is imported: that of the preview takes half a second.
-_MODULES = {'preview': 'preview', 'example': 'export', 'export': 'export'}
+_MODULES = {'preview': 'preview', 'example': 'export', 'export': 'export', 'table': 'export'}
+_NICENESS = 10  # coordinators may share this machine
 
 
 def _use_zone(name: str) -> None:
@@ -42,10 +43,12 @@ def _limit_memory(memory_mb: int) -> None:
 
 def main() -> int:
     """Return 0 with the result, or REJECTED with the reason."""
+    os.nice(_NICENESS)
     signal.setitimer(signal.ITIMER_PROF, float(sys.argv[2]))  # its signal ends the process
     task, zone, arguments = pickle.load(sys.stdin.buffer)
     run = getattr(import_module(f'{__package__}.{_MODULES[task]}'), task)
-    _use_zone(zone)
+    if zone:
+        _use_zone(zone)
     _limit_memory(int(sys.argv[1]))
     try:
         sys.stdout.buffer.write(run(**arguments))

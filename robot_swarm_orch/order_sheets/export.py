@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Writes lists of orders, and an example to fill in, as CSV or XLSX."""
+"""Writes lists of orders, an example to fill in, and other tables as CSV or XLSX."""
 
 from typing import List, Sequence, Union
 
@@ -18,6 +18,11 @@ def export(file_type: str, orders: Sequence[Union[OrderStatus, str]], now_s: flo
     return table_bytes(f'.{file_type}', COLUMNS, (
         _padded([one, *[None] * 7, 'unknown']) if isinstance(one, str) else _row(one, now_s)
         for one in orders))
+
+
+def table(file_type: str, titles: Sequence[str], rows: Sequence[Sequence[Cell]]) -> bytes:
+    """Return a file with any table, such as a report."""
+    return table_bytes(f'.{file_type}', titles, rows)
 
 
 def _padded(row: List[Cell]) -> List[Cell]:

@@ -105,5 +105,18 @@ def test_many_orders_never_push_commands_out_of_the_trail(fold, monkeypatch):
     for number in range(10):
         fold.go(f'o{number}')
     with followed(fold) as store:
-        assert [one.kind for one in store.audit(ALL)] == ['OrderPlaced'] * 3 + ['Enrolled'] * 2
+        assert [one.kind for one in store.audit(ALL)] == (
+            ['OrderPlaced'] * 3 + ['BootRegistered'] * 2 + ['Enrolled'] * 2)
         assert store.answer((), '~audit [1]').reason and store.answer((), '~audit x').reason
+
+
+def test_a_flood_in_one_category_pushes_nothing_out_of_another(fold, monkeypatch):
+    monkeypatch.setattr(audit_store, 'ROUTINE_KEPT', 1)
+    monkeypatch.setattr(audit_store, 'COMMANDS_KEPT', 2)
+    monkeypatch.setattr(report_store, 'KEPT_HOURS', 10 ** 7)  # as if time had just begun
+    for minutes in range(5):
+        at(fold, minutes, ev.Noted('POST /orders', 'refused: needs the role operator', 'wms'),
+           ev.PauseSet(is_paused=not minutes % 2))
+    with followed(fold) as store:
+        assert sorted(one.category for one in store.audit(ALL)) == [
+            'closures', 'closures', 'rejected', 'robots', 'robots']

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Alerts over HTTP: raised, acknowledged, shared between gateways, and kept over a restart."""
 
+import asyncio
 import json
 
 from gateway_rig import GatewayRig
@@ -134,3 +135,22 @@ def test_a_load_is_found_by_any_name(rig):
                      for name in ('a/b 12%', 'A/V 12%'))
     assert found['load']['place'] == place
     assert missed == {'load': None, 'similar': ['A/B 12%']}
+
+
+def test_alerts_are_raised_while_the_disk_hangs(rig, monkeypatch):
+    monitor = rig.gateway.alerts
+    for name in ('_CHECK_S', '_SAVE_S'):
+        monkeypatch.setattr(f'robot_swarm_orch.gateway.alerts.monitor.{name}', 0.01)
+
+    async def until(count):
+        monitor.start()
+        while len(monitor.book.active) < count:
+            await asyncio.sleep(0.01)
+    rig.run(monitor._saving.acquire())  # as a write that does not return
+    try:
+        for count, robot in enumerate(rig.robots[:2], 1):
+            rig.call('POST', '/emergency-stop', json={'robot': robot})
+            rig.run(until(count))
+    finally:
+        monitor._saving.release()
+    assert {one.condition.robot for one in monitor.book.alerts()} == set(rig.robots[:2])

@@ -6,14 +6,18 @@ import asyncio
 import csv
 from datetime import datetime
 from io import BytesIO, StringIO
+import threading
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
 from recorded_fleet import RecordedFleet
 from robot_swarm_orch.domain.operator_commands import AuditNote, Drain, Together
+from robot_swarm_orch.gateway.audit.note_files import NoteFiles
+from robot_swarm_orch.gateway.notes import KEPT_MAX
 from robot_swarm_orch.gateway.routes.acts import notes_of, WithReason
 from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import EmergencyStop
+from robot_swarm_orch.util.precedence import PRECEDENCE
 from virtual_fleet import SITE
 
 FORMULA = '=HYPERLINK("x") <b>oil</b>'
@@ -141,16 +145,29 @@ def test_a_stop_from_a_panel_is_listed_once_however_many_gateways_see_it(rig, tm
                                         ('kim', 'Stopped r002 (emergency stop)', '')]
 
 
+def test_a_second_stop_right_after_a_release_is_listed_too(rig):
+    for sent_ns, is_active in enumerate((True, False, True), 1):
+        rig.fleet.cluster.stops.publish(
+            rig.fleet.clock(), EmergencyStop('panel', sent_ns, is_active, 'gate 2'))
+        watch(rig, 2)
+    watch(rig, 5)
+    assert lines(rig).count(('panel', 'Stopped all robots (emergency stop)', 'gate 2')) == 2
+
+
 def test_notes_of_other_routes_are_in_words_and_sign_ins_are_listed_on_request(rig):
-    for what, result in (('sign in', 'as admin'), ('acknowledged: Fire', 'a1b2'),
-                         ('PUT /order-templates/Milk run', 'template saved')):
+    for what, result in (('sign in', 'as admin'), ('acknowledged: Fire', 'a1b2')):
         rig.run(rig.desk.operate(AuditNote(what, result, 'kim')))
+    rig.call('PUT', '/order-templates/refused goods',
+             json={'order': {'kind': 'move', 'drop': 'station_01'}})
+    watch(rig, 2)
+    assert trail(rig)['records'][0]['action'] == 'save_template'
     assert [text for _, text, _ in lines(rig) + lines(rig, 'category=logins')] == [
-        'Saved the order template Milk run', 'Acknowledged: Fire', 'Signed in as admin']
+        'Saved the order template refused goods', 'Acknowledged: Fire', 'Signed in as admin']
 
 
-def test_exports_have_real_dates_and_no_formulas(rig):
+def test_exports_have_real_dates_and_no_formulas(rig, monkeypatch):
     openpyxl = pytest.importorskip('openpyxl')
+    monkeypatch.setattr(openpyxl, 'Workbook', None)  # too slow for the process that serves stops
     post(rig, '/robots/r001/pause', reason=FORMULA)
     path = ('/audit/trail/export?who=kim&zone=Europe/Berlin&since=1970-01-01T00:00:00Z'
             '&until=1970-01-01T08:00:00Z')
@@ -169,3 +186,49 @@ def test_what_means_nothing_is_rejected(rig):
                   'since=2030-01-01T00:00:00Z&until=2029-01-01T00:00:00Z'):
         assert problem_of(rig.call('GET', f'/audit/trail?{query}')) == 'invalid', query
     assert problem_of(post(rig, '/fleet/pause', reason='x' * 129)) == 'invalid'
+
+
+def test_an_export_gives_way_to_a_stop_after_each_row(rig, monkeypatch):
+    threads = []
+    monkeypatch.setattr(PRECEDENCE, 'must_wait',
+                        lambda: threads.append(threading.current_thread().name))
+    rows = len(rig.call('GET', '/audit/trail/export', 'viewer').text.splitlines()) - 1
+    assert sum(name.startswith('gateway-sheets') for name in threads) == rows > 0
+
+
+def test_other_notes_leave_room_for_stops(rig):
+    notes = notes_of(rig.gateway.gate)
+
+    async def flood():
+        for _ in range(KEPT_MAX):
+            notes.keep('kim', 'acknowledged: Alarm', 'a1b2')
+        notes.keep('kim', 'emergency stop of all robots', 'done')
+        return notes.unwritten()[-1].what
+    rig.fleet.kill_all()
+    assert rig.run(flood()) == 'emergency stop of all robots'
+
+
+def test_a_disk_that_hangs_neither_hides_a_stop_nor_blocks_the_shutdown(rig, tmp_path,
+                                                                        monkeypatch):
+    notes, hangs, recovered = notes_of(rig.gateway.gate), threading.Event(), threading.Event()
+    monkeypatch.setattr(NoteFiles, 'save', lambda *_: hangs.set() or recovered.wait(60.0))
+    for name in ('notes._WATCH_PERIOD_S', 'notes._LAST_SAVE_S', 'audit.stop_watch.WAIT_S'):
+        monkeypatch.setattr(f'robot_swarm_orch.gateway.{name}', 0.0)
+    asked = []
+    rig.overhear(asked.append)
+
+    async def stop_while_it_hangs():
+        notes.start(str(tmp_path))
+        while not hangs.is_set():
+            await asyncio.sleep(0.01)
+        await asyncio.sleep(0.01)
+        rig.fleet.cluster.stops.publish(rig.fleet.clock(), EmergencyStop('panel', 1, True, ''))
+        rig.fleet.cluster.run(1.0)
+        while not asked:
+            await asyncio.sleep(0.01)
+        await notes.close()
+    try:
+        rig.run(stop_while_it_hangs())
+    finally:
+        recovered.set()
+    assert asked[0].what == 'emergency stop of all robots'

@@ -310,3 +310,16 @@ def test_only_trusted_proxies_name_the_client(peer, forwarded, client):
 def test_a_login_setting_that_cannot_work_is_rejected(wrong, words):
     with pytest.raises(ConfigError, match=words):
         replace(GatewayConfig(login=True, address='0.0.0.0'), **wrong)
+
+
+def test_a_user_signs_in_while_the_disk_hangs(start, monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.gateway.login.authenticator._DISK_WAIT_S', 0.01)
+    rig, recovered = start(), threading.Event()
+    sessions = rig.gateway.login.sessions
+    exchange = sessions._exchange
+    monkeypatch.setattr(sessions, '_exchange', lambda *a: recovered.wait(60.0) and exchange(*a))
+    try:
+        headers = sign_in(rig)
+    finally:
+        recovered.set()
+    assert role_of(rig, headers) == role_of(start(), headers) == 'operator'

@@ -10,8 +10,8 @@ from gateway_rig import GatewayRig, problem_of
 from openpyxl import load_workbook
 import pytest
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
-from robot_swarm_orch.gateway.order_tools.sheet_worker import SheetWorker
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.sheet_worker import SheetWorker
 from virtual_fleet import VirtualFleet
 
 LATER = '2036-01-31T18:00:00Z'
@@ -145,7 +145,7 @@ def test_what_is_no_table_of_orders_is_rejected_with_the_reason(rig):
 
 
 def test_a_worker_that_exceeds_its_cpu_time_is_ended(rig, monkeypatch):
-    monkeypatch.setattr('robot_swarm_orch.gateway.order_tools.sheet_worker._SLOWDOWN_MAX', 1e5)
+    monkeypatch.setattr('robot_swarm_orch.gateway.sheet_worker._SLOWDOWN_MAX', 1e5)
     with pytest.raises(Problem, match='use fewer rows'):
         rig.run(SheetWorker(185, 0.001).run('example', 'UTC', file_type='xlsx', places=[]))
 

@@ -156,7 +156,7 @@ def test_notes_of_stops_that_nobody_takes_do_not_pile_up_without_end(tmp_path):
 
     async def fill():
         for _ in range(1000):
-            rig.gateway.gate.keep_note(Caller('kim', 'operator'), 'a stop', 'it was said')
+            rig.gateway.gate.keep_note(Caller('kim', 'operator'), 'emergency stop of r001', 'sent')
     rig.run(fill())
     assert rig.counts['gateway_notes_dropped'] == 500
     rig.close()

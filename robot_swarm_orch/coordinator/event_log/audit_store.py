@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.wording import who_of
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.audit import (
-    AuditQuery, AuditRecord, COMMANDS, REASON_FOR, record_subject, ROUTINE, stop_subject, StopNote,
+    AuditQuery, AuditRecord, REASON_FOR, record_subject, ROUTINE, stop_subject, StopNote,
     subject_of)
 from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover
 from robot_swarm_orch.types import Outcome
@@ -32,6 +32,7 @@ CREATE INDEX IF NOT EXISTS audit_robot ON audit (robot, time_ms);
 CREATE INDEX IF NOT EXISTS audit_idx ON audit (idx, position);
 """
 COMMANDS_KEPT, ROUTINE_KEPT = 200_000, 20_000
+"""Records kept of each category, so that a flood in one removes nothing from another."""
 _REASONS_MAX = 20
 _REASON_WITHIN_MS = 3_600_000  # a gateway repeats a reason until there is a leader again
 _SAME_RELEASE_MS = 15_000      # other gateways see a release some seconds later
@@ -108,12 +109,14 @@ class AuditStore:
     def forget(self, before_ms: int) -> None:
         """Remove what is older than a time, and the oldest records beyond the limits."""
         self._db.execute('DELETE FROM audit WHERE time_ms < ?', (before_ms,))
-        for categories, kept in ((COMMANDS, COMMANDS_KEPT), (ROUTINE, ROUTINE_KEPT)):
-            among = f'category IN ({", ".join("?" * len(categories))})'
-            self._db.execute(
-                f'DELETE FROM audit WHERE {among} AND time_ms <= (SELECT time_ms FROM audit WHERE '
-                f'{among} ORDER BY time_ms DESC LIMIT 1 OFFSET ?)',
-                (*categories, *categories, kept))
+        for category, count in self._db.execute(
+                'SELECT category, count(*) FROM audit GROUP BY category').fetchall():
+            kept = ROUTINE_KEPT if category in (*ROUTINE, 'rejected') else COMMANDS_KEPT
+            if count > kept:
+                self._db.execute(
+                    'DELETE FROM audit WHERE category = ? AND time_ms <= (SELECT time_ms FROM '
+                    'audit WHERE category = ? ORDER BY time_ms DESC LIMIT 1 OFFSET ?)',
+                    (category, category, kept))
 
     def _insert(self, record: AuditRecord, subject: Optional[str] = None) -> None:
         self._db.execute('INSERT OR IGNORE INTO audit VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)', (
@@ -145,9 +148,11 @@ class AuditStore:
         else:  # a release seen by a gateway that did not send it has no `who`
             subject = f'{record.kind.lower()} of {record.robot}'
             same = self._db.execute(
-                'SELECT time_ms, idx, position FROM audit WHERE subject = ?1 AND time_ms BETWEEN '
-                "?2 - ?4 AND ?2 + ?4 AND (time_ms = ?2 AND who = ?3 OR who = '' OR ?3 = '')",
-                (subject, record.time_ms, record.who, _SAME_RELEASE_MS)).fetchone()
+                'SELECT time_ms, idx, position FROM audit WHERE subject = :subject AND time_ms '
+                'BETWEEN :at - :within AND :at + :within AND (time_ms = :at AND who = :who OR '
+                "who = '' OR :who = '')", {'subject': subject, 'at': record.time_ms,
+                                           'who': record.who, 'within': _SAME_RELEASE_MS}
+            ).fetchone()
         if same is None:
             self._insert(record, subject)
         elif 'confirmed' in stop.result:  # only its sender knows who obeyed

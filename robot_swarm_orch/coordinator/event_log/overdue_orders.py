@@ -8,7 +8,7 @@ open order, and for each one that ended after it was overdue at the end of a qua
 """
 
 from bisect import bisect_right
-from collections import Counter
+from collections import Counter, defaultdict
 from sqlite3 import Connection
 from typing import Dict, Iterable, Sequence, Tuple, Union
 
@@ -39,15 +39,23 @@ class OverdueOrders:
         """Return how many were overdue at some ascending times, by (number of the time, name)."""
         name = {'': "''", 'kind': 'kind', 'station': 'station',
                 'robot': "ifnull(due.robot, ifnull(open_order.robot, ''))"}[group]
-        found: Dict[Tuple[int, str], int] = Counter()
+        steps: Dict[str, Dict[int, int]] = defaultdict(Counter)  # how the level changes
         for named, since_ms, until_ms, count in self._db.execute(
                 f'SELECT {name} AS name, due.since_ms, until_ms, count(*) FROM due LEFT JOIN '
                 'open_order USING (order_id) WHERE until_ms >= ? AND due.since_ms BETWEEN 1 AND ? '
                 'GROUP BY 1, 2, 3', (ends_ms[0], ends_ms[-1])):
             if named or group != 'robot':
-                for span in range(bisect_right(ends_ms, since_ms - 1),
-                                  bisect_right(ends_ms, until_ms - 1)):
-                    found[span, named] += count
+                first, end = (bisect_right(ends_ms, at_ms - 1) for at_ms in (since_ms, until_ms))
+                if first < end:
+                    steps[named][first] += count
+                    steps[named][end] -= count
+        found: Dict[Tuple[int, str], int] = {}
+        for named, changes in steps.items():
+            spans, level = sorted(changes), 0
+            for first, end in zip(spans, spans[1:]):
+                level += changes[first]
+                if level:
+                    found.update(((span, named), level) for span in range(first, end))
         return found
 
     def add(self, entries: Iterable[Applied], places: Places) -> None:

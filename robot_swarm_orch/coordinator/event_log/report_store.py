@@ -325,7 +325,7 @@ class ReportWriter(ReportStore):
             'DELETE FROM sums WHERE dimension = ? AND hours = ? AND hour < ?', (
                 (group, hours, before_hour if hours else before_quarter)
                 for group in ('', *GROUPS) for hours in (_QUARTER, 1, _DAY)))
-        if before_hour > self._pruned_hour:
-            self._pruned_hour = before_hour
+        if hour and hour != self._pruned_hour:  # simulation time may begin at 0
+            self._pruned_hour = hour
             self._audit.forget(before_hour * HOUR_MS)
             self._overdue.forget(before_hour * HOUR_MS)

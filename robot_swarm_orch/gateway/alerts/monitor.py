@@ -55,12 +55,13 @@ class AlertMonitor:
         self._read_index: Optional[int] = None
         self._saved, self._saving = 0, asyncio.Lock()
         self._tasks = (Supervised('the alert monitor', self._check_forever, count),
-                       Supervised('the alert queries', self._ask_forever, count))
+                       Supervised('the alert queries', self._ask_forever, count),
+                       Supervised('the alert history', self._save_forever, count))
 
     @property
     def trouble(self) -> str:
         """Return the recent failure of a task, '' for none."""
-        return self._tasks[0].trouble or self._tasks[1].trouble
+        return next(filter(None, (task.trouble for task in self._tasks)), '')
 
     def start(self) -> None:
         """Start to watch the fleet."""
@@ -176,13 +177,15 @@ class AlertMonitor:
                 self.book.acknowledge(alert, line.who, self._gate.wall_clock())
 
     async def _check_forever(self) -> None:
-        loop, saved_s = asyncio.get_running_loop(), -inf
         while True:
             self.check()
-            if loop.time() >= saved_s + _SAVE_S and self.book.version != self._saved:
-                await self.save()
-                saved_s = loop.time()
             await asyncio.sleep(_CHECK_S)
+
+    async def _save_forever(self) -> None:
+        """Save in a task of its own, so that a slow disk delays no alert."""
+        while True:
+            await asyncio.sleep(_SAVE_S)
+            await self.save()
 
     async def _ask_forever(self) -> None:
         while True:

@@ -2,15 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tables as CSV and XLSX downloads, named after their time range."""
 
-import asyncio
 from datetime import datetime, time, timedelta, tzinfo
 from typing import Annotated, Any, Dict, Iterable, Literal, Sequence, Union
 
 from fastapi import Query
 from fastapi.responses import Response
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.sheets.writing import Cell, table_bytes
+from robot_swarm_orch.gateway.sheet_worker import SheetWorker
+from robot_swarm_orch.sheets.writing import Cell
 
 _MEDIA = {'csv': 'text/csv',
           'xlsx': 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'}
@@ -34,12 +32,8 @@ def range_name(since: datetime, until: datetime) -> str:
     return f'{since:%Y-%m-%d_%H%M}_to_{day}{until:%H%M}'
 
 
-async def download(name: str, form: str, titles: Sequence[str],
+async def download(worker: SheetWorker, name: str, form: str, titles: Sequence[str],
                    rows: Iterable[Sequence[Cell]]) -> Response:
-    """Return a table as a file; it is written in a thread, so that no stop waits for it."""
-    try:
-        data = await asyncio.to_thread(table_bytes, f'.{form}', titles, rows)
-    except ConfigError as error:
-        raise Problem('invalid', str(error)) from error
-    return Response(data, media_type=_MEDIA[form],
+    """Return a table as a file; raise Problem."""
+    return Response(await worker.table(form, titles, rows), media_type=_MEDIA[form],
                     headers={'Content-Disposition': f'attachment; filename="{name}.{form}"'})

@@ -28,6 +28,7 @@ class _Seen:
     seen_s: float
     is_noted: bool = False
     gone: Optional[Tuple[float, int]] = None  # since when: steady time [s], ROS time [ms]
+    newest_id: str = ''  # of its repeats
 
 
 class StopWatch:
@@ -36,6 +37,7 @@ class StopWatch:
     def __init__(self) -> None:
         """Start without any."""
         self._seen: Dict[_Key, _Seen] = {}
+        self._replaced: List[Tuple[str, StopNote]] = []  # by a new stop, before they were noted
         self._began_s: Optional[float] = None
         self._view: Optional[FleetView] = None
 
@@ -45,15 +47,18 @@ class StopWatch:
         self._began_s = now_s if self._began_s is None else self._began_s
         self._view, found = view, _by_key(held)
         for key, one in found.items():
-            if key in self._seen:
-                self._seen[key].gone = None
+            known = self._seen.get(key)
+            if known and (known.gone is None or known.newest_id == one.stop_id):
+                known.gone, known.newest_id = None, one.stop_id
                 continue
+            if known and not known.is_noted:
+                self._replaced.append((key[1], known.note))
             # The publisher's clock may be wrong: it only dates stops older than this gateway.
             is_old = now_s - self._began_s < _STARTING_S and one.stop.sent_ns
             age_s = max(0.0, wall_s - 1e-9 * one.stop.sent_ns) if is_old else 0.0
             self._seen[key] = _Seen(StopNote(
                 False, key[0], key[2], 'seen by a gateway', max(0, int(1000 * (ros_s - age_s))),
-                one.stop_id), now_s)
+                one.stop_id), now_s, newest_id=one.stop_id)
         for key, seen in self._seen.items():
             if key not in found and seen.gone is None:
                 seen.gone = now_s, int(1000 * ros_s)
@@ -71,7 +76,7 @@ class StopWatch:
             return note
         key = max(own)[1]
         note = replace(note, stop_id=found[key].stop_id)
-        self._seen[key] = _Seen(note, 0.0, True)
+        self._seen[key] = _Seen(note, 0.0, True, newest_id=note.stop_id)
         return note
 
     def pending(self) -> List[Tuple[str, StopNote]]:
@@ -80,7 +85,7 @@ class StopWatch:
 
     def due(self, now_s: float, flush: bool = False) -> List[Tuple[str, StopNote]]:
         """Return (who, note) of what is to be noted now; flush: do not wait for the senders."""
-        notes = []
+        notes, self._replaced = self._replaced, []
         for key, seen in list(self._seen.items()):
             if not seen.is_noted and (flush or now_s - seen.seen_s >= WAIT_S):
                 seen.is_noted = True

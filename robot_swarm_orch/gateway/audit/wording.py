@@ -26,8 +26,8 @@ _ON_ROBOT = {
 _NOTES = (
     ('sign in\n(.*)', 'sign_in', 'Signed in {}'), ('sign out\n.*', 'sign_out', 'Signed out'),
     ('acknowledged: (.*)\n.*', 'acknowledge', 'Acknowledged: {}'),
-    ('.*?templates/(.*)\ntemplate saved', 'save_template', 'Saved the order template {}'),
-    ('.*?templates/(.*)\ntemplate deleted', 'delete_template', 'Deleted the order template {}'))
+    ('saved the order template (.*)\ndone', 'save_template', 'Saved the order template {}'),
+    ('deleted the order template (.*)\ndone', 'delete_template', 'Deleted the order template {}'))
 _REQUESTS: Tuple[Tuple[str, str], ...] = (
     *((f'POST /(?:robots|areas)/([^/]+)/{verb}', words) for verb, words in _ON_ROBOT.items()),
     ('POST /fleet/(pause|resume)', '{} all robots'),

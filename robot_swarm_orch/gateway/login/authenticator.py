@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 CSRF_HEADER, CSRF_PROTOCOL = 'x-csrf-token', 'csrf.'
 """Every response to a session has this header. Changes send it back, WebSockets as subprotocol."""
 POLL_S = 1.0
-_KEY_WAIT_S = 2.0
+_KEY_WAIT_S = _DISK_WAIT_S = 2.0
 
 
 class Authenticator:
@@ -151,13 +151,19 @@ class Authenticator:
         self.sessions.end(connection.cookies.get(self.cookie_name, ''))
         cookie = self.sessions.add(Session(caller.subject, caller.role, issuer, stamp,
                                            now_s + life_s, now_s + 2 * life_s))
-        await asyncio.shield(self.sessions.synchronize(now_s))
+        await self._store_sessions()
         return cookie
 
     async def end_session(self, cookie: str) -> None:
         """End a session, also on disk."""
-        self.sessions.end(cookie)
-        await asyncio.shield(self.sessions.synchronize(self._wall_clock()))
+        if self.sessions.get(cookie) is not None:
+            self.sessions.end(cookie)
+            await self._store_sessions()
+
+    async def _store_sessions(self) -> None:
+        """Wait only briefly for the disk: whoever signs in may have to stop the fleet."""
+        storing = asyncio.ensure_future(self.sessions.synchronize(self._wall_clock()))
+        await asyncio.wait([storing], timeout=_DISK_WAIT_S)
 
     # -- background work ------------------------------------------------------------------------
 

@@ -31,6 +31,7 @@ from robot_swarm_orch.gateway.middleware.tokens import BadToken, Caller, OneTime
 from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.sheet_worker import SheetWorker
 from starlette.requests import HTTPConnection
 
 ANYBODY = 'anybody'
@@ -87,6 +88,7 @@ class Gate:
         self._stops = Slots(_STOPS_MAX)
         self.streams = Slots(config.streams_per_client_max, config.streams_max)
         self.orders = Slots(config.orders_pending_max, config.orders_pending_max)
+        self.sheets = SheetWorker(config.worker_memory_mb, config.worker_s)
         self._one_time = OneTime()
         # Site files can take many seconds each; batches of orders must not wait for them.
         self._site_lane, self._lane = Lane(_LANE_BYTES), Lane(_LANE_BYTES)

@@ -125,10 +125,11 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         """
         Read the audit trail, newest first: who did what, when and why.
 
-        It has the commands from every interface, for 400 days and up to 200,000 records, plus the
-        newest 20,000 `submissions`, `faults` and `logins`. Emergency stops from the command line
-        or ROS are recorded while a gateway runs, their releases without a name. Without a leader
-        the answer has only the stops that wait to be logged, and a `warning`.
+        It has the commands from every interface, for 400 days and up to 200,000 records of each
+        category; of `rejected`, `submissions`, `faults` and `logins`, 20,000 each. Emergency stops
+        from the command line or ROS are recorded while a gateway runs, their releases without a
+        name. Without a leader the answer has only the stops that wait to be logged, and a
+        `warning`.
         """
         found = await find(_Filter(since, until, category, robot, who, search), before, limit)
         return answer(ToldTrail(
@@ -152,7 +153,7 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         until_s = gate.port.time_s() if until is None else until
         since_s = since or (0.001 * found.records[-1].time_ms if found.records else until_s)
         return await download(
-            f'audit_{range_name(local(since_s, place), local(until_s, place))}', form,
+            gate.sheets, f'audit_{range_name(local(since_s, place), local(until_s, place))}', form,
             ('Time', 'Time zone', 'Who', 'What', 'Reason', 'Category', 'Robot'),
             ((local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
               reason_of(one), one.category, one.robot) for one in found.records))

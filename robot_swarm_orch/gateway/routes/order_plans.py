@@ -107,7 +107,7 @@ def add_template_routes(app: FastAPI, gate: Gate) -> None:
         await asyncio.to_thread(file.replace, name, {
             'order': given.order.model_dump(exclude_unset=True, exclude=set(_ONE_USE)),
             'due_in_s': given.due_in_s, 'saved_by': request.state.caller.subject})
-        gate.keep_note(request.state.caller, 'saved an order template', name)
+        gate.keep_note(request.state.caller, f'saved the order template {name}', 'done')
         return _done(f'template {name} is saved')
 
     @app.delete('/order-templates/{name}', tags=['orders'], response_model=ToldAct,
@@ -116,7 +116,7 @@ def add_template_routes(app: FastAPI, gate: Gate) -> None:
         """Delete an order template."""
         if not await asyncio.to_thread(file.replace, name, None):
             raise Problem('not-found', f'there is no template {name!r}')
-        gate.keep_note(request.state.caller, 'deleted an order template', name)
+        gate.keep_note(request.state.caller, f'deleted the order template {name}', 'done')
         return _done(f'template {name} is deleted')
 
 

@@ -16,7 +16,6 @@ from pydantic import AfterValidator, Field
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
-from robot_swarm_orch.gateway.order_tools.sheet_worker import SheetWorker
 from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, NAME, ORDER_ID, TEXT
 from robot_swarm_orch.site import PlaceKind
 
@@ -53,7 +52,7 @@ class GivenExport(GivenIds):
 
 def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
-    worker = SheetWorker(gate.config.worker_memory_mb, gate.config.worker_s)
+    worker = gate.sheets
 
     @app.post(f'{PATH}/preview', include_in_schema=False,
               openapi_extra=needs('operator', **{'x-file': True}))

@@ -16,7 +16,7 @@ from robot_swarm_orch.domain.report_fields import (
     SPANS_MAX, TITLES, told, WORDS)
 from robot_swarm_orch.domain.shifts import DailyShift, read_shifts, shifts_between
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
-from robot_swarm_orch.gateway.middleware.gate import needs
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
 from robot_swarm_orch.gateway.schemas.told import answer
@@ -88,9 +88,9 @@ class _Table(NamedTuple):
     rows: List[_Row]
 
 
-def add_report_routes(app: FastAPI, port: FleetPort, shifts: Sequence[str]) -> None:
+def add_report_routes(app: FastAPI, gate: Gate, shifts: Sequence[str]) -> None:
     """Add the routes to an application; shifts: as in the gateway's settings."""
-    daily = read_shifts(shifts)
+    port, daily = gate.port, read_shifts(shifts)
     viewer = needs('viewer', **{'x-many': ['by']})
 
     @app.get('/reports', tags=['sights'], response_model=ToldReport, openapi_extra=viewer)
@@ -148,7 +148,7 @@ def add_report_routes(app: FastAPI, port: FleetPort, shifts: Sequence[str]) -> N
                     *(_cell(one, row.figures[one]) for one in names)]
         whole = _Row(total.since_s, total.until_s, None, None, {})
         shift = re.sub('[^a-z0-9]+', '-', _shift_of(daily, whole, place).lower()).strip('-')
-        return await download('_'.join(filter(None, (
+        return await download(gate.sheets, '_'.join(filter(None, (
             'report', range_name(local(total.since_s, place), local(total.until_s, place)), shift,
             *(f'by-{word}' for word in dict.fromkeys(by))))), form,
             ['From', 'To', 'Time zone', 'Shift', label, *(TITLES[name] for name in names)],
