@@ -35,19 +35,35 @@
     leaderless_warn_s: 1.0  # warning threshold for the time without a known leader [s]; 0.0 to 600.0
     leaderless_error_s: 5.0  # error threshold for the time without a known leader [s]; 0.0 to 600.0
     # Address, authentication and limits of a gateway.
-    address: '127.0.0.1'  # address to listen on; 0.0.0.0: all interfaces, which requires keys_file
+    address: '127.0.0.1'  # address to listen on; 0.0.0.0: all interfaces, which requires login, keys_file, jwks_url or oidc_issuer
     port: 8080  # port to listen on; 0: any free port, shown in the log; 0 to 65535
-    keys_file: ''  # JSON Web Key Set of trusted token issuers (`swarm token` creates it); empty: no authentication, local clients only
+    keys_file: ''  # JSON Web Key Set of trusted token issuers (`swarm token` creates it); without it, login, jwks_url and oidc_issuer there is no authentication, and only local clients
     issuer: 'swarm'  # required iss claim of tokens
     audience: ''  # required aud claim of tokens; empty: the site id
+    login: false  # require authentication even without keys_file, jwks_url and oidc_issuer; local users (`swarm user`) can sign in whenever authentication is required
+    users_file: ''  # file of the local users; empty: users.json in data_dir
+    session_s: 43200.0  # how long a sign-in lasts; for as long again, the session can only send an emergency stop [s]; 1.0 to 2592000.0
+    oidc_issuer: ''  # issuer URL of an OpenID provider, such as https://HOST/realms/REALM (Keycloak) or https://login.microsoftonline.com/TENANT_ID/v2.0 (Entra ID); its API tokens are accepted
+    oidc_client_id: ''  # client id at the provider, whose redirect URI is PUBLIC_URL/oidc-callback; empty: no single sign-on in the web UI
+    oidc_client_secret_file: ''  # file with the client secret (mode 0600); empty: a public client
+    oidc_scopes: ['openid', 'profile']  # scopes to request at sign-in
+    oidc_audience: ''  # required aud claim of the provider's API tokens; empty: the same as audience
+    jwks_url: ''  # URL of the key set that verifies the tokens of oidc_issuer, or else of issuer; empty: the one that oidc_issuer publishes
+    jwks_refresh_s: 300.0  # how often that key set is fetched; a token with an unknown key also causes a fetch [s]; 1.0 to 86400.0
+    role_claim: 'roles'  # claim with a role or a list of roles in a provider's tokens, of which the highest counts; dots select nested claims, as in realm_access.roles
+    role_names: []  # what the values of role_claim grant, such as Fleet.Admin=admin; empty: the values viewer, operator and admin grant themselves
+    name_claim: 'preferred_username'  # claim with the user name in a provider's tokens; sub is used if a token lacks it
+    token_id_claims: ['jti', 'uti']  # claims that may hold the id of a token
+    public_url: ''  # URL at which browsers reach the gateway, such as https://plant.example/fleet
+    proxies: []  # addresses or networks of reverse proxies whose X-Forwarded-For header names the client for rate limits
     token_life_max_s: 3600.0  # maximum token lifetime; longer-lived tokens are rejected [s]; 1.0 to 86400.0
     clock_leeway_s: 5.0  # allowed clock skew between token issuers and this machine [s]; 0.0 to 60.0
-    local_role: 'operator'  # role of all clients when keys_file is empty: viewer, operator or admin
+    local_role: 'operator'  # role of all clients without authentication: viewer, operator or admin
     tls_cert_file: ''  # TLS certificate (PEM) for HTTPS; empty: plain HTTP
     tls_key_file: ''  # private key of the TLS certificate (PEM)
     tls_client_ca_file: ''  # CA certificates (PEM) for mutual TLS; empty: clients need no certificate
     origins: []  # allowed browser origins (CORS), such as https://wms.example; others are rejected
-    hosts: []  # allowed host names and addresses of the gateway; empty: any with keys_file, only local ones without
+    hosts: []  # allowed host names and addresses of the gateway; empty: any with authentication, only local ones without
     body_max_bytes: 1048576  # maximum size of a request body; 256 to 16777216
     worker_memory_mb: 185  # total memory of the worker processes that check site files and drafts; a file that needs more is rejected [MB]; 150 to 65536
     worker_s: 30.0  # timeout for checking one site file or draft [s]; 0.1 to 3600.0
@@ -74,6 +90,8 @@
     desk: true  # serve the web UI at /desk/
     history_s: 600.0  # how far back the web UI can replay, and how long recording continues after the last viewer has left [s]; 0: no recording; 0.0 to 86400.0
     record_always: true  # record the history and the heat map without viewers too; false saves CPU time, and is the default in simulated fleets
+    data_dir: ''  # directory for what the gateway stores, such as users, sessions and order templates; empty: robot_swarm_orch/SITE/gateway in ROS_HOME (default ~/.ros)
     webhooks_file: ''  # file that lists the webhook receivers of order events (docs/how_to/integrate.md); empty: none
     webhooks_dir: ''  # directory that stores each receiver's delivery position across restarts
+    shifts: ['Early 06:00-14:00', 'Late 14:00-22:00', 'Night 22:00-06:00']  # shifts in reports: each a name and two times on quarter hours, in the viewer's time zone; they must not overlap
     demo_dir: ''  # directory through which the web UI injects faults; set by `swarm demo`; empty: not a demo
