@@ -9,7 +9,7 @@ Whole fleets run in virtual time. Half of the orders go from storage to a statio
 (`--inbound`). Saturated, as many orders wait as in the demo. At 60 % and 90 % of the baseline's
 saturated rate they arrive at random, the same for both. Empty travel includes trips to park and
 to charge. The baseline is the checkout of `--release`, or else this one without look-ahead.
-Queues settle slowly at 90 %, so those runs last twice as long as the others.
+Queues settle slowly at 90 %, so those runs last longest: saturated ones half, others a third.
 """
 
 import argparse
@@ -149,7 +149,7 @@ def main():
             for load in (0.0, *chosen.loads):
                 runs = [[pool.submit(in_checkout, checkout, site, seed, chosen.inbound,
                                      load * saturated, settings, options,
-                                     1.0 if load > 0.8 else 0.5)
+                                     1.0 if load > 0.8 else 1 / 3 if load else 0.5)
                          for seed in chosen.seeds] for checkout, settings in sides]
                 old, new = ({key: np.mean([run.result()[key] for run in side])
                              for key in side[0].result()} for side in runs)
