@@ -10,7 +10,7 @@ const ENTRIES = [
   ['Working', 'robot', 'driving'], ['Loaded', 'loaded', 'driving'], ['Idle', 'robot', 'idle'],
   ['Manual', 'robot', 'manual'], ['Needs attention', 'ring', 'severe'], ['Reserved route', 'route', 'driving'],
   ['Station', 'place', 'station'], ['Charger', 'place', 'charger'], ['Parking', 'place', 'parking'],
-  ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'], ['Closed', 'band', 'blocked'],
+  ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'], ['Closed or blocked', 'band', 'blocked'],
   ['Paused', 'band', 'warning'],
 ];
 

@@ -94,12 +94,13 @@ function ofClosures(desk) {
   return [
     ...(view?.paused ?? []).map((name) => row(name === '*' ? 'The fleet' : name, pick(name), 0,
       `Paused${closures.origin('pause', name === '*' ? '' : name)}`)),
-    ...(view?.drained ?? []).map((name) => row(name, pick(name), 0, 'Out of service')),
+    ...(view?.drained ?? []).map((name) => row(name, pick(name), 0,
+      `Out of service${closures.origin('out_of_service', name)}`)),
     ...closures.blocks.map(({ area, nodes, streets, words }) => {
       if (area) return row(words, pick(words), 0, `Closed${closures.origin('close', words)}`);
       const place = floor.nameOf(floor.find(nodes[0] ?? streets[0][1]));
       return row(words.replace(/^the lane/, 'Lane'), () => desk.chooseByName(place), 0,
-        `Blocked${closures.origin('close', place)}`);
+        `Blocked${closures.origin('close', nodes[0] ?? place)}`);
     })];
 }
 

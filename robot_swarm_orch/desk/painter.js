@@ -27,6 +27,7 @@ const NAMES_FROM = 9;       // pixels to a metre from which robots show their na
 const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
 const NAMES_APART = 14;     // pixels to a metre from which the names of many robots do not overlap
 const FEW = 40;
+const ALWAYS_NAMED = 12;    // so few robots show their names at any zoom
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
 export class Painter {
@@ -277,7 +278,8 @@ export class Painter {
     pen.textBaseline = 'middle';
     const size = Math.min(14, 0.62 * camera.scale);
     pen.font = `600 ${Math.max(11, size)}px system-ui, sans-serif`;
-    const isCrowded = camera.scale < (robots.length > FEW ? NAMES_APART : NAMES_FROM) || robots.length > NAMES_AT_MOST;
+    const isCrowded = robots.length > NAMES_AT_MOST
+      || (robots.length > ALWAYS_NAMED && camera.scale < (robots.length > FEW ? NAMES_APART : NAMES_FROM));
     for (const robot of robots) {
       const alarm = alarmOf(robot);
       if (isCrowded && robot !== chosen && alarm?.severity !== 2) continue;

@@ -48,7 +48,7 @@ export function placeCard(desk, name) {
       ['Holds', occupied && (linkTo(desk, occupied.get(name), 'load')
         ?? (occupied.has(name) ? 'a load without a name' : 'nothing'))],
       ['Robot here', linkTo(desk, at?.name, 'robot')],
-      ['Access', isBlocked ? `Blocked${desk.closures.origin('close', name)}` : isClosed && 'Closed'],
+      ['Access', isBlocked ? `Blocked${desk.closures.origin('close', nodeName)}` : isClosed && 'Closed'],
       ['Area', parts.length > 0 && el('span', {}, ...parts.flatMap(
         ({ area }, index) => [index > 0 && ', ', linkTo(desk, area, 'area')]))]]),
     commands(desk,

@@ -5,6 +5,7 @@ import { button, byId, el, meant, note } from './dom.js';
 
 /**
  * Drawing a block along lanes by clicks on the map. Who does not click types the names of places.
+ * The same tool closes the aisle that was clicked or named.
  *
  * @typedef {import('./desk.js').Desk} Desk
  */
@@ -23,7 +24,7 @@ export class Pointer {
     this.draft = [];
     this.desk.map.dataset.mode = 'draw';
     this.desk.press('block', true);
-    this.hint('Click where the block starts');
+    this.hint('Click an aisle or lane');
   }
 
   /** Use a click; false if it is to choose something. @param {number} x @param {number} y
@@ -37,8 +38,10 @@ export class Pointer {
   named(said) {
     const { floor } = this.desk;
     const node = floor.find(meant(said, [...floor.places.keys(), ...floor.nodeOf.keys()]) ?? '');
-    if (node < 0) note(`Unknown place: ${said}`, true);
-    else this.add(node);
+    const area = meant(said, [...floor.areas.keys()]);
+    if (node >= 0) this.add(node);
+    else if (area) this.close(area);
+    else note(`Unknown place or aisle: ${said}`, true);
   }
 
   /** Add the nodes up to one that was clicked, along streets. @param {number} node */
@@ -51,7 +54,15 @@ export class Pointer {
     const way = back.length && (!there.length || back.length < there.length) ? back : there;
     const known = new Set(this.draft);
     this.draft.push(...[...way, node].filter((one) => !known.has(one) && known.add(one)));
-    this.hint('Click again to extend it', button('Block selected', () => this.block()));
+    const aisle = floor.aisleOf(node);
+    const isInside = aisle && this.draft.every((one) => aisle.nodes.includes(one));
+    this.hint('Click again to extend it', button('Block selected', () => this.block()),
+      ...isInside ? [button(`Close ${aisle.area} …`, () => this.close(aisle.area))] : []);
+  }
+
+  /** @param {string} area */
+  async close(area) {
+    if (await this.desk.acts.close(area, area)) this.leave();
   }
 
   async block() {

@@ -54,7 +54,8 @@ export class Router {
     const entry = PAGES.find((one) => one.name === wanted);
     const name = entry?.name ?? '';
     const visit = ++this.visits;
-    if (name !== this.name) {
+    const isOther = name !== this.name;
+    if (isOther) {
       this.page?.hide();
       this.page = null;
     }
@@ -68,6 +69,7 @@ export class Router {
     const pages = byId('pages', HTMLElement);
     byId('main', HTMLElement).hidden = Boolean(entry);
     pages.hidden = !entry;
+    if (isOther) pages.scrollTop = 0;  // all pages scroll in this one element
     for (const root of pages.children) /** @type {HTMLElement} */ (root).hidden = root.id !== `page-${name}`;
     if (!entry) return;
     if (!this.mounted.has(name)) {

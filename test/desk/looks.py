@@ -22,6 +22,13 @@ _CLIPPED = """() => [...document.querySelectorAll('body *')].filter((one) => {
   const box = one.getBoundingClientRect();
   if (box.width && (box.left < -1 || box.right > innerWidth + 1)) return true;
   if (one.matches('button') && one.scrollWidth > one.clientWidth + 1) return true;
+  const { font, paddingLeft, paddingRight, textOverflow } = getComputedStyle(one);
+  if (one.matches('input:placeholder-shown') && textOverflow !== 'ellipsis') {
+    const pen = Object.assign(new OffscreenCanvas(1, 1).getContext('2d'), { font });
+    const arrow = one.list ? 16 : 0;
+    if (pen.measureText(one.placeholder).width + parseFloat(paddingLeft) + parseFloat(paddingRight)
+        + arrow > one.clientWidth + 1) return true;
+  }
   for (let outer = one.parentElement; outer; outer = outer.parentElement) {
     const { overflowY, position } = getComputedStyle(outer);
     const edge = outer.getBoundingClientRect();
@@ -33,20 +40,20 @@ _CLIPPED = """() => [...document.querySelectorAll('body *')].filter((one) => {
 }).map((one) => one.outerHTML.slice(0, 120))"""
 
 
-def accessibility_findings(page):
+def accessibility_findings(page, part='html'):
     """Return the serious and critical findings of axe-core in the page as it is now."""
     if not AXE.is_file():
         pytest.skip('axe-core is not installed: run .ci/browser')
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE.read_text() + ';0')
-    told = page.evaluate("axe.run(document, {resultTypes: ['violations']})")
+    told = page.evaluate("part => axe.run(part, {resultTypes: ['violations']})", part)
     return [f'{one["id"]} ({one["impact"]}): {one["nodes"][0]["html"]:.160}'
             for one in told['violations'] if one['impact'] in ('serious', 'critical')]
 
 
-def assert_accessible(page):
+def assert_accessible(page, part='html'):
     """Fail if axe-core has a serious finding."""
-    found = accessibility_findings(page)
+    found = accessibility_findings(page, part)
     assert not found, f'{page.url} at {page.viewport_size}: {found}'
 
 
@@ -54,6 +61,17 @@ def assert_nothing_clipped(page):
     """Fail if a text or control is cut off, or needs scrolling sideways."""
     found = page.evaluate(_CLIPPED)
     assert not found, f'{page.url} at {page.viewport_size}: {found[:5]}'
+
+
+def assert_usable(page, part='dialog[open]'):
+    """Check clipping and accessibility of a part, on a phone in dark and a laptop in light."""
+    expect(page.locator(part)).to_be_visible()
+    for width, scheme in ((390, 'dark'), (1366, 'light')):
+        page.set_viewport_size({'width': width, 'height': 768})
+        page.emulate_media(color_scheme=scheme)
+        expect(page.locator('html')).to_have_attribute('data-theme', scheme)
+        assert_nothing_clipped(page)
+        assert_accessible(page, part)
 
 
 def assert_plain_words(page):

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from live_fleet import HALL, LiveFleet, ServedFleet
 from looks import (
-    assert_accessible, assert_nothing_clipped, assert_plain_words, choose, find, INTERNAL,
-    open_desk)
+    assert_accessible, assert_nothing_clipped, assert_plain_words, assert_usable, choose, find,
+    INTERNAL, open_desk)
 from playwright.sync_api import expect
 import pytest
 from recorded_fleet import Recorded
@@ -79,6 +79,7 @@ def test_a_stop_is_a_banner_that_gets_its_reason_later_and_stop_never_becomes_re
     expect(banner).to_contain_text('Acknowledged by local')
     press(banner, 'Release the stop')
     expect(desk.get_by_role('dialog')).to_contain_text('Stops that stay activeNone')
+    assert_usable(desk)
     press(desk.get_by_role('dialog'), 'Release the stop')
     expect(banner).to_have_count(0)
     expect(row).to_contain_text('Ended')
@@ -126,6 +127,74 @@ def test_an_aisle_is_closed_with_a_reason_and_shown_on_the_map(desk):
     map_shows(desk, place, 'red', 0.5)
     press(desk, 'Open aisle_03')
     map_shows(desk, place, 'grey', 0.5)
+
+
+def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk):
+    desk.locator('[data-tool=block]').click()
+    desk.locator('#hint input').fill('Aisle 4')
+    desk.keyboard.press('Enter')
+    expect(desk.get_by_role('dialog')).to_contain_text('Close aisle_04?')
+    press(desk.get_by_role('dialog'), 'Back')
+    desk.locator('#hint input').fill('storage_03_1_01')
+    desk.keyboard.press('Enter')
+    assert_usable(desk, '#hint')
+    press(desk, 'Close aisle_03')
+    expect(desk.get_by_role('dialog')).to_contain_text('Close aisle_03?')
+    press(desk.get_by_role('dialog'), 'Back')
+    desk.locator('#hint input').fill('storage_03_1_03')
+    desk.locator('#hint input').press('Enter')
+    press(desk, 'Block selected')
+    answer(desk, 'Reason', 'oil spill')
+    expect(desk.locator('#list tr', has_text='Blocked by local')).to_contain_text('oil spill')
+    choose(desk, 'storage_03_1_02')
+    expect(desk.locator('#card')).to_contain_text('oil spill')
+    post(desk, '/ways/unblock', {'nodes': desk.evaluate('desk.view.blocked_nodes')})
+
+
+def test_a_robot_out_of_service_shows_its_reason_and_is_counted_during_a_stop(desk):
+    post(desk, '/robots/r002/drain', {'reason': 'wheel squeaks'})
+    expect(desk.locator('#list tr', has_text='Out of service by local')).to_contain_text('squeaks')
+    post(desk, '/emergency-stop')
+    desk.locator('#nav-robots').click()
+    tiles = desk.locator('#page-robots .choices')
+    expect(tiles).to_contain_text('2 Need attention')
+    assert '1 Out of service' in tiles.text_content()
+    post(desk, '/emergency-stop/release')
+    post(desk, '/robots/r002/undrain')
+
+
+def test_a_page_opens_at_its_top_and_a_small_fleet_is_named_on_the_map(desk):
+    desk.set_viewport_size({'width': 390, 'height': 500})
+    assert desk.evaluate("""() => {
+      const { painter, camera, fleet } = desk;
+      const names = [];
+      camera.scale = 2;
+      painter.pen.fillText = (text) => names.push(text);
+      painter.drawNames(fleet.robots, { chosen: null });
+      delete painter.pen.fillText;
+      return names.sort();
+    }""") == ['r001', 'r002']
+    for name in ('robots', 'stock'):
+        desk.locator(f'#nav-{name}').click()
+        expect(desk.locator(f'#page-{name} tbody tr').first).to_be_visible()
+    desk.evaluate("document.getElementById('pages').scrollTop = 200")
+    desk.locator('#nav-robots').click()
+    expect(desk.locator('#page-robots')).to_be_visible()
+    assert desk.evaluate("document.getElementById('pages').scrollTop") == 0
+
+
+def test_the_dialogs_fit_and_are_accessible(desk):
+    for call in ('alarm()', "close('aisle_03', 'aisle_03')", "settle('r001')", "strand('r001')",
+                 "enrol('r009')", "unload('r001')", "occupy('storage_03_1_01')"):
+        desk.evaluate(f'void desk.acts.{call}')
+        assert_usable(desk)
+        press(desk.get_by_role('dialog'), 'Back')
+    desk.locator('#nav-robots').click()
+    press(desk.locator('#page-robots tr', has_text='r001'), 'Take out of service')
+    assert_usable(desk)
+    desk.get_by_label('Reason').evaluate("input => { input.placeholder = 'long '.repeat(20); }")
+    with pytest.raises(AssertionError):
+        assert_nothing_clipped(desk)
 
 
 def test_replay_shows_the_counts_closures_and_orders_of_its_moment(desk, served):

@@ -7,7 +7,7 @@ import re
 
 import cv2
 from drawing_hand import Hand
-from looks import assert_accessible, assert_nothing_clipped
+from looks import assert_accessible, assert_nothing_clipped, assert_usable
 import numpy as np
 from playwright.sync_api import expect
 import pytest
@@ -97,6 +97,14 @@ def test_a_fleet_is_sized_for_a_file_and_the_result_is_kept(page, hand, tmp_path
     hand.press('Results …')
     hand.press(f'Delete {MARKUP}')
     expect(results).not_to_contain_text(MARKUP)
+
+
+def test_the_editor_and_its_dialogs_fit_and_are_accessible(page, hand):
+    assert_usable(page, 'body')
+    for name in ('New', 'Settings', 'Simulate', 'Size the fleet'):
+        hand.press(f'{name} …')
+        assert_usable(page)
+        hand.press('Back')
 
 
 def test_a_second_trial_leaves_the_first_running_and_its_result_is_kept(page, hand):

@@ -12,7 +12,7 @@ from certificates import certificate
 import httpx
 from live_fleet import ServedFleet
 from login_servers import CLIENT_SECRET, free_port, nginx, OpenIdProvider
-from looks import assert_accessible, assert_nothing_clipped, expect_leader
+from looks import assert_usable, expect_leader
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.gateway.login.users import editing, hash_password, User
@@ -136,8 +136,7 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     assert page.url == f'{plant.root}/desk/'
     with_password(page, 'ann', 'not the password')
     expect(page.locator('#sign-in')).to_contain_text('The user name or password is wrong.')
-    assert_accessible(page)
-    assert_nothing_clipped(page)
+    assert_usable(page)
     with_password(page, 'ann')
     expect_user(page, 'ann Operator')
     for tab in page.locator('#nav a[href^="#/"]').all():  # each page loads below the sub-path

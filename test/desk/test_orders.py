@@ -9,7 +9,8 @@ import re
 
 from live_fleet import HALL, LiveFleet, ServedFleet
 from looks import (
-    assert_accessible, assert_nothing_clipped, assert_plain_words, click_place, open_desk)
+    assert_accessible, assert_nothing_clipped, assert_plain_words, assert_usable, click_place,
+    open_desk)
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.client.order_builder import new_order
@@ -155,7 +156,7 @@ def test_errors_are_next_to_their_fields_whoever_finds_them(page, served):
     form.get_by_role('button', name='Create order').click()
     expect(field(form, 'Only after these orders')).to_have_accessible_description(
         re.compile("'nobody', which is unknown"))
-    assert_accessible(page)
+    assert_usable(page, '#order-form')
     assert_plain_words(page)
     order = create(served, fill(form, Only_after_these_orders=''))
     assert (order.pick, order.drop) == ('storage_03_1_01', 'docks')
@@ -237,12 +238,14 @@ def test_late_orders_are_one_click_away_and_can_be_exported_and_changed_together
     assert [line.split(',')[4] for line in lines] == ['load', MARKUP, "'=1+1"]
     page.get_by_label('Select late-a').check()
     page.get_by_role('button', name='Deadline …').click()
+    assert_usable(page)
     page.get_by_role('button', name='Apply').click()
     expect(page.locator('#page-orders td[data-title=Order]')).to_have_text(['late-b'])
     page.get_by_role('link', name=re.compile('^Open')).click()
     page.get_by_label('Filter orders').fill('LATE-')
     page.get_by_label('Select all 2').check()
     page.get_by_role('button', name='Cancel …').click()
+    assert_usable(page)
     page.get_by_role('button', name='Cancel 2 orders').click()
     page.get_by_role('link', name='Ended').click()
     expect(page.locator('#page-orders td[data-title=State]')).to_have_text(['Cancelled'] * 2)
@@ -258,6 +261,13 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
         page.get_by_role('button', name='Download an Excel template').click()
     upload(saved.value.path().read_bytes(), saved.value.suggested_filename)
     expect(page.locator('.upload-result h3')).to_have_text('orders.xlsx: 1 order ready')
+    upload(f'From;To;Load\nstorage_06_1_01;{"no such place " * 4};50014711\n'.encode())
+    load = page.locator('#page-orders td[data-title=Load]', has_text='50014711')
+    assert load.evaluate("""(cell) => {
+      const text = new Range();
+      text.selectNodeContents(cell);
+      return text.getClientRects().length;
+    }""") == 1, 'the name of a load is broken over lines'
     text = (f'From;To;Load;Deadline\nstorage_06_1_01;station_01;{MARKUP};2036-01-01 09:00\n'
             'storage_06_1_02;staton_01;;\nstorage_06_1_03;station_01;;2020-01-01\n')
     upload(text.encode())

@@ -78,7 +78,8 @@ export function mount(root, desk) {
     const rows = desk.present.robots.map(
       (robot) => ({ robot, state: stateOf(desk, robot, false), place: placeOf(desk, robot),
         order: orderOf(desk, robot.name)?.order_id ?? '' }));
-    const among = (/** @type {string} */ group) => rows.filter(({ state }) => !group || state.group === group);
+    const among = (/** @type {string} */ group) => rows.filter(({ robot, state }) => !group || state.group === group
+      || (group === 'out' && isOutOfService(desk, robot)));
     refill(tiles, Object.entries(GROUPS).map(([group, words]) => {
       const tile = button('', () => {
         chosen = group;

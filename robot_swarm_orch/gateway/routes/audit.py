@@ -53,6 +53,7 @@ class ToldRecord(BaseModel):
     text: str = Field(description='what was done')
     reason: str
     stop: Optional[str] = Field(description='id of the emergency stop, if it is one')
+    nodes: List[str] = Field([], description='the nodes that were blocked or unblocked, by name')
 
 
 class ToldTrail(BaseModel):
@@ -94,6 +95,8 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
             record=f'{record.index}.{record.position}' if record.index else None,
             time=moment(0.001 * record.time_ms), who=record.who, category=record.category,
             robot=record.robot, reason=reason_of(record),
+            nodes=[site.node_names[node] for node in record.details.get('nodes', ())
+                   if site.is_point(node)],
             stop=record.details.get('stop_id') or None, **wording.of(record)._asdict())
 
     async def find(wanted: _Filter, before: Optional[str], limit: int) -> Found:
