@@ -22,6 +22,7 @@ import { Router } from './router.js';
 import { Search } from './search.js';
 import { Simulation } from './simulation.js';
 import { Stock } from './stock.js';
+import { applyTheme, chooseOtherTheme, SYSTEM_DARK } from './theme.js';
 import { plain, textOf } from './wording.js';
 
 /**
@@ -246,7 +247,7 @@ export class Desk {
       }
     });
     byId('span', HTMLSelectElement).addEventListener('change', () => { this.heatAt = 0; });
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.theme());
+    SYSTEM_DARK.addEventListener('change', () => this.theme());
     this.theme();
   }
 
@@ -256,17 +257,14 @@ export class Desk {
   }
 
   theme() {
-    const chosen = localStorage.getItem('swarm-theme');
-    const isDark = chosen ? chosen === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
-    document.documentElement.dataset.theme = isDark ? 'dark' : 'light';
-    const palette = paletteOf(isDark);
+    const palette = paletteOf(applyTheme());
     const colors = { ...palette, storage: palette.mark };  // here brown means a load
     this.painter.use(colors);
     showLegend(colors);
   }
 
   toggleTheme() {
-    localStorage.setItem('swarm-theme', document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark');
+    chooseOtherTheme();
     this.theme();
   }
 

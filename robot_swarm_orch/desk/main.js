@@ -11,9 +11,12 @@ import { icon } from './icons.js';
 import { Link } from './link.js';
 import { openOrderForm } from './pages/order_form.js';
 import { watchRole } from './roles.js';
+import { applyTheme, SYSTEM_DARK } from './theme.js';
 
 /** Begin: who am I, what does the site look like, then listen and draw. */
 
+applyTheme();  // for the sign-in dialog
+SYSTEM_DARK.addEventListener('change', applyTheme);
 const link = new Link();
 
 const [me, plan] = [await insist(link, '/me'), await insist(link, '/site')];
