@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Turns an uploaded spreadsheet into request bodies, and finds what the fleet would reject."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import datetime, timezone
+from functools import lru_cache
 import json
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
 
 from pydantic import ValidationError
 from robot_swarm_orch.coordinator.intake import why_refused
@@ -18,6 +19,7 @@ from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
 from robot_swarm_orch.sheets.orders import read_orders, Settings
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.spelling import meant
 
 _COLUMNS = {'order_id': 'order', 'pick': 'from', 'drop': 'to', 'load_id': 'load',
             'load_mass_kg': 'mass'}
@@ -52,14 +54,28 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
         rows.setdefault(row, {'row': row, 'errors': []})['errors'].append(
             {'column': column, 'detail': for_page(words)})
     notes, wrong = [for_page(remark) for remark in found.remarks], len(rows)
+    place = _place_finder(site)
     for row, order in found.orders:
         if wrong >= PROBLEMS_MAX:  # suggestions for unknown names are slow
             notes.append(f'orders from row {row} on were not checked: fix the other errors first')
             break
+        order = replace(order, pick=place(order.pick), drop=place(order.drop))
         rows[row] = {'row': row, **_checked(order, site, robots)}
         wrong += bool(rows[row]['errors'])
     return json.dumps({'rows': [rows[row] for row in sorted(rows)], 'notes': notes,
                        'has_ids': found.has_ids}).encode()
+
+
+def _place_finder(site: Site) -> Callable[[str], str]:
+    """Return a function that turns `Station 5` into `station_05`; a bare number stays as it is."""
+    known = dict.fromkeys((*site.places, *site.place_groups))
+
+    @lru_cache(maxsize=None)
+    def place(name: str) -> str:
+        if name in known or not any(map(str.isalpha, name)):
+            return name
+        return meant(name, known) or name
+    return place
 
 
 def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Document:

@@ -29,7 +29,7 @@ KINDS = {
     OrderKind.PARK: 'park parken garer aparcar parcheggiare parkeren parkuj estacionar'}
 PRIORITIES = {0: 'low niedrig basse baja bassa laag niski baixa',
               100: 'normal mittel normale normaal normalny',
-              200: 'high hoch haute alta hoog wysoki'}
+              200: 'high urgent hoch haute alta hoog wysoki'}
 EMPTY = frozenset(
     'empty free none leer frei vide libre vacio vuoto libero leeg vrij pusty puste wolny wolne '
     'vazio livre'.split())
@@ -57,6 +57,7 @@ _IN_WORDS = re.compile(
 _DATE = re.compile(r'(\d{1,4})([./-])(\d{1,2})\2(\d{4}|\d\d)').match
 _TIME = re.compile(r'(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,6}))?)?\s*([ap])?\.?(?:m\.?)?'
                    r'\s*(?:uhr|h)?(z|utc|gmt|[+-]\d\d:?\d\d)?', re.IGNORECASE).fullmatch
+_FULL_HOUR = re.compile(r'^(\d{1,2})\s*([ap]\.?m\.?)$', re.IGNORECASE).sub
 _NOT_METRES = re.compile(
     r'\b(?:mm|cm|dm|km|ft|feet|foot|inch|inches|zoll|yd|yards|px|pixels?)\b').search
 _BROKEN = re.compile(r'#+|#N/[AD]|#NV|#[¡¿]?[^\W\d]+(?:/0)?[!?]|Err:\d+').fullmatch
@@ -178,7 +179,7 @@ def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) 
     rest = cell[found.end():].strip(' ,T') if found else cell
     if not rest and found:
         return _complete(cell, date, otherwise)
-    clock = _TIME(rest)
+    clock = _TIME(_FULL_HOUR(r'\1:00\2', rest))
     if not clock:
         raise ValueError(f'{cell!r} is not a date and time: ' + (
             'format the column as dates' if _NUMBER(cell) else
@@ -244,7 +245,7 @@ def priority(cell: str) -> int:
     word = _PRIORITIES.get(plain(cell).strip())
     if word is not None:
         return word
-    value = number(cell, Style())
+    value = number(cell, Style()) if _NUMBER(cell) else -1
     if value != int(value) or not 0 <= value <= 255:
         raise ValueError(f'{cell!r} must be a whole number from 0 to 255, or low, normal or high')
     return int(value)

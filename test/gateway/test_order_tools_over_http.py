@@ -139,6 +139,17 @@ def test_a_preview_has_the_errors_of_each_row_and_submits_nothing(rig):
         ('monday-2', rows[0]['content'])]
 
 
+def test_a_preview_reads_places_times_and_priorities_as_people_write_them(rig):
+    first, second, third = preview(rig, 'From;To;Due by;Prio\n'
+                                   'STORAGE 1 1 1;Station 1;2036-07-31 3pm;urgent\n'
+                                   'storage_01_1_01;1;;\n'
+                                   'storage_01_1_01;station_01;;asap\n').json()['rows']
+    assert [first['order'][name] for name in ('pick', 'drop', 'deadline', 'priority')] == [
+        'storage_01_1_01', 'station_01', '2036-07-31T15:00:00+00:00', 200]
+    assert not first['errors'] and 'unknown place' in second['errors'][0]['detail']
+    assert 'low, normal or high' in third['errors'][0]['detail']
+
+
 def test_what_is_no_table_of_orders_is_rejected_with_the_reason(rig):
     assert 'monday.csv: no header row' in preview(rig, 'a,b\n1,2\n').json()['detail']
     assert 'time zone' in preview(rig, 'from,to\n', time_zone='Europe/Nowhere').json()['detail']
