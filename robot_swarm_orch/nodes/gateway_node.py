@@ -78,7 +78,8 @@ class GatewayNode(Host):
         self._restart_s = None
         self._server.start()
         self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, API '
-                               f'documentation at {self._server.url}/docs')
+                               f'documentation at {self._server.url}/docs; the fleet must be on '
+                               f'ROS domain {self.context.get_domain_id()}')
         self.pulse = Pulse(REPORTS_PERIOD_S, self._step, lambda: self._radio.ears, self._exchange)
 
     def _exchange(self) -> None:

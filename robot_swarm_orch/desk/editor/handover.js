@@ -28,6 +28,7 @@ export class Handover {
   async offer() {
     const me = this.file.canSave ? null : await this.link.get('/me').catch(() => null);
     this.isAdmin = me?.role === 'admin';
+    byId('console', HTMLAnchorElement).hidden = !me;
     byId('apply', HTMLButtonElement).hidden = !me || me.role === 'viewer';
     /** @type {Versions | null} */
     const told = me && await this.link.get('/site/versions').catch(() => null);
