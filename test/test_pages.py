@@ -6,6 +6,7 @@ Everything that pages name exists: links, anchors, files, modules, options, laun
 `test_advice.py` checks the `swarm` commands that they show.
 """
 
+from dataclasses import fields
 from functools import cache
 from pathlib import Path
 import re
@@ -13,6 +14,7 @@ import re
 import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.insight.doctor import CHECKS
+from robot_swarm_orch.sizing.settings import SizingSettings
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGE = ROOT / 'robot_swarm_orch'
@@ -118,8 +120,9 @@ def missing_modules(text):
 @cache
 def options():
     """Return the options that any program of ours reads."""
-    return {option for path in SOURCES if path.suffix == '.py'
-            for option in re.findall(r"'(--[\w-]+)'", path.read_text('utf-8'))}
+    written = {option for path in SOURCES if path.suffix == '.py'
+               for option in re.findall(r"'(--[\w-]+)'", path.read_text('utf-8'))}
+    return written | {'--' + item.name.replace('_', '-') for item in fields(SizingSettings)}
 
 
 def missing_options(text):

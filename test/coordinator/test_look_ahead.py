@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
-from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead
+from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead, WAIT_WEIGHT
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.types import OrderKind
@@ -88,9 +88,10 @@ def test_a_pressing_order_gets_the_earliest_arrival(order):
 
 
 def test_a_plan_survives_small_changes_but_not_for_ever():
-    _, ahead = chosen((10.0, 16.5))
-    assert chosen((10.0, 18.0))[0] == 'idle'
-    assert chosen((10.0, 18.0), 119.0, ahead)[0] == 'busy'
+    tie_s = 20.0 - 10.0 * WAIT_WEIGHT
+    _, ahead = chosen((10.0, tie_s - 0.5))
+    assert chosen((10.0, tie_s + 1.0))[0] == 'idle'
+    assert chosen((10.0, tie_s + 1.0), 119.0, ahead)[0] == 'busy'
     assert chosen((1.0, 1.0), 121.0, ahead)[0] == 'idle'
 
 

@@ -21,6 +21,11 @@ CHROMIUM = os.environ.get('CHROMIUM') or shutil.which('chromium') or shutil.whic
 # Nothing here needs a network, and a closed one would delay the start.
 _QUIET = ('--disable-background-networking', '--disable-component-update', '--disable-sync',
           '--no-first-run')
+# Without a GPU, drawing 60 frames a second would take most of these tests' CPU time.
+_FEW_FRAMES = """{
+    const request = window.requestAnimationFrame.bind(window);
+    window.requestAnimationFrame = (draw) => setTimeout(() => request(draw), 80);
+}"""
 
 
 @pytest.fixture(scope='module')  # its event loop would be in the way of other tests
@@ -39,6 +44,7 @@ def page(browser):
     """Return a page that may say nothing wrong on its console while the gateway is there."""
     context = browser.new_context(viewport={'width': 1280, 'height': 800}, reduced_motion='reduce')
     context.set_default_timeout(PATIENCE_MS)
+    context.add_init_script(_FEW_FRAMES)
     made = context.new_page()
     made.complaints = []
     made.on('pageerror', lambda error: made.complaints.append(str(error)))

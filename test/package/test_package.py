@@ -28,10 +28,10 @@ ROSDEP_KEYS = {
 # Used where they exist: mcap, numba, onnxruntime, shtab and what the gateway is made of
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
-OPTIONAL = {'action_msgs', 'aio_pika', 'bond', 'cryptography', 'fastapi', 'httptools', 'jwt',
-            'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime', 'paho', 'pamqp',
-            'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'ray', 'shtab',
-            'starlette', 'uvicorn', 'websockets'}
+OPTIONAL = {'action_msgs', 'aio_pika', 'authlib', 'bond', 'cryptography', 'fastapi', 'httptools',
+            'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime',
+            'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'ray',
+            'shtab', 'starlette', 'uvicorn', 'websockets'}
 # How files that programs read are parsed, by the end of their names.
 PARSERS = {'.xml': ElementTree.parse, '.json': lambda path: json.loads(path.read_text()),
            '.yaml': lambda path: list(yaml.safe_load_all(path.read_text()))}

@@ -30,7 +30,7 @@ def add_edit(acts: Subcommands) -> None:
     act.add_argument('--workers', type=a_count, default=2, metavar='W',
                      help='number of processes for fleet sizing (default: %(default)s)')
     act.add_argument('--ray', default='', metavar='ADDRESS',
-                     help='run fleet sizing on a Ray cluster, as `swarm size --ray` does')
+                     help='run fleet sizing on a Ray cluster, as `swarm size` can')
     act.set_defaults(verb=_edit)
 
 

@@ -82,7 +82,7 @@ def read_users(path: Path) -> Dict[str, User]:
     except OSError as error:
         raise ConfigError(f'cannot read the users in {path}: {error.strerror}') from error
     except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise ConfigError(f'{path} is not a file written by `swarm user` ({error!r}): restore it '
+        raise ConfigError(f'{path} is not a file of gateway users ({error!r}): restore it '
                           'from a backup, or delete it and add the users again') from error
 
 

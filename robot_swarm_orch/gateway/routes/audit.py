@@ -34,9 +34,11 @@ Until = Annotated[QueryMoment, Query(description='default: now',
 Categories = Annotated[List[Literal[_CATEGORIES]], Query(  # type: ignore[valid-type]
     max_length=20, description='default: all but `submissions` (of orders), `faults`, `logins`')]
 OfRobot = Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])]
-Who = Annotated[str, Query(pattern=TEXT, description='only the actions of this user or client')]
+Who = Annotated[str, Query(pattern=TEXT, description='only the actions of this user or client',
+                           examples=['operator1'])]
 Search = Annotated[str, Query(
-    pattern=TEXT, description='words that must all occur in `who`, `text` or `reason`')]
+    pattern=TEXT, description='words that must all occur in `who`, `text` or `reason`',
+    examples=['stopped'])]
 
 
 class ToldRecord(BaseModel):
