@@ -62,7 +62,7 @@ def test_why_names_the_plan_and_then_the_assignment():
     assert 'planned while it did order first' in second_of(32).why
 
 
-def chosen(costs_s, now_s=0.0, ahead=None, must_begin_s=np.inf, **order):
+def chosen(costs_s, now_s=0.0, ahead=None, must_begin_s=np.inf, load=1.0, **order):
     """Return who is best for one order: `idle` is 20 s away, `busy` has (free in, travel) [s]."""
     record = OrderRecord('o1', '', OrderKind.MOVE, 'a', 'b', '', **{
         'priority': 100, 'deadline_s': 0.0, 'placed_ms': 0, **order})
@@ -74,7 +74,7 @@ def chosen(costs_s, now_s=0.0, ahead=None, must_begin_s=np.inf, **order):
         robots=[Candidate('idle', 0, 0.0), Candidate('busy', 0, 0.0, free_in_s=costs_s[0])],
         lanes=[Lane(1)], idle_count=1, able_s=times_s, times_s=times_s,
         free_in_s=np.array([0.0, costs_s[0]]))
-    row = int(ahead.costs_s(now_s, 1000.0, problem, ()).argmin())
+    row = int(ahead.costs_s(now_s, 1000.0, problem, (), load).argmin())
     ahead.revise(now_s, problem, [(row, 0, 'o1')])
     return problem.robots[row].name, ahead
 
@@ -85,6 +85,12 @@ def test_a_pressing_order_gets_the_earliest_arrival(order):
     assert chosen((30.0, 2.0))[0] == chosen((30.0, 2.0), deadline_s=9000.0)[0] == 'busy'
     assert chosen((30.0, 2.0), **order)[0] == 'idle'
     assert chosen((10.0, 2.0), **order)[0] == 'busy'
+
+
+def test_at_a_low_load_an_order_gets_the_earliest_arrival():
+    assert chosen((30.0, 2.0), load=0.9)[0] == 'busy'
+    assert chosen((30.0, 2.0), load=0.6)[0] == 'idle'
+    assert chosen((10.0, 2.0), load=0.6)[0] == 'busy'
 
 
 def test_a_plan_survives_small_changes_but_not_for_ever():

@@ -19,10 +19,11 @@ WAIT_WEIGHT = 0.4
 Seconds of empty travel that one second of waiting for a busy robot is worth, in a busy fleet.
 
 Both delay the order alike, but travel also keeps a robot from other orders. With robots to spare
-that does not matter, and the weight rises to 1.
+that does not matter, and the weight rises to 1: when many are idle now, or the load is low.
 """
 
 _IDLE_ROBOTS = (2, 8)  # from how few to how many the weight rises
+_LOADS = (0.7, 0.9)  # from which share of working robots to which it falls
 
 KEEP_S = 2.0
 """A plan changes only for a gain of more than this, so that small errors do not flip it [s]."""
@@ -52,14 +53,19 @@ class LookAhead:
         self._since: Dict[str, Tuple[float, Lane]] = {}  # order id -> when it was first planned
 
     def costs_s(self, now_s: float, ros_s: float, problem: Problem,
-                topping_up: Collection[str]) -> np.ndarray:
-        """Return the cost of each pair, before urgency; ros_s: the time of deadlines."""
+                topping_up: Collection[str], load: float = 1.0) -> np.ndarray:
+        """
+        Return the cost of each pair, before urgency.
+
+        ros_s: the time of deadlines. load: the smoothed share of robots that work.
+        """
         idle = problem.idle_count
         if idle == len(problem.robots) and not (self.plans or topping_up):
             return np.asarray(problem.able_s)
         column_of = {lane: column for column, lane in enumerate(problem.lanes)}
-        weight = np.interp(np.isfinite(problem.able_s[:idle]).any(axis=1).sum(), _IDLE_ROBOTS,
-                           (WAIT_WEIGHT, 1.0))
+        spare = np.isfinite(problem.able_s[:idle]).any(axis=1).sum()
+        weight = max(np.interp(spare, _IDLE_ROBOTS, (WAIT_WEIGHT, 1.0)),
+                     np.interp(load, _LOADS, (1.0, WAIT_WEIGHT)))
         extra_s = weight * problem.free_in_s + [
             TOPPING_UP_S * (robot.name in topping_up) for robot in problem.robots]
         costs_s: np.ndarray = problem.able_s + extra_s[:, None]

@@ -52,7 +52,7 @@ class Matching:
         self._is_by_plugin = pairs is not None
         if pairs is None:
             pairs, by = problem.solve(self._strategy, ahead.costs_s(
-                now_s, parts.ros_time(), problem, topping_up), has_time), ''
+                now_s, parts.ros_time(), problem, topping_up, self._busy.load), has_time), ''
         reasons, starts = problem.reasons(pairs), {}
         for row, _, order_id in pairs:
             if row < len(idle):

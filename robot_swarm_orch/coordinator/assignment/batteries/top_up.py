@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 
-LOW_LOAD = 0.6
+LOW_LOAD = 0.4
 """Demand is low while less than this share of the fleet works."""
 
 _LEAST_LEAD = 0.1
