@@ -27,7 +27,8 @@ setup(
     name=NAME,
     version='0.2.0',  # as in package.xml; catkin_prepare_release writes both
     packages=find_packages(str(ROOT), include=[NAME, f'{NAME}.*']),
-    package_data={NAME: ['py.typed', 'models/*', 'desk/*.*', 'desk/*/*']},
+    package_data={NAME: ['py.typed', 'models/*', 'desk/*.*', 'desk/*/*',
+                         'description/*.urdf']},
     data_files=[
         ('share/ament_index/resource_index/packages', [f'resource/{NAME}']),
         (f'share/{NAME}', ['package.xml']),

@@ -31,8 +31,8 @@ ROS_PACKAGES = {
 ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/')
 
 # Anybody may import these, and each of them those before it.
-BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'site', 'simtime',
-        'stops')
+BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'description', 'site',
+        'simtime', 'stops')
 # What each other unit may import, besides those.
 ALLOWED = {
     **dict.fromkeys(('bringup', 'client', 'devices', 'insight', 'raft', 'routing',

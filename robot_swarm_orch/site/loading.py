@@ -35,6 +35,7 @@ from robot_swarm_orch.site.robot_kinds import (
 from robot_swarm_orch.site.streets import (
     against_streets, bridges, junctions_of, neighbours_of, with_doorways)
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
+from robot_swarm_orch.site.vehicles.descriptions import with_own_footprints
 from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
 from robot_swarm_orch.site.vehicles.swept_bodies import swept_bodies_of
@@ -56,7 +57,8 @@ _KEYS = {'docking',
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},
-             'robots': {...: {'names': str}}, 'docking': {...: {'name': str, 'only': str}},
+             'robots': {...: {'names': str, 'description': str}},
+             'docking': {...: {'name': str, 'only': str}},
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
@@ -72,10 +74,12 @@ def load_site(source, site_id: str = '') -> Site:
     with _garbage_left():
         if isinstance(source, Mapping):
             return replace(_build(source, site_id), source=packed(_as_text(source)))
-        drawing = read_site(source)
+        written = _read_site(source)
         try:
-            return replace(_build(drawing, site_id),
-                           source=packed(read_text(Path(source), 'site file')))
+            drawing = with_own_footprints(written, Path(source).parent)
+            text = (read_text(Path(source), 'site file') if drawing is written
+                    else _as_text(drawing))
+            return replace(_build(drawing, site_id), source=packed(text))
         except ConfigError as error:
             raise SiteError(f'the site file {Path(source)}: {error}',
                             getattr(error, 'nodes', ())) from error
@@ -137,6 +141,15 @@ def _garbage_left():
 
 def read_site(path) -> dict:
     """Return the mapping in a site file, not checked; raises SiteError that names the file."""
+    written = _read_site(path)
+    try:
+        return with_own_footprints(written, Path(path).parent)
+    except SiteError as error:
+        raise SiteError(f'the site file {Path(path)}: {error}') from error
+
+
+def _read_site(path) -> dict:
+    """Return the mapping in a site file as it is written."""
     try:
         drawing = read_yaml(path, 'site file', SITE_FORM)
     except ConfigError as error:
@@ -223,8 +236,9 @@ def _build(drawing, site_id) -> Site:
             site.hash, tuple((kind.name, kind.names) for kind in robots),
             tuple(rules.content for rules in driving.values()))))
     if bodies is not None:
+        sizes = tuple(astuple(kind)[:4] for kind in robots)  # without the description
         site = replace(site, body_yaws=bodies.yaws, untyped_radius_m=untyped_m, hash=bits_of((
-            site.hash, untyped_m, tuple(map(astuple, robots)))))
+            site.hash, untyped_m, sizes)))
     limited = {arc: speed_mps for arc, speed_mps in speeds.items() if speed_mps < inf}
     if limited:
         site = replace(site, speeds=limited)

@@ -98,13 +98,14 @@ class RobotKind:
     Robots whose names fit one of `names`, with `*` for anything and `?` for a character.
 
     footprint_radius_m: circle around the largest of them, loaded. footprint: their polygon, None
-    for round robots.
+    for round robots. description: a bundled robot or a URDF file, '' if the site names none.
     """
 
     name: str
     names: Tuple[str, ...]
     footprint_radius_m: float
     footprint: Optional[Footprint] = None
+    description: str = ''
 
     def fits(self, robot: str) -> bool:
         """Return whether a robot is of this kind."""
@@ -241,6 +242,11 @@ class Site:
         """Return the polygon footprint of a robot, None if it is round."""
         kind = self.kind_of_robot(robot)
         return None if kind is None else kind.footprint
+
+    def description_name_of(self, robot: str) -> str:
+        """Return the `description` of a robot's type, '' if there is none."""
+        kind = self.kind_of_robot(robot)
+        return '' if kind is None else kind.description
 
     @property
     def node_count(self) -> int:

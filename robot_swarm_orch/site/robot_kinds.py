@@ -16,6 +16,7 @@ from robot_swarm_orch.site.checks import check_connected
 from robot_swarm_orch.site.format import number_of, some, told_names_of
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
+from robot_swarm_orch.site.vehicles.descriptions import description_in, with_bundled_footprint
 from robot_swarm_orch.site.vehicles.footprint_format import footprint_in, KEYS
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
@@ -23,7 +24,8 @@ if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
-_KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps')
+_KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps',
+         'description')
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
@@ -41,17 +43,18 @@ def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
         names = told['names'] if isinstance(told['names'], list) else [told['names']]
-        footprint = footprint_in(name, told)
+        description = description_in(name, told)
+        footprint = footprint_in(name, with_bundled_footprint(name, told))
         if footprint is not None:
             result.append(RobotKind(name, tuple(map(as_name, names)), footprint.radius_m,
-                                    footprint))
+                                    footprint, description))
             continue
         radius_m = number_of(told, 'footprint_radius_m', footprint_m)
         if not 0.0 < radius_m <= footprint_m:
             raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
-        result.append(RobotKind(name, tuple(map(as_name, names)), radius_m))
+        result.append(RobotKind(name, tuple(map(as_name, names)), radius_m, None, description))
     return tuple(result)
 
 
