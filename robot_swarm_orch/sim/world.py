@@ -74,6 +74,13 @@ class WorldOptions:
         'physics', 0.0, 0.1)
     physics_step_s: float = param(0.02, 'time step of the gazebo physics [s]', 0.001, 0.05)
     drive: str = param('forces', 'how Gazebo moves the robots: forces or wheels')
+    gazebo_world: str = param(
+        '', 'SDF or xacro file of a Gazebo world that replaces the generated scenery; empty: none')
+    gazebo_model: str = param(
+        '', 'SDF, URDF or xacro file of a robot with DiffDrive and gpu_lidar; empty: none')
+    model_robots: int = param(1, 'number of robots, from r001 on, that are gazebo_model', 1, 1000)
+    model_lidar: bool = param(
+        True, 'render the lidar of gazebo_model; false: compute its scans from the site file')
 
     def __post_init__(self):
         """Check ranges and names."""
@@ -83,6 +90,9 @@ class WorldOptions:
         check(self.drive in DRIVES, f'drive {self.drive!r} is not {" or ".join(DRIVES)}')
         check(self.drive == 'forces' or self.physics == 'gazebo',
               f'drive {self.drive!r} needs physics gazebo')
+        check(not (self.gazebo_world or self.gazebo_model)
+              or (self.physics, self.drive) == ('gazebo', 'forces'),
+              'your own Gazebo world or model needs physics gazebo and drive forces')
 
 
 @dataclass(frozen=True)
@@ -433,9 +443,13 @@ class World:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
         high = [(thing.x_m, thing.y_m, thing.radius_m) for thing in self.obstacles
                 if not thing.is_low and thing.is_there(self.time_s)]
-        return self._scanner.ranges(self.x, self.y, self.yaw, robots, high, [
+        ranges = self._scanner.ranges(self.x, self.y, self.yaw, robots, high, [
             self.polygon(robot) for robot in range(len(self.robots))]
             if self.site.has_polygons else ())
+        if self.options.gazebo_model:
+            self.bodies.replace_scans(ranges, range(len(ranges)) if robots is None else robots,
+                                      self.options.scan_range_m)
+        return ranges
 
     def polygon(self, robot: int) -> Tuple[Tuple[float, float], ...]:
         """Return a robot's true polygon, with its load if it has one; () if it is round."""

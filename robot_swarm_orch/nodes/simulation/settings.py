@@ -33,6 +33,13 @@ class SimParams:
     physics_step_s: float = param(0.02, 'time step of Gazebo physics [s]', 0.001, 0.05)
     drive: str = param(
         'forces', 'drive model in Gazebo: forces, or wheels (up to about 50 robots)')
+    gazebo_world: str = param(
+        '', 'SDF or xacro file of a Gazebo world that replaces the generated scenery; empty: none')
+    gazebo_model: str = param(
+        '', 'SDF, URDF or xacro file of a robot with DiffDrive and gpu_lidar; empty: none')
+    model_robots: int = param(1, 'number of robots, from r001 on, that are gazebo_model', 1, 1000)
+    model_lidar: bool = param(
+        True, 'render the lidar of gazebo_model; false: compute its scans from the site file')
     wheel_odometry: bool = param(
         False, 'publish drifting wheel odometry on odom and the localization on pose, as on a '
         'real robot; edge nodes then need pose_source: pose')
@@ -68,4 +75,6 @@ class SimParams:
         return WorldOptions(
             pick_s=self.load_s, drop_s=self.load_s, physics=self.physics,
             slippery_patches=self.slippery_patches, slippery_friction=self.slippery_friction,
-            physics_step_s=self.physics_step_s, drive=self.drive)
+            physics_step_s=self.physics_step_s, drive=self.drive, gazebo_world=self.gazebo_world,
+            gazebo_model=self.gazebo_model, model_robots=self.model_robots,
+            model_lidar=self.model_lidar)

@@ -17,7 +17,7 @@ from pathlib import Path
 import subprocess
 import sys
 import tempfile
-from typing import Dict, List, Optional, Sequence, Tuple
+from typing import Any, Dict, List, Optional, Sequence, Tuple
 import weakref
 
 import numpy as np
@@ -86,6 +86,14 @@ class Engine:
         if len(data) < size:
             raise self._ended()
         return np.frombuffer(data).reshape(self._shape)
+
+    def relay(self, request: Dict[str, Any]) -> Dict[str, Any]:
+        """Send commands to a user's robot models, and return their new messages (`relay.py`)."""
+        self._say(b'r', json.dumps(request))
+        line = self._stdout.readline()
+        if not line.endswith(b'\n'):
+            raise self._ended()
+        return json.loads(line)
 
     def poll(self) -> Requests:
         """Return what a user did with Gazebo's controls since the last call; never blocks."""

@@ -21,6 +21,7 @@ values or a text.
     b   bring  a model as SDF text, which is there from the next step on; no reply
     t   take   the name of a model that was brought; no reply
     h   hold   1 or 0: display the simulation as paused or running; no reply
+    r   relay  JSON for a user's robot models (`relay.py`); replies one line of JSON
     l   load   JSON with `world`, an SDF text, and `time_s`: start again from it; replies one byte
 
 What a user does with Gazebo's controls is written as lines of JSON, with fields of
@@ -50,6 +51,8 @@ HEAD = struct.Struct('<cI')
 EVENTS_FD = 'SWARM_GAZEBO_EVENTS_FD'
 _WORLD = '/world/hall'
 _ANSWER_MS = 1000
+AXLE = 'swarm_axle'
+"""The link between the wheels of a robot that is a user's model."""
 ROBOTS = 'robots'
 """The model whose links the robots are."""
 PARTS = ('lid', 'load')
@@ -236,7 +239,31 @@ class RollingFloor(Floor):
         self.poses = seen
 
 
-FLOORS = {'forces': Floor, 'wheels': RollingFloor}
+class ModelFloor(Floor):
+    """The same where the first robots are a user's models, which drive themselves."""
+
+    _own = 0  # how many they are
+
+    def push(self, ecm: Any) -> None:
+        """Hand the forces of the other robots to the physics, before each step."""
+        if not self._links:
+            self._find_links(ecm)
+        self.wrenches[:3 * self._own] = array('d', bytes(24 * self._own))
+        super().push(ecm)
+
+    def _find_links(self, ecm: Any) -> None:
+        """Look the robots up, by name."""
+        sim = self._sim
+        world = sim.World(sim.world_entity(ecm))
+        models = [model for name in self._names if (model := world.model_by_name(ecm, name))]
+        self._own = len(models)
+        self._links = [sim.Link(sim.Model(model).link_by_name(ecm, AXLE)) for model in models]
+        for name in self._names[self._own:]:
+            self._links.append(
+                sim.Link(sim.Model(world.model_by_name(ecm, ROBOTS)).link_by_name(ecm, name)))
+
+
+FLOORS = {'forces': Floor, 'wheels': RollingFloor, 'models': ModelFloor}
 
 
 class Service:
@@ -250,6 +277,8 @@ class Service:
         self._wishes = Wishes(generation)
         # This file runs as a script, where its package may not be importable.
         self._monitor = import_module('monitor').Monitor(generation.transport, generation.messages)
+        self._relay: Any = (import_module('relay').Relay(generation.transport, generation.messages)
+                            if drive == 'models' else None)
         self._events = int(os.environ.get(EVENTS_FD, 2))
         self._received = bytearray()
         self._initial = {'world': Path(world).read_text(encoding='utf-8'), 'time_s': 0.0}
@@ -265,6 +294,8 @@ class Service:
                 self._report(reset=True)
             self._loop.close()
             self._monitor.forget()
+            if self._relay is not None:
+                self._relay.forget()
             self._loop = self._load(self._wanted, self._loop.paused)
             if self._wanted is not self._initial:
                 self._was_reset, self._wanted = False, self._initial
@@ -306,6 +337,9 @@ class Service:
                     break
                 self._was_reset = False  # the reset has loaded this world already
                 self._replies.write(b'l')
+            elif letter == b'r':
+                reply = self._relay.exchange(json.loads(data))
+                self._replies.write(json.dumps(reply).encode() + b'\n')
             elif letter == b's' and self._was_reset:
                 self._replies.write((array('d', [nan]) * len(self._floor.poses)).tobytes())
             elif letter == b's':

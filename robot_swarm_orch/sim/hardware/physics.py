@@ -13,6 +13,9 @@ def _mujoco_bodies(*arguments):
 
 def _gazebo_bodies(site, config, options, poses, seed):
     """Return bodies that Gazebo moves; ConfigError where it is missing."""
+    if options.gazebo_world or options.gazebo_model:
+        from robot_swarm_orch.sim.hardware.gazebo_models import GazeboModels
+        return GazeboModels(site, config, options, poses, seed)
     if options.drive == 'wheels':
         from robot_swarm_orch.sim.hardware.gazebo_wheels import GazeboWheels
         return GazeboWheels(site, config, options, poses, seed)

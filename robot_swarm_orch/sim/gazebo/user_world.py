@@ -1,0 +1,67 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Puts a user's scenery and robot models into the generated world.
+
+The world keeps its name, time step and core systems, which the simulator controls. The frame of
+the user's world is the map frame of the site, and its floor is at z = 0.
+"""
+
+from copy import deepcopy
+from pathlib import Path
+import re
+from typing import Optional, Sequence
+from xml.etree.ElementTree import Element, fromstring, tostring
+
+from robot_swarm_orch.config import check
+from robot_swarm_orch.sim.gazebo.server import ROBOTS
+from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
+
+_OWN_SYSTEMS = ('Physics', 'UserCommands', 'SceneBroadcaster')
+_SENSORS = ('<plugin filename="gz-sim-sensors-system" name="gz::sim::systems::Sensors">'
+            '<render_engine>ogre2</render_engine></plugin>')
+_FLOOR_BITMASK = 0x0002  # as the generated floor: robots that forces move hover above it
+
+
+def read_world(path: str) -> Element:
+    """Return the <world> of a user's file; ConfigError if it cannot be used."""
+    world = read_sdf(Path(path), 'world')
+    for model in world.findall('model'):
+        name = model.get('name', '')
+        check(not re.fullmatch(rf'{ROBOTS}|r\d{{3,}}', name), f'{path} has a model {name}, a '
+              'name that the fleet uses: rename it, or pass a robot with model:=')
+        for collision in model.iter('collision'):
+            if (re.search('ground|floor', name.lower())
+                    or collision.find('geometry/plane') is not None):
+                set_text(collision, 'surface/contact/collide_bitmask', _FLOOR_BITMASK)
+    return world
+
+
+def combined(generated: str, scenery: Optional[Element], robots: Sequence[Element],
+             render: bool) -> str:
+    """
+    Return the text of a world.
+
+    scenery: replaces all that is generated except the robots. robots: models to add. render:
+    whether Gazebo has to render sensors.
+    """
+    root = fromstring(generated)
+    world = root.find('world')
+    assert world is not None
+    for physics in world.findall('physics'):  # models are tuned for the default collision detector
+        physics[:] = [child for child in physics if child.tag != 'dart']
+    if scenery is not None:
+        world[:] = [child for child in world
+                    if child.tag in ('physics', 'plugin') or child.get('name') == ROBOTS]
+        world.extend([deepcopy(child) for child in scenery if child.tag != 'physics'
+                      and _system(child) not in _OWN_SYSTEMS
+                      and (render or _system(child) != 'Sensors')])
+    world.extend(robots)
+    if render and not any(_system(plugin) == 'Sensors' for plugin in world.iter('plugin')):
+        world.append(fromstring(_SENSORS))
+    return tostring(root, encoding='unicode')
+
+
+def _system(element: Element) -> str:
+    """Return the class name of a plugin; '' for another element."""
+    return element.get('name', '').rpartition('::')[2] if element.tag == 'plugin' else ''
