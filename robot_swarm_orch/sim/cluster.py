@@ -503,6 +503,10 @@ class Cluster:
                     y_m=pose.y_m + away_m * sin(pose.yaw_rad)))
         return seen
 
+    def _sight(self, robot, body):
+        """Return what a robot's camera says; there are cameras only in scenarios."""
+        return None
+
     def _tick_robot(self, robot, ranges):
         """Tick one robot, obey it, and send what it says."""
         world, index, program = self.world, robot.index, robot.program
@@ -517,7 +521,7 @@ class Cluster:
         inputs = Inputs(
             now_s=steady_s, control_s=program.control_s, odometry=body, scan=robot.scan,
             load=robot.hardware.load(), battery=robot.hardware.battery(),
-            is_hushed=program.is_hushed(steady_s), **words)
+            is_hushed=program.is_hushed(steady_s), sight=self._sight(robot, body), **words)
         try:
             outputs = robot.agent.tick(inputs)
         except Crash:

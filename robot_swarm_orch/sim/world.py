@@ -260,6 +260,8 @@ class World:
     def step(self, dt: float) -> None:
         """Move everything on by `dt` seconds, in steps of at most `options.step_s`."""
         parts = max(1, ceil(dt / self.options.step_s - 1e-9))
+        self.obstacles = tuple(thing.moved(self.time_s, zip(self.x, self.y))
+                               for thing in self.obstacles)
         self.bodies.block([(thing.x_m, thing.y_m, thing.radius_m, thing.height_m)
                            for thing in self.obstacles if thing.is_there(self.time_s)])
         for _ in range(parts):
@@ -442,7 +444,8 @@ class World:
     def scans(self, robots=None) -> np.ndarray:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
         high = [(thing.x_m, thing.y_m, thing.radius_m) for thing in self.obstacles
-                if not thing.is_low and thing.is_there(self.time_s)]
+                if not (thing.is_low or thing.is_hidden_from_lidar)
+                and thing.is_there(self.time_s)]
         ranges = self._scanner.ranges(self.x, self.y, self.yaw, robots, high, [
             self.polygon(robot) for robot in range(len(self.robots))]
             if self.site.has_polygons else ())

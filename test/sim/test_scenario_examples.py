@@ -10,7 +10,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 EXAMPLES = Path(__file__).resolve().parents[2] / 'examples' / 'scenarios'
 # Variants of cases that always run, and those that simulate many minutes.
 SLOW = {'head_on_long_lanes', 'lift_opposite_ways_in_area', 'long_patrol', 'short_lanes',
-        'narrow_aisles', 'stuck_dispenser'}
+        'narrow_aisles', 'stuck_dispenser', 'person_in_aisle'}
 
 
 @pytest.mark.parametrize('path', [

@@ -11,14 +11,19 @@ into it. As a text, in the parameter `obstacles` of the simulation:
 
     x y radius [kind [from [until]]]      12.0 3.0 0.5 pallet 30 90
 
-in metres [map frame] and seconds since the world began.
+in metres [map frame] and seconds since the world began. Two things may follow, in this order:
+
+    walks x y trigger stay                walks to x y when a robot is within `trigger` of there,
+                                          and back after `stay`
+    hidden_from_lidar                     only cameras see it, however high it is
 """
 
-from dataclasses import dataclass
-from math import cos, inf, isfinite, sin
+from dataclasses import dataclass, replace
+from math import cos, hypot, inf, isfinite, sin
 from typing import Iterable, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.hardware.walking import Walk
 from robot_swarm_orch.types import Pose
 
 LASER_HEIGHT_M = 0.2
@@ -39,6 +44,8 @@ class Obstacle:
     from_s: float = 0.0
     until_s: float = inf
     yaw_rad: float = 0.0
+    walk: Optional[Walk] = None
+    is_hidden_from_lidar: bool = False
 
     @property
     def height_m(self) -> float:
@@ -54,10 +61,37 @@ class Obstacle:
         """Return whether it is there at a time."""
         return self.from_s <= time_s < self.until_s
 
+    def moved(self, time_s: float, robots: Iterable[Tuple[float, float]]) -> 'Obstacle':
+        """Return it where its walk has taken it by a time; robots: their x and y now."""
+        walk = self.walk
+        if walk is None or not self.is_there(time_s):
+            return self
+        if walk.began_s == inf and any(hypot(x - walk.goal[0], y - walk.goal[1]) <= walk.trigger_m
+                                       for x, y in robots):
+            walk = replace(walk, began_s=time_s)
+        x_m, y_m, yaw_rad = walk.pose_at(time_s)
+        return replace(self, x_m=x_m, y_m=y_m, yaw_rad=yaw_rad, walk=walk)
+
 
 def parse_obstacle(text: str) -> Obstacle:
     """Return the obstacle that a text describes; raises ConfigError that says what is wrong."""
     words = text.split()
+    is_hidden = words[-1:] == ['hidden_from_lidar']
+    words = words[:-1] if is_hidden else words
+    walks_at = words.index('walks') if 'walks' in words else len(words)
+    thing, walk = _parse_standing(text, words[:walks_at]), None
+    if walks_at < len(words):
+        try:
+            x_m, y_m, trigger_m, stay_s = map(float, words[walks_at + 1:])
+            walk = Walk((thing.x_m, thing.y_m), (x_m, y_m), trigger_m, stay_s)
+        except (ValueError, ConfigError) as error:
+            raise ConfigError(f'obstacle {text!r}: expected `walks x y trigger stay`: '
+                              f'{error}') from error
+    return replace(thing, walk=walk, is_hidden_from_lidar=is_hidden)
+
+
+def _parse_standing(text: str, words: list) -> Obstacle:
+    """Return the obstacle of the words `x y radius [kind [from [until]]]` of a text."""
     if not 3 <= len(words) <= 6:
         raise ConfigError(f'obstacle {text!r}: must be `x y radius [kind [from [until]]]`')
     kind = words[3] if len(words) > 3 else 'pallet'

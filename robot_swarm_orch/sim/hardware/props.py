@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The appearance of robots, people and dropped objects in simulated camera images."""
 
-from math import cos, sin
+from math import cos, dist, sin
 
 import numpy as np
 
@@ -13,6 +13,7 @@ from robot_swarm_orch.types import Pose
 # What people wear over their shirts where robots drive, or anything else.
 _VESTS = ((0.95, 0.9, 0.1), (0.95, 0.45, 0.05))
 _BAND = (0.8, 0.8, 0.82)
+_STRIDE_RAD_PER_M = 4.5  # steps of 0.7 m
 
 
 def draw_robot(stage: Stage, pose: Pose, loaded: bool) -> None:
@@ -30,9 +31,9 @@ def draw_robot(stage: Stage, pose: Pose, loaded: bool) -> None:
 
 
 def draw_obstacle(stage: Stage, thing: Obstacle, seed: int) -> None:
-    """Add an obstacle; its colours are drawn from its place, so that they stay."""
-    rng = np.random.default_rng([seed, int(thing.x_m * 97.0) & 0xffff,
-                                 int(thing.y_m * 89.0) & 0xffff])
+    """Add an obstacle; its colours are drawn from its first place, so that they stay."""
+    x_m, y_m = thing.walk.start if thing.walk else (thing.x_m, thing.y_m)
+    rng = np.random.default_rng([seed, int(x_m * 97.0) & 0xffff, int(y_m * 89.0) & 0xffff])
     _DRAW[thing.kind](stage, thing, rng)
 
 
@@ -77,11 +78,14 @@ def _draw_person(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> Non
     wide, facing = 0.75 * thing.radius_m, np.array([cos(thing.yaw_rad), sin(thing.yaw_rad), 0.0])
     side = np.array([-facing[1], facing[0], 0.0])
     trousers, skin = rng.uniform(0.05, 0.5, 3), rng.uniform(0.3, 0.9) * np.array([1.0, 0.8, 0.7])
-    wears_vest, kneels = rng.random() < 0.5, rng.random() < 0.15
+    wears_vest, kneels = rng.random() < 0.5, rng.random() < 0.15 and thing.walk is None
     coat = np.array(_VESTS[rng.integers(2)]) if wears_vest else rng.uniform(0.1, 0.95, 3)
     hip = np.array([thing.x_m, thing.y_m, 0.45 if kneels else rng.uniform(0.82, 0.92)])
     chest = hip + (0.0, 0.0, 0.45) + facing * (0.12 if kneels else 0.0)
     stride = rng.uniform(-0.8, 0.8) * thing.radius_m
+    if thing.walk is not None:
+        walked_m = dist(thing.walk.start, (thing.x_m, thing.y_m))
+        stride = 0.8 * thing.radius_m * sin(_STRIDE_RAD_PER_M * walked_m)
     for sign in (-1.0, 1.0):
         foot = hip + sign * (0.5 * wide * side + stride * facing)
         foot[2] = 0.07

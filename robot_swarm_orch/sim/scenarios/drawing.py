@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Draws a scenario run: the robots' paths on the site, above timelines."""
 
+from dataclasses import replace
 from itertools import groupby
 from math import ceil
 from os import PathLike
@@ -11,7 +12,7 @@ import warnings
 
 import numpy as np
 from robot_swarm_orch.maps.picture import draw_roadmap
-from robot_swarm_orch.sim.scenarios.result import headline, Result
+from robot_swarm_orch.sim.scenarios.result import Frame, headline, Result, SYNTHETIC
 from robot_swarm_orch.site.loading import drawing_in, unpacked, written_out
 from robot_swarm_orch.util.plotting import pyplot
 
@@ -38,7 +39,10 @@ _BESIDE = {'loc': 'upper left', 'bbox_to_anchor': (1.005, 1.0), 'fontsize': 8, '
 
 def draw_result(result: Result, path: Union[str, PathLike]) -> None:
     """Draw the paths and the timelines into a PNG, SVG or PDF file; this needs matplotlib."""
-    plots = pyplot()
+    plots, frame = pyplot(), result.encounters and result.encounters.frame
+    if result.encounters is not None:
+        result = replace(result, events=tuple(sorted(
+            result.events + result.encounters.events, key=lambda event: event.time_s)))
     timelines = {_draw_activities: max(1.1, _rows_in(len(result.robots))), _draw_batteries: 1.2}
     if result.events:
         timelines = {_draw_events: _rows_in(min(len(result.events), 8)), **timelines}
@@ -51,7 +55,12 @@ def draw_result(result: Result, path: Union[str, PathLike]) -> None:
         figure = plots.figure(figsize=(_WIDTH_IN, sum(heights)), dpi=110, layout='constrained')
         try:
             above, below = figure.subfigures(2, 1, height_ratios=heights)
-            _draw_site(above.subplots(), result)
+            if frame:
+                left, right = above.subplots(1, 2, gridspec_kw={'width_ratios': (2, 1)})
+                _draw_site(left, result)
+                _draw_frame(right, frame)
+            else:
+                _draw_site(above.subplots(), result)
             rows = below.subplots(len(timelines), 1, sharex=True,
                                   gridspec_kw={'height_ratios': list(timelines.values())})
             for draw, axes in zip(timelines, rows):
@@ -91,9 +100,27 @@ def _draw_site(axes: 'Axes', result: Result) -> None:
         axes.annotate(name, site.xy[node], xytext=(7, -11), textcoords='offset points', fontsize=8)
     for index, robot in enumerate(result.robots):
         _draw_path(axes, result, index, robot.name if len(result.robots) <= _LABELS_MAX else '')
+    for number, person in enumerate(result.scenario.script.people):
+        ends = np.array([(person.x_m, person.y_m), *([person.walk.goal] if person.walk else [])])
+        axes.plot(*ends.T, ':', color='#c62828', zorder=6)
+        axes.plot(*ends[-1], '*', color='#c62828', markersize=14, zorder=6,
+                  label=None if number else 'person')
     axes.plot([], [], 'o', color='grey', fillstyle='none', label='start')
     axes.plot([], [], 'o', color='grey', label='end')
     axes.legend(**_BESIDE)
+
+
+def _draw_frame(axes: 'Axes', frame: Frame) -> None:
+    high, wide = frame.pixels.shape[:2]
+    axes.imshow(frame.pixels, extent=(0, wide, high, 0))
+    for thing in frame.things:
+        x0, y0, x1, y1 = np.clip(thing.box, 0, (wide, high, wide, high))
+        axes.plot((x0, x1, x1, x0, x0), (y0, y0, y1, y1, y0), color='#00e676')
+        axes.annotate(f'{thing.label} {thing.sure:.2f}', (x0, y1), xytext=(2, -11), fontsize=8,
+                      textcoords='offset points', backgroundcolor='#00e676')
+    axes.set(xticks=[], yticks=[], xlim=(0, wide), ylim=(high, 0))
+    axes.set_title(f'camera of {frame.robot} at {frame.time_s:.1f} s', fontsize=10)
+    axes.set_xlabel(fill(SYNTHETIC, 55), fontsize=8)
 
 
 def _draw_path(axes: 'Axes', result: Result, index: int, label: str) -> None:
@@ -159,7 +186,7 @@ def _draw_events(axes: 'Axes', result: Result) -> None:
             event.time_s > 0.8 * result.time_s)
         axes.plot(event.time_s, number % rows, 'D', color=color, markersize=4)
         if len(result.events) <= _LABELS_MAX:
-            axes.annotate(event.text[:40], (event.time_s, number % rows), fontsize=8, color=color,
+            axes.annotate(event.text[:50], (event.time_s, number % rows), fontsize=8, color=color,
                           xytext=(-5 if is_late else 5, 0), textcoords='offset points',
                           va='center', ha='right' if is_late else 'left')
     axes.set_ylim(rows - 0.3, -0.7)

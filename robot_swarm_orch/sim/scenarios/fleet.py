@@ -4,7 +4,7 @@
 
 from collections import deque
 from math import inf
-from typing import Callable, Deque, Dict, List, Optional, Tuple
+from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.coordinator.outputs import Outputs
@@ -18,7 +18,10 @@ from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import (
-    FleetView, Grant, Lease, Order, OrderKind, OrderState, OrderStatus, Safety)
+    FleetView, Grant, Lease, Odometry, Order, OrderKind, OrderState, OrderStatus, Safety, Sight)
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.sim.scenarios.cameras import Cameras
 
 Checkers = Callable[['ScenarioFleet'], Judges]
 OnAnswer = Callable[[str], None]
@@ -42,6 +45,12 @@ class ScenarioFleet(MixedCluster):
                          judges=checkers, placement=[(one.name, one.node) for one in robots],
                          bought=[one.name for one in robots if one.is_vda5050])
         self.world.battery[:] = [one.battery for one in robots]
+        self.world.obstacles = self.script.people
+        self.cameras: Optional['Cameras'] = None
+        seeing = {one.name: one.config for one in robots if one.config.camera}
+        if seeing:  # only then are OpenCV, ONNX Runtime and MuJoCo needed
+            from robot_swarm_orch.sim.scenarios import cameras
+            self.cameras = cameras.Cameras(self.world, seeing, self.script.camera_model, seed)
         self.statuses: Dict[str, OrderStatus] = {}
         self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
         self._open: Dict[str, Order] = {}
@@ -121,6 +130,9 @@ class ScenarioFleet(MixedCluster):
             self.history[name].append((self.now_s, status.state, status.robot))
             if status.state in FINAL_STATES:
                 del self._open[name]
+
+    def _sight(self, robot: SimRobot, body: Optional[Odometry]) -> Optional[Sight]:
+        return None if self.cameras is None else self.cameras.look(robot.name, body, self.now_s)
 
     def _tick_robot(self, robot: SimRobot, ranges: Optional[np.ndarray]) -> None:
         super()._tick_robot(robot, ranges)

@@ -9,11 +9,12 @@ from typing import Mapping, Union
 
 import numpy as np
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.scenarios.model import Scenario, Script
+from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
 from robot_swarm_orch.sim.scenarios.parse_events import ACTIONS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
+from robot_swarm_orch.sim.scenarios.parse_people import parse_people
 from robot_swarm_orch.sim.scenarios.section import Section, shown
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.loading import SITE_FORM
@@ -23,7 +24,8 @@ from robot_swarm_orch.util.yaml_files import read_yaml
 SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
-         'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s')
+         'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
+         'people', 'camera_model')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -31,6 +33,7 @@ _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'pl
              'parameters': {}, 'pick_parameters': {}, 'drop_parameters': {}}
 _FORM = {
     'name': str, 'description': str, 'site': SITE_FORM, 'robot': {'tools': str},
+    'camera_model': str,
     'robots': {...: {'at': str, 'tools': str}},
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
@@ -72,7 +75,8 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
                   {timed.order.order_id: timed.at_s for timed in orders})
     events = parse_events(top, names, duration_s)
     script = Script(options, robots, orders, events,
-                    parse_expectations(top, names, events, duration_s))
+                    parse_expectations(top, names, events, duration_s), parse_people(top),
+                    top.text('camera_model', CAMERA_MODEL))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

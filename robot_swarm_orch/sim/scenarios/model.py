@@ -11,6 +11,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.operator_commands import (
     Blockage, Cancellation, Confirmation, Drain, Pause, SlotWord)
 from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import drawing_in, unpacked
 from robot_swarm_orch.site.writing import plain
@@ -19,6 +20,9 @@ from robot_swarm_orch.util.documents import Document, Json
 
 LEADER = 'leader'
 """In an event: the coordinator that leads at that time."""
+
+CAMERA_MODEL = 'floor'
+"""The detector of robots with a camera, unless the scenario names another."""
 
 FINAL_STATES = frozenset((OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED,
                           OrderState.REFUSED))
@@ -97,6 +101,8 @@ class Script:
     orders: Tuple[TimedOrder, ...]
     events: Tuple[Event, ...]
     expectations: Tuple[Expectation, ...]
+    people: Tuple[Obstacle, ...] = ()
+    camera_model: str = CAMERA_MODEL
 
 
 @dataclass(frozen=True, eq=False)

@@ -26,9 +26,8 @@ _COORDINATORS_MAX = 7
 _BATTERY = 0.95
 # Besides the words of events, the simulated network has endpoints with these names.
 _RESERVED = (LEADER, FLEET, 'client', 'customers', 'doors', 'peers')
-# The loop fixes the control period; scenarios have no cameras, and `lidar` decides on scans.
-_FLEET_KEYS = [name for name in parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
-               if not name.startswith('camera')]
+# The loop fixes the control period, and `lidar` decides on scans.
+_FLEET_KEYS = parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
 # The simulated world and the checkers have one value of these for all robots.
 _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
            'command_ttl_max_s')
@@ -134,6 +133,8 @@ def _robot(name: str, section: Section, node: int, site: Site,
     if too_large:
         raise section.error(f'{name} is {too_large}')
     is_vda5050 = section.flag('vda5050')
+    if is_vda5050 and config.camera:
+        raise section.error('a VDA 5050 vehicle has no simulated camera: set `camera: false`')
     if is_vda5050 and any(site.barred_to(name).isdisjoint(ride) for ride in site.rides):
         raise section.error('scenarios cannot simulate VDA 5050 vehicles in lifts: remove '
                             '`vda5050`, or put the lifts in an area that is `only` for others')

@@ -4,13 +4,19 @@
 
 from collections import Counter
 from dataclasses import asdict, dataclass, field
-from typing import Iterator, List, Optional, Tuple
+from typing import Iterator, List, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.sim.scenarios.model import Scenario
 from robot_swarm_orch.util.documents import Document
 
+if TYPE_CHECKING:
+    import numpy as np
+    from robot_swarm_orch.perception.onboard.detector import Thing
+
 MET, FAILED, UNDECIDED = 'met', 'failed', 'undecided'
 _LINES_MAX = 8
+SYNTHETIC = ('The bundled detectors were trained on synthetic images from this same renderer: '
+             'this shows the pipeline, not accuracy in the real world.')
 
 
 @dataclass(frozen=True)
@@ -70,6 +76,26 @@ class Sample:
 
 
 @dataclass(frozen=True)
+class Frame:
+    """A camera image and what the detector found in it."""
+
+    robot: str
+    time_s: float
+    things: Tuple['Thing', ...]
+    blocked_by: str  # the class that blocks the lane, if one does
+    pixels: 'np.ndarray' = field(repr=False, compare=False)
+
+
+@dataclass(frozen=True)
+class Encounters:
+    """What happened between robots and people."""
+
+    gap_min_m: float  # between any footprint and any person; negative: they overlapped
+    events: Tuple[EventResult, ...]
+    frame: Optional[Frame]  # the first in which a person blocked a lane
+
+
+@dataclass(frozen=True)
 class Result:
     """What happened in a run; times are virtual seconds since its start."""
 
@@ -85,6 +111,7 @@ class Result:
     driven_m: float
     samples: Tuple[Sample, ...] = field(repr=False)
     plugin_failures: Tuple[str, ...] = ()  # the default decided instead
+    encounters: Optional[Encounters] = None  # None without people
 
     @property
     def passed(self) -> bool:
@@ -102,6 +129,9 @@ class Result:
                 'time_s': self.time_s, 'driven_m': self.driven_m,
                 'violations': list(self.violations), 'events_skipped': self.events_skipped,
                 'plugin_failures': list(self.plugin_failures),
+                **({} if self.encounters is None else {'encounters': {
+                    'gap_min_m': self.encounters.gap_min_m,
+                    'events': [asdict(event) for event in self.encounters.events]}}),
                 **{key: [asdict(item) for item in getattr(self, key)]
                    for key in ('checks', 'orders', 'robots', 'events')}}
 
@@ -118,6 +148,11 @@ def headline(result: Result) -> str:
 
 def _summary(result: Result) -> Iterator[str]:
     yield headline(result)
+    if result.encounters is not None:
+        yield f'People (least gap to a robot: {result.encounters.gap_min_m:.2f} m):'
+        yield from (f'  {one.time_s:.1f} s: {one.text}' for one in result.encounters.events)
+    if any(robot.config.camera for robot in result.scenario.script.robots):
+        yield SYNTHETIC
     yield from _part('Violated', list(result.violations))
     yield from _part('Failed', [f'{check.time_s:.1f} s: expected that {check.text}, but '
                                 f'{check.found}' for check in result.checks

@@ -9,6 +9,7 @@ from typing import Callable, Optional
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sim.scenarios.actions import Director
 from robot_swarm_orch.sim.scenarios.checking import Checker
+from robot_swarm_orch.sim.scenarios.encounters import EncounterLog
 from robot_swarm_orch.sim.scenarios.fleet import Checkers, ScenarioFleet
 from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker, ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
@@ -48,6 +49,7 @@ class Run:
         self._director = Director(self.fleet, scenario.script)
         self._checker = Checker(self.fleet, scenario.script.expectations, scenario.duration_s)
         self._recorder = Recorder(self.fleet)
+        self._encounters = EncounterLog(self.fleet)
         self._has_crashed = False
 
     def finish(self, full: bool = False, progress: Optional[Progress] = None) -> Result:
@@ -61,11 +63,13 @@ class Run:
                 self._recorder.sample()
                 if progress is not None:
                     progress(fleet.now_s, fleet.finished_orders)
-                if not full and fleet.judges.violations():
+                if not full and (fleet.judges.violations() or self._encounters.violations):
                     break
         self._recorder.sample(is_last=True)
         result = self._result()
         fleet.plugins.close()
+        if fleet.cameras is not None:
+            fleet.cameras.close()
         return result
 
     def _advance(self, steps: int, acts: bool = True) -> bool:
@@ -75,6 +79,7 @@ class Run:
                 if acts:
                     self._director.act()
                 self.fleet.step()
+                self._encounters.update()
         except Exception as error:
             frame = extract_tb(error.__traceback__)[-1]
             self.fleet.judges.failed(f'{Path(frame.filename).name}:{frame.lineno}', error)
@@ -92,11 +97,13 @@ class Run:
             fleet.judges.order.close([one.order.order_id for one in script.orders
                                       if self._state(one) == OrderState.DONE])
         return Result(
-            self._scenario, self._seed, time_s, checks, tuple(fleet.judges.violations()),
+            self._scenario, self._seed, time_s, checks,
+            (*fleet.judges.violations(), *self._encounters.violations),
             tuple(map(self._order, script.orders)), tuple(map(self._robot, fleet.robots)),
             tuple(self._director.log), self._director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
-            tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures))
+            tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures),
+            self._encounters.result())
 
     def _state(self, timed: TimedOrder) -> OrderState:
         history = self.fleet.history.get(timed.order.order_id)
