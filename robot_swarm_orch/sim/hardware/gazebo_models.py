@@ -148,7 +148,8 @@ def scan_points(scan: Dict[str, Any], model: UserModel, pose: Sequence[float]) -
     ranges = np.array(scan['ranges'], dtype=float)
     ranges[ranges == -np.inf] = scan['range_min']  # too close to measure (REP 117)
     hit = np.isfinite(ranges)
-    flat = ranges[hit] * np.exp(1j * np.linspace(*scan['angles'], len(ranges))[hit])
+    first, last = scan['angles']
+    flat = ranges[hit] * np.exp(1j * np.linspace(first, last, len(ranges))[hit])
     x, y = model.lidar_pose[:2, :2] @ (flat.real, flat.imag) + model.lidar_pose[:2, 3:]
     points = (x + 1j * y)[np.hypot(x, y) > model.radius_m]
     return points * np.exp(1j * pose[2]) + complex(pose[0], pose[1])
