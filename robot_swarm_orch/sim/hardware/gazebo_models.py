@@ -50,7 +50,7 @@ class GazeboModels(GazeboBodies):
             self._model.check_config(config)
             self._names = robot_ids(len(self._start))[:options.model_robots]
             options = replace(options, physics_step_s=min(options.physics_step_s, _STEP_S))
-        self._commands = np.zeros((2, len(self._names)))  # speeds and yaw rates
+        self._commands: np.ndarray = np.zeros((2, len(self._names)))  # speeds and yaw rates
         self._odometry = np.zeros((len(self._names), 5))  # x, y, yaw, speed, yaw rate
         self._points: Dict[int, Tuple[float, np.ndarray]] = {}  # time and map points of a scan
         super().__init__(site, config, options, poses, seed, engine)
