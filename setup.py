@@ -51,6 +51,7 @@ setup(
                     'doors': ['paho-mqtt>=2.0', 'pymodbus>=3.10'],
                     'brokers': ['aio-pika>=9.4', 'nats-py>=2.9', 'paho-mqtt>=2.0'],
                     'oidc': ['authlib>=1.9'],
+                    'xacro': ['xacro>=2.0'],
                     'ray': ['ray>=2.9']},
     zip_safe=False,
     maintainer='robot_swarm_orch contributors',

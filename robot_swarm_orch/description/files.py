@@ -75,4 +75,6 @@ def _expanded(path: Path) -> str:
         try:
             return str(xacro.process_file(str(path)).toxml())
         except Exception as error:  # expressions in the file may raise anything
-            raise ConfigError(f'xacro cannot expand {path}: {error}') from error
+            cause = getattr(error, 'exc', None)
+            reason = cause if isinstance(cause, ConfigError) else error
+            raise ConfigError(f'xacro cannot expand {path}: {reason}') from error

@@ -76,7 +76,8 @@ def _resize(part: Element, scale: Scale) -> None:
         _set(part, sphere, 'radius', [numbers_of(part, sphere, 'radius', 1)[0] * scale.height])
     else:
         is_wheel = any(numbers_of(part, 'origin', 'rpy', 3, '0 0 0'))
-        factors = (scale.height, scale.side) if is_wheel else (min(scale), scale.height)
+        across = min(scale.side, scale.along(x) / x) if x else min(scale)
+        factors = (scale.height, scale.side) if is_wheel else (across, scale.height)
         for key, factor in zip(('radius', 'length'), factors):
             _set(part, cylinder, key, [numbers_of(part, cylinder, key, 1)[0] * factor])
 
