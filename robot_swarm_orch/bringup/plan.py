@@ -17,6 +17,7 @@ from types import MappingProxyType
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.about import share_dir
+from robot_swarm_orch.bringup.rviz_robots import with_robots
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.domain.node_kinds import kind_of, KINDS, parameter_names
 from robot_swarm_orch.simtime.state import speed_text
@@ -333,7 +334,8 @@ def sim_process(plan: FleetPlan) -> ProcessSpec:
 
 def viz_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that draws the fleet for RViz and Foxglove."""
-    return _process(plan, 'viz', {'nice': VIZ_NICE})
+    goals = {'goal_robot': plan.robots[0]} if plan.simulate and plan.robots else {}
+    return _process(plan, 'viz', {'nice': VIZ_NICE, **goals})
 
 
 def gateway_process(plan: FleetPlan) -> ProcessSpec:
@@ -403,12 +405,14 @@ def write_parameters(spec: ProcessSpec, folder: Path) -> str:
     return str(path)
 
 
-def rviz_config(site_id: str, folder: Path, site_file: str = '') -> str:
+def rviz_config(site_id: str, folder: Path, site_file: str = '',
+                robots: Tuple[str, ...] = (), chosen: str = '') -> str:
     """
     Return the path of an RViz configuration for a site, written into a folder.
 
     It is config/fleet.rviz, which shows the demo warehouse, with the topics of that site id, and
-    looking down on the whole site of `site_file`, if one is named.
+    looking down on the whole site of `site_file`, if one is named. Simulated `robots` get
+    models, and the `chosen` one (default: the first) its frames and sensors too.
     """
     text = (share_dir() / 'config' / 'fleet.rviz').read_text(encoding='utf-8')
     text = text.replace('/fleet/warehouse/', f'/fleet/{site_id}/')
@@ -419,6 +423,8 @@ def rviz_config(site_id: str, folder: Path, site_file: str = '') -> str:
         for name, value in (('X', 0.5 * (x0 + x1)), ('Y', 0.5 * (y0 + y1) + 0.5 * RVIZ_BANNER_M),
                             ('Scale', scale)):
             text = re.sub(rf'(?m)^      {name}: .*$', f'      {name}: {value:.3f}', text)
+    if robots:
+        text = with_robots(text, site_id, robots, chosen or robots[0])
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f'{site_id}.rviz'
     path.write_text(text, encoding='utf-8')

@@ -235,7 +235,9 @@ def window(plan: FleetPlan, given: Dict[str, str]) -> Action:
     check(bool(os.environ.get('DISPLAY') or os.environ.get('WAYLAND_DISPLAY')),
           'rviz:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; '
           'headless:=true publishes the visualization without one')
-    layout = rviz_config(site_id_of(given), Path(fresh_dir()), plan.site_file)
+    layout = rviz_config(site_id_of(given), Path(fresh_dir()), plan.site_file,
+                         plan.robots if plan.simulate else (),
+                         str(plan.viz_parameters.get('goal_robot', '')))
     return Node(package='rviz2', executable='rviz2', name='rviz', namespace='/',
                 arguments=['-d', layout], parameters=[{'use_sim_time': plan.use_sim_time}])
 

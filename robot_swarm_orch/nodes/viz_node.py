@@ -25,6 +25,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.nodes.viz_goal import GoalTool
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.viz.roadmap import occupancy, roadmap
 from robot_swarm_orch.viz.scene import Scene
@@ -67,6 +68,8 @@ class VizNode(Host):
         self._roadmap_out = endpoints.outlet(self._node, topics.ROADMAP)
         self._tf_out = endpoints.outlet(self._node, topics.TF) if self._tf_type else None
         self._inboxes = ()
+        self._goal_tool = (GoalTool(self, self._node, options.goal_robot, header)
+                           if options.goal_robot else None)
         self._due_s, self._left_s, self._stamp_ns = 0.0, None, 0
         self._scene_s = self.metrics.histogram('scene_s')
         self._say_what_stands(occupancy(self.site, options.map_resolution_m))
@@ -97,6 +100,8 @@ class VizNode(Host):
         if site is not None:
             self.change_site(site)
             return
+        if self._goal_tool is not None and self.active:
+            self._goal_tool.step()
         viewers = self._markers_out.listeners if self.active else 0
         followers = self._tf_out.listeners if self.active and self._tf_out is not None else 0
         if not viewers and not followers:
@@ -117,8 +122,12 @@ class VizNode(Host):
             self.metrics.count('scenes', 1)
         # tf2 warns of each transform that repeats a stamp.
         if followers and not (is_paused(self.clock.simulation) and self._stamp_ns == before_ns):
+            # The simulator publishes the frames of its robots; a frame may have only one parent.
+            nodes = set(self._node.get_node_names_and_namespaces())
             self._tf_out.send(self._tf_type(transforms=transforms(
-                self._header, self._options.base_frame, self._scene.poses())))
+                self._header, self._options.base_frame,
+                [(robot, pose) for robot, pose in self._scene.poses()
+                 if ('_base', f'/{robot}') not in nodes])))
 
     def _open(self, now_s) -> None:
         """Begin to listen, with a scene that knows nothing yet."""

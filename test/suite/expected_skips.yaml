@@ -12,9 +12,6 @@
 - tests: test/launch/*
   message: comes with a ROS installation
   why: launch, launch_ros and launch_testing are not among the wheels.
-- tests: test/nodes/test_topics.py::*
-  message: tf2_msgs comes with ROS
-  why: tf2_msgs is not among the wheels.
 - tests: test/nodes/*
   message: comes with Nav2
   why: nav2_msgs and bond are not among the wheels.
