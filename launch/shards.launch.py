@@ -5,10 +5,11 @@
 from dataclasses import replace
 
 from robot_swarm_orch.bringup.shards import read_shards
-from robot_swarm_orch.nodes.launch_actions import data_dir_of, described, file_of, truth_of
+from robot_swarm_orch.nodes.launch_actions import data_dir_of, described, file_of, ORDERS, truth_of
 
 ARGUMENTS = {
     'shards_file': ('', 'file that lists the sites (shards), see config/shards.yaml'),
+    'orders': ORDERS,
     'data_dir': ('', 'directory for persistent logs and journals, with one subdirectory per site; '
                  'empty: robot_swarm_orch/shards in ROS_HOME (default ~/.ros)'),
 }

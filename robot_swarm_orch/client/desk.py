@@ -317,6 +317,8 @@ class Desk:
         leader = self.leader()
         known = (f'The leader is {leader["leader"]}' if leader['leader']
                  else 'There is no leader: the coordinators are electing one or are unreachable')
+        if leader['term'] is None:
+            known += ', or the fleet may still be starting'
         if is_paused(self.simulation()):
             known = PAUSED
         return NoConsensus(f'{text}. {known}', leader, retry_s, reason)

@@ -11,6 +11,7 @@ import asyncio
 from functools import partial
 import os
 from pathlib import Path
+import sys
 import tempfile
 import time
 from typing import Callable, Dict, Iterable, List, Optional, Set, Tuple
@@ -18,8 +19,8 @@ from typing import Callable, Dict, Iterable, List, Optional, Set, Tuple
 from ament_index_python.packages import get_package_prefix, PackageNotFoundError
 from launch import Action, LaunchDescription
 from launch.actions import (
-    DeclareLaunchArgument, GroupAction, LogInfo, OpaqueFunction, SetEnvironmentVariable, Shutdown,
-    TimerAction)
+    DeclareLaunchArgument, GroupAction, LogInfo, OpaqueFunction, PopLaunchConfigurations,
+    PushLaunchConfigurations, SetEnvironmentVariable, Shutdown, TimerAction)
 from launch.substitutions import LaunchConfiguration
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
@@ -28,7 +29,7 @@ from robot_swarm_orch.bringup import (
 from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.launch_checks import judge
+from robot_swarm_orch.nodes.launch_checks import client_arguments, judge
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
@@ -74,6 +75,7 @@ GATEWAY: Dict[str, Tuple[str, str]] = {
 }
 GATEWAY_OPTION = {'gateway': ('false', 'also start the HTTP gateway'), **GATEWAY}
 ACTION = ('true', 'also start a server of the ROS action /fleet/<site_id>/execute_order')
+ORDERS = ('false', 'generate orders for the simulated robots, so that they always have work')
 # Which argument a node's parameter comes from. At its default it gives way to a parameter file.
 ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_sim_time',
                'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
@@ -116,10 +118,13 @@ def described(arguments: Dict[str, Tuple[str, str]],
         last = more(given) if more else []
         return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
 
+    # An include has no scope of its own: our defaults must not become those of the next file.
     return LaunchDescription([
+        PushLaunchConfigurations(),
         *(DeclareLaunchArgument(name, default_value=default, description=text)
           for name, (default, text) in every.items()),
-        OpaqueFunction(function=started)])
+        OpaqueFunction(function=started),
+        PopLaunchConfigurations()])
 
 
 def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]:
@@ -128,6 +133,7 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
           f'log_level:={given["log_level"]} must be one of {", ".join(LOG_LEVELS)}')
     respawn = truth_of(given, 'respawn')
     is_headless = 'headless' in given and truth_of(given, 'headless')
+    has_orders = 'orders' in given and truth_of(given, 'orders')
     result = dds_environment(given)
     for plan in plans:
         specs = processes(plan) if len(plans) == 1 else shard_processes(plan)
@@ -135,6 +141,9 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
         coordinators = {spec.name for spec in specs if spec.executable == COORDINATOR}
         for spec in specs:
             result += Keeper(spec, given['log_level'].lower(), coordinators).start(respawn)
+        if coordinators:
+            words = client_arguments(plan, specs) + ['--orders'] * (has_orders and plan.simulate)
+            result += ClientKeeper(words, plan.domain).start(respawn)
         if plan.viz and not is_headless:
             result.append(window(plan, given))
     return result
@@ -162,16 +171,19 @@ class Keeper:
         environment[GIVES_WAY] = str(EXIT_GIVES_WAY)
         if spec.domain is not None:
             environment['ROS_DOMAIN_ID'] = str(spec.domain)
-        node = Node(package=PACKAGE, executable=spec.executable, name=spec.node_name,
-                    output='screen', emulate_tty=True, on_exit=on_exit,
-                    parameters=parameters_of(spec), remappings=list(spec.remappings),
-                    additional_env=environment,
-                    arguments=['--ros-args', '--log-level', self._log_level])
+        node = self._node(output='screen', emulate_tty=True, on_exit=on_exit,
+                          additional_env=environment)
 
         def remember(context):
             self._command = Command(node.process_details)
         return [GroupAction([PushRosNamespace(spec.namespace), node,
                              OpaqueFunction(function=remember)])]
+
+    def _node(self, **common) -> Node:
+        spec = self._spec
+        return Node(package=PACKAGE, executable=spec.executable, name=spec.node_name,
+                    parameters=parameters_of(spec), remappings=list(spec.remappings),
+                    arguments=['--ros-args', '--log-level', self._log_level], **common)
 
     def _restart(self, context) -> List[Action]:
         """Return the action that starts it with the first command line and environment."""
@@ -204,6 +216,19 @@ class Keeper:
             if not self._coordinators:
                 raise ConfigError(f'{text}. No coordinator of this fleet is left')
         return _fail(text)
+
+
+class ClientKeeper(Keeper):
+    """Starts `launch_client.py`, which prints the ready line and generates orders."""
+
+    def __init__(self, words: List[str], domain: Optional[int]):
+        """Take its arguments and its ROS domain."""
+        super().__init__(ProcessSpec('fleet', 'fleet', '/', {}, domain=domain), 'info')
+        self._words = words
+
+    def _node(self, **common) -> Node:
+        return Node(executable=sys.executable, exec_name=self._spec.name,
+                    arguments=['-m', f'{PACKAGE}.nodes.launch_client', *self._words], **common)
 
 
 def _fail(text: str) -> List[Action]:

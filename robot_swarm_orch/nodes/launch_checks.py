@@ -11,13 +11,13 @@ are the nodes' own: the settings in `kinds.KINDS`, filled in as ROS fills in par
 from dataclasses import fields
 import re
 from typing import (
-    Any, Callable, Dict, Iterable, Iterator, Optional, Pattern, Tuple, Type, TYPE_CHECKING,
+    Any, Callable, Dict, Iterable, Iterator, List, Optional, Pattern, Tuple, Type, TYPE_CHECKING,
     TypeVar)
 
 from rclpy.exceptions import InvalidTopicNameException
 from rclpy.validate_topic_name import validate_topic_name
 from robot_swarm_orch.about import default_site_file
-from robot_swarm_orch.bringup import ProcessSpec
+from robot_swarm_orch.bringup import FleetPlan, ProcessSpec
 from robot_swarm_orch.config import (
     check, check_fleet, CoordinatorConfig, DEFAULT_SITE, RobotConfig)
 from robot_swarm_orch.domain.node_kinds import KINDS, plain_name
@@ -45,7 +45,7 @@ def judge(specs: Iterable[ProcessSpec],
     site_ids: Dict[str, str] = {}
     for spec in specs:
         try:
-            values = _values(spec)
+            values = values_of(spec)
             path = values.get('site_file') or default_site_file()
             if path not in site_ids:
                 site_ids[path] = load_site(path).name
@@ -57,6 +57,23 @@ def judge(specs: Iterable[ProcessSpec],
                     for item in fields(settings)})
         except ConfigError as error:
             raise type(error)(f'{spec.name}: {error}') from error
+
+
+def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]:
+    """Return the arguments of `launch_client.py` for a fleet with coordinators on this machine."""
+    of_kind = {spec.kind: spec for spec in specs}
+    values = values_of(of_kind['coordinator'])
+    path = values.get('site_file') or default_site_file()
+    words = ['--site', path, '--site-id', values.get('site_id') or load_site(path).name,
+             '--seed', str(plan.seed), '--robots', *plan.robots]
+    gateway = values_of(of_kind['gateway']) if 'gateway' in of_kind else {}
+    if gateway.get('port'):
+        host = {'0.0.0.0': '127.0.0.1', '::': '::1'}.get(gateway['address'], gateway['address'])
+        words += ['--url', f'{"https" if gateway.get("tls_cert_file") else "http"}://'
+                  f'{f"[{host}]" if ":" in host else host}:{gateway["port"]}/']
+    if plan.domain is not None:
+        words += ['--domain', str(plan.domain)]
+    return words + ['--simulated'] * plan.simulate
 
 
 def _judge(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]:
@@ -96,7 +113,7 @@ def settings_in(path: str, config_class: Type[_Settings]) -> _Settings:
                            for item in fields(config_class) if item.name in values})
 
 
-def _values(spec: ProcessSpec) -> Document:
+def values_of(spec: ProcessSpec) -> Document:
     """Return the parameters of a process as ROS will see them, strongest last."""
     values = {name: value for name, value in spec.parameters.items() if name in spec.yielding}
     node = f'{spec.namespace.rstrip("/")}/{spec.node_name}'

@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks the files and programs that a node's parameters name, before a launch starts anything."""
 
+import errno
 import os
 from pathlib import Path
+import socket
 from typing import Mapping
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.device_table import read_table
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
 from robot_swarm_orch.perception.onnx_runtime import model_file
 from robot_swarm_orch.util.documents import Json
@@ -71,3 +74,16 @@ def _check_gateway(values: Mapping[str, Json]) -> None:
     if values['webhooks_file']:
         from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
         load_receivers(values['webhooks_file'])
+    _check_port(values['address'], values['port'])
+
+
+def _check_port(address: str, port: int) -> None:
+    try:
+        family = socket.getaddrinfo(address, port, type=socket.SOCK_STREAM)[0][0]
+        with socket.socket(family, socket.SOCK_STREAM) as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            probe.bind((address, port))
+    except OSError as error:
+        if error.errno == errno.EADDRINUSE:  # the node reports other errors itself
+            raise ConfigError(f'port {port} on {address} is in use: stop the program that uses '
+                              'it, or choose another with gateway_port:=PORT') from error

@@ -10,12 +10,14 @@ from launch.actions import ExecuteProcess
 from robot_swarm_orch.bringup import FleetPlan, simulated_fleet
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, count_of, files_of, fresh_dir, gateway_of, GATEWAY_OPTION, names_of, truth_of)
+    common_of, count_of, files_of, fresh_dir, gateway_of, GATEWAY_OPTION, names_of, ORDERS,
+    truth_of)
 from robot_swarm_orch.sim.gazebo.engine import gazebo_environment
 from robot_swarm_orch.simtime.state import parse_speed
 
 ARGUMENTS: Dict[str, Tuple[str, str]] = {
     'robots': ('10', 'number of simulated robots'),
+    'orders': ORDERS,
     'robots_per_process': ('50', 'maximum number of robots per edge node process; 1: one process '
                            'per robot'),
     'voters': ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five'),

@@ -48,7 +48,7 @@ def entities(name, pushed='', **given):
         if isinstance(entity, launch.actions.DeclareLaunchArgument):
             default = ''.join(part.perform(context) for part in entity.default_value)
             context.launch_configurations[entity.name] = given.pop(entity.name, default)
-        else:
+        elif isinstance(entity, launch.actions.OpaqueFunction):
             found += entity.execute(context)
     assert not given, f'{name} has no arguments {sorted(given)}'
     result = []
@@ -61,7 +61,7 @@ def entities(name, pushed='', **given):
 def started(name, **given):
     """Return the nodes that a launch file starts under some arguments."""
     return [entity for entity in entities(name, **given)
-            if isinstance(entity, launch_ros.actions.Node)]
+            if isinstance(entity, launch_ros.actions.Node) and entity.node_package]
 
 
 def namespaces(name, **given):
@@ -179,7 +179,7 @@ def test_a_coordinator_is_started_alone_and_outside_of_pushed_namespaces():
     assert executables(started('coordinator.launch.py', node_id='c2')) == [
         'coordinator_node', 'action_node']
     assert executables(started('coordinator.launch.py', action='false')) == ['coordinator_node']
-    assert namespaces('coordinator.launch.py', pushed='/r008') == ['/', '/']
+    assert namespaces('coordinator.launch.py', pushed='/r008') == ['/', '/', '/']
 
 
 def test_a_fleet_has_all_coordinators_and_a_node_for_each_robot():
@@ -307,3 +307,11 @@ def test_a_wrong_configuration_and_a_wanted_end_are_final():
 def test_a_wrong_argument_is_refused_with_a_reason(name, given, word):
     with pytest.raises(ConfigError, match=word):
         started(name, **given)
+
+
+def test_defaults_do_not_leak_into_the_including_file():
+    context = launch.LaunchContext()
+    context.launch_configurations['robot_id'] = 'r001'
+    for entity in description('robot.launch.py').entities:
+        entity.execute(context)
+    assert context.launch_configurations == {'robot_id': 'r001'}

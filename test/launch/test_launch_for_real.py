@@ -88,5 +88,5 @@ def test_ctrl_c_ends_ros2_launch_and_leaves_no_process(environment, tmp_path, wh
             pass
         launch.wait()
     said = log.read_text()
-    assert said.count('process has finished cleanly') == 3, said
+    assert said.count('process has finished cleanly') == said.count('process started'), said
     assert 'Traceback' not in said and 'escalating' not in said, said

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a node's parameters name is checked before a launch; these tests need no `launch`."""
 
+import socket
+
 import pytest
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.errors import ConfigError
@@ -46,3 +48,11 @@ def test_an_including_launch_file_may_supply_the_table_of_doors():
     check_inputs('device', values, may_inherit=True)
     with pytest.raises(ConfigError, match='doors_file is missing'):
         check_inputs('device', values)
+
+
+def test_a_gateway_port_in_use_is_rejected():
+    with socket.create_server(('127.0.0.1', 0)) as other:
+        port = other.getsockname()[1]
+        with pytest.raises(ConfigError, match=f'port {port} .* is in use.*gateway_port:='):
+            check('gateway', port=port)
+    check('gateway', port=port)

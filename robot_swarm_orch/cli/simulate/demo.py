@@ -7,7 +7,7 @@ import os
 import sys
 
 from robot_swarm_orch.cli.arguments import (
-    a_count, a_positive, chosen_domain, stay_on_this_machine)
+    a_count, a_positive, a_whole, chosen_domain, stay_on_this_machine)
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_domain, on_fleet
 from robot_swarm_orch.errors import ConfigError
@@ -107,9 +107,9 @@ def _add_place(command, chosen) -> None:
         help='maximum straight-line distance from pick to station, in meters (default: unlimited)')
     add('--handling', type=a_positive, default=chosen.handling_s, metavar='SECONDS',
         help="duration of a pick or drop in seconds (default: the simulator's 5 s)")
-    add('--backlog', type=a_count, default=chosen.backlog, metavar='N',
+    add('--backlog', type=a_whole, default=None, metavar='N',
         help='submit new orders whenever fewer than N wait for a robot (default: a quarter of the '
-        'robots, at least 10)')
+        'robots, at least 10); 0: submit none, for your own orders or goals from RViz')
     add('--waves', action='store_true', help='submit orders in groups, some with dependencies and '
         'appointments')
     add_domain(command)
@@ -224,7 +224,8 @@ def _chaos(options) -> int:
 def _work(options) -> dict:
     """Return what orders there are, as DemoOptions has it."""
     return {'retries_per_s': options.retries, 'trip_m': options.trip,
-            'handling_s': options.handling, 'backlog': options.backlog, 'waves': options.waves}
+            'handling_s': options.handling, 'backlog': options.backlog or 0,
+            'no_orders': options.backlog == 0, 'waves': options.waves}
 
 
 def _run_apart(options: DemoOptions, coordinators) -> int:

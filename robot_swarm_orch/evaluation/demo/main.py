@@ -60,7 +60,7 @@ def judge(demo: Demo, evidence: Evidence) -> int:
     truth = load_truth(demo.truth_path, evidence)
     load_history(demo.data_dir, evidence, demo.run_number)
     ghost, options = None, demo.options
-    if evidence.timeline.steady and not evidence.trouble:
+    if evidence.timeline.steady and not evidence.trouble and not options.no_orders:
         print('computing the congestion-free upper bound on throughput', flush=True)
         ghost = orders_per_hour_ghost(
             demo.site, options.robots, options.seed, world=_world(options),

@@ -26,6 +26,7 @@ class DemoOptions:
     retries_per_s: float = 0.0  # orders that are handed in again at random, each second
     waves: bool = False  # whether orders belong together: groups, rows and appointments
     backlog: int = 0  # orders that wait for a robot; 0: max(10, a quarter of the robots)
+    no_orders: bool = False  # whether all orders are left to the user
     trip_m: float = 0.0  # longest way from pick to drop, as the crow flies; 0: any
     handling_s: float = 0.0  # of a pick, and of a drop; 0: as the simulation's default
     physics: str = 'kinematic'  # how bodies move: a name in `sim/hardware/physics.py`

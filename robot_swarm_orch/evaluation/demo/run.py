@@ -330,8 +330,9 @@ class Demo:
             t = now_s - evidence.start_s
             if t >= evidence.timeline.duration_s:
                 break
-            evidence.desk.refill(
-                now_s, time.time() if self._clock is None else 1e-9 * self._clock.ros_ns())
+            if not self.options.no_orders:
+                evidence.desk.refill(
+                    now_s, time.time() if self._clock is None else 1e-9 * self._clock.ros_ns())
             self._client.send(evidence.desk.due(now_s))
             self._injector.turn(now_s)
             if self.options.viewers and t >= 0.5 * evidence.timeline.duration_s:

@@ -1,0 +1,56 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The ready line and the generated orders; these tests need no `launch`."""
+
+from types import SimpleNamespace
+
+import pytest
+from robot_swarm_orch.bringup import default_site_file, processes, simulated_fleet
+from robot_swarm_orch.sim.workload import Workload
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Mode, OrderKind
+
+pytest.importorskip('rclpy', reason='ROS is not installed')
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from robot_swarm_orch.nodes import launch_checks, launch_client  # noqa: E402,I100
+
+ROBOTS = ('r001', 'r002')
+
+
+def test_the_backlog_is_topped_up_and_never_exceeded():
+    workload = Workload(load_site(default_site_file()), ROBOTS, 1, 'a')
+    ids = [[order.order_id for order in workload.refill(waiting)] for waiting in (0, 1, 2, 9)]
+    assert ids == [['a-1', 'a-2'], ['a-3'], [], []]
+
+
+@pytest.mark.parametrize('stations, barred, kind, places', [
+    ('ab', (), OrderKind.MOVE, {'a', 'b'}), ('abc', ('c',), OrderKind.MOVE, {'a', 'b'}),
+    ('a', (), OrderKind.GO, {'', 'a'})])
+def test_a_site_without_storage_gets_orders_that_its_robots_can_do(stations, barred, kind, places):
+    site = SimpleNamespace(
+        storage=(), stations=tuple(stations), parking=(), barred_to=lambda _: frozenset(barred),
+        places={name: SimpleNamespace(node=name) for name in stations})
+    workload = Workload(site, ROBOTS, 1, 'a')
+    for order in (workload.next() for _ in range(20)):
+        assert (order.kind, {order.pick, order.drop}) == (kind, places)
+
+
+def test_what_is_missing_is_named():
+    view = SimpleNamespace(robots=ROBOTS, modes=(Mode.AUTOMATIC, Mode.JOINING))
+    assert 'no leader' in launch_client.missing(None, ROBOTS)
+    assert '1 of 2 robots online, waiting for r002' in launch_client.missing(view, ROBOTS)
+    assert not launch_client.missing(view, ROBOTS[:1])
+
+
+def test_the_ready_line_has_the_port_of_a_parameter_file_and_an_order_to_try(tmp_path):
+    file = tmp_path / 'params.yaml'
+    file.write_text('/**: {ros__parameters: {gateway.port: 9001}}')
+    plan = simulated_fleet(
+        default_site_file(), 2, data_dir=str(tmp_path), site_id='north', gateway=True,
+        gateway_files=(str(file),), gateway_parameters={'address': '127.0.0.1', 'port': 8080},
+        yielding={'port'})
+    options = launch_client._options(launch_checks.client_arguments(plan, processes(plan)))
+    line = launch_client.ready_line(SimpleNamespace(leader_id='c2'), options)
+    for part in ('leader c2, 2 of 2 robots online', 'http://127.0.0.1:9001/', 'orders:=true',
+                 'swarm order station_', '--pick storage_', '--site north'):
+        assert part in line
