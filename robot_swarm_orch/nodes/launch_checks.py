@@ -68,7 +68,8 @@ def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]
              '--seed', str(plan.seed), '--robots', *plan.robots]
     gateway = values_of(of_kind['gateway']) if 'gateway' in of_kind else {}
     if gateway.get('port'):
-        host = {'0.0.0.0': '127.0.0.1', '::': '::1'}.get(gateway['address'], gateway['address'])
+        address = str(gateway['address'])
+        host = {'0.0.0.0': '127.0.0.1', '::': '::1'}.get(address, address)
         words += ['--url', f'{"https" if gateway.get("tls_cert_file") else "http"}://'
                   f'{f"[{host}]" if ":" in host else host}:{gateway["port"]}/']
     if plan.domain is not None:
