@@ -46,6 +46,10 @@
     slippery_friction: 0.1  # wheel friction coefficient on a slippery patch; elsewhere it is 0.8; 0.01 to 2.0
     physics_step_s: 0.02  # time step of Gazebo physics [s]; 0.001 to 0.05
     drive: 'forces'  # drive model in Gazebo: forces, or wheels (up to about 50 robots)
+    gazebo_world: ''  # SDF or xacro file of a Gazebo world that replaces the generated scenery; empty: none
+    gazebo_model: ''  # SDF, URDF or xacro file of a robot with DiffDrive and gpu_lidar; empty: none
+    model_robots: 1  # number of robots, from r001 on, that are gazebo_model; 1 to 1000
+    model_lidar: true  # render the lidar of gazebo_model; false: compute its scans from the site file
     wheel_odometry: false  # publish drifting wheel odometry on odom and the localization on pose, as on a real robot; edge nodes then need pose_source: pose
     publish_clock: false  # publish ROS time on /clock, starting at 1 s, for nodes with use_sim_time; with simulation_time, /clock is always published
     camera_frames_per_s: 0.0  # total rate of simulated camera images, shared by all robots; 0: no cameras [1/s]; 0.0 to 200.0

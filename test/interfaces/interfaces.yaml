@@ -89,6 +89,10 @@ topics:
       /coordinator_c1: best effort, volatile
       /edge: best effort, volatile
       /r101/edge: best effort, volatile
+  /fleet/ring/goal_markers:
+    type: visualization_msgs/msg/MarkerArray
+    publishers:
+      /viz: reliable, volatile
   /fleet/ring/lease:
     type: robot_swarm_orch/msg/FleetLease
     publishers:
@@ -198,6 +202,10 @@ topics:
     subscriptions:
       /edge: best effort, volatile
       /r101/edge: best effort, volatile
+  /goal_pose:
+    type: geometry_msgs/msg/PoseStamped
+    subscriptions:
+      /viz: reliable, volatile
   /r001/battery_state:
     type: sensor_msgs/msg/BatteryState
     publishers:
@@ -1089,6 +1097,8 @@ parameters:
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
     frame_groups: string_array, default [''], read-only
+    gazebo_model: string, default '', read-only
+    gazebo_world: string, default '', read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, (given by the test), read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
@@ -1103,6 +1113,8 @@ parameters:
     map_frame: string, default 'map', read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
+    model_lidar: bool, default True, read-only
+    model_robots: integer, default 1, 1 to 1000, read-only
     nice: integer, default 0, 0 to 19, read-only
     obstacles: string_array, default [''], read-only
     odom_frame: string, default 'odom', read-only
@@ -1199,6 +1211,7 @@ parameters:
     fleet_keys: string, default '', read-only
     forget_s: double, default 10.0, 1.0 to 3600.0, read-only
     frame_groups: string_array, default [''], read-only
+    goal_robot: string, (given by the test), read-only
     in_batches: bool, default False, read-only
     input_error_s: double, default 0.6, 0.01 to 60.0, read-only
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
@@ -1219,6 +1232,10 @@ parameters:
     qos_overrides./diagnostics.publisher.durability: string, default 'volatile', read-only
     qos_overrides./diagnostics.publisher.history: string, default 'keep_last', read-only
     qos_overrides./diagnostics.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/goal_markers.publisher.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/goal_markers.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/goal_markers.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/goal_markers.publisher.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/map.publisher.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/map.publisher.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/map.publisher.history: string, default 'keep_last', read-only
@@ -1241,6 +1258,10 @@ parameters:
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.subscription.reliability: string, default 'reliable', read-only
+    qos_overrides./goal_pose.subscription.depth: integer, default 1, read-only
+    qos_overrides./goal_pose.subscription.durability: string, default 'volatile', read-only
+    qos_overrides./goal_pose.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./goal_pose.subscription.reliability: string, default 'reliable', read-only
     rate_hz: double, default 5.0, 0.2 to 30.0, read-only
     routes: bool, default True, read-only
     simulation_time: bool, default False, read-only
