@@ -86,6 +86,7 @@ def test_a_bundled_robot_is_scaled_into_the_polygon_of_its_type(name):
 
 @pytest.mark.parametrize('seed', range(10))
 def test_poses_agree_with_mujoco_and_the_footprint_contains_all_geometry(seed, tmp_path):
+    os.environ.setdefault('MUJOCO_GL', 'osmesa')  # later tests render; the first import decides
     mujoco, rng = pytest.importorskip('mujoco'), np.random.default_rng(seed)
 
     def origin():
