@@ -33,8 +33,8 @@ def swarm(tmp_path, monkeypatch):
 def checkout(tmp_path):
     """Return a checkout with the files that the build reads."""
     (tmp_path / 'bootstrap').mkdir()
-    for name in ('CMakeLists.txt', 'bootstrap/idl_cache.py', 'package.xml', 'setup.cfg',
-                 'setup.py', 'setup_interfaces.py'):
+    for name in ('CMakeLists.txt', 'bootstrap/idl_cache.py', 'bootstrap/tf_messages.py',
+                 'package.xml', 'setup.cfg', 'setup.py', 'setup_interfaces.py'):
         (tmp_path / name).write_text(name)
     (tmp_path / 'msg').mkdir()
     (tmp_path / 'msg' / 'Lease.msg').write_text('uint64 term\n')
@@ -100,7 +100,8 @@ def set_up(swarm, checkout, monkeypatch):
 def test_the_remaining_packages_are_added_once_and_nothing_is_rebuilt(set_up):
     """The demo installs its own set; the first command that needs more adds to it."""
     assert set_up('demo') == [
-        'virtual environment', 'ROS 2 and build tools', 'messages', 'packages', 'bytecode']
+        'virtual environment', 'ROS 2 and build tools', 'messages', 'tf2_msgs', 'packages',
+        'bytecode']
     assert set_up('top') == []
     assert set_up('demo', '--physics', 'mujoco') == ['remaining packages', 'bytecode']
     assert set_up('setup') == set_up('demo') == []
