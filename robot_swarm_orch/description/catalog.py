@@ -5,25 +5,25 @@
 from functools import lru_cache
 import os
 from pathlib import Path
-from typing import Optional, Protocol, Union
+from typing import Callable, Optional, Protocol, Set, Union
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.description.files import urdf_in
+from robot_swarm_orch.description.files import xml_in
 from robot_swarm_orch.description.model import Description
-from robot_swarm_orch.description.outline import reach_of
+from robot_swarm_orch.description.outline import fits_into
 from robot_swarm_orch.description.parts import Polygon
 from robot_swarm_orch.description.scaling import Scale, scaled_urdf
 from robot_swarm_orch.description.urdf import parse_urdf
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.spelling import did_you_mean
-from scipy.spatial import ConvexHull
 
 BUNDLED = ('default', 'forklift')
 SUFFIXES = ('.urdf', '.xacro', '.xml')
 _FOLDER = Path(__file__).resolve().parent
 _ELONGATED = 1.7  # length over width, from which a robot is drawn as a forklift
 _SCALE_MIN = 0.02
+_reported: Set[str] = set()
 
 
 class _Footprint(Protocol):
@@ -65,20 +65,33 @@ def load_description(name_or_path: Union[str, Path]) -> Description:
         return _bundled(name)
     check_name(name)
     path = Path(os.path.abspath(os.path.expanduser(name)))
-    return parse_urdf(urdf_in(path), str(path), path.parent)
+    return parse_urdf(xml_in(path), str(path), path.parent)
 
 
-def description_of(site: _Site, robot_id: str, radius_m: float = 0.0) -> Description:
+def description_of(site: _Site, robot_id: str, radius_m: float = 0.0,
+                   warn: Optional[Callable[[str], object]] = None) -> Description:
     """
     Return the description of a robot; robots of one type and size share the object.
 
     A bundled robot is scaled to the polygon of the robot's type, or else to `radius_m`, but not
-    beyond the radius that the site allows. A team's own file is never scaled. Where that file is
-    missing, as on a machine that received the site from the fleet, a bundled robot replaces it.
+    beyond the radius that the site allows. A team's own file is never scaled.
+
+    Raises ConfigError if that file is missing or invalid, as it may be on a machine that received
+    the site from the fleet. A running node passes `warn`: it is then called with the problem, once
+    per process, and a bundled robot is returned.
     """
     name, footprint = site.description_name_of(robot_id), site.polygon_of(robot_id)
-    if name not in BUNDLED and os.path.isfile(name):
-        return _own(name)
+    if name and name not in BUNDLED:
+        own = _own(name) if os.path.isfile(name) else (
+            f'the robot description {name} does not exist on this machine: copy it there, or '
+            "correct or remove the robot type's `description` in the site file")
+        if isinstance(own, Description):
+            return own
+        if warn is None:
+            raise ConfigError(f'robot {robot_id}: {own}')
+        if own not in _reported:
+            _reported.add(own)
+            warn(f'robot {robot_id} is shown as a bundled robot: {own}')
     if footprint is not None:
         return _in_polygon(name, footprint.empty)
     allowed_m = site.footprint_of(robot_id)
@@ -88,12 +101,16 @@ def description_of(site: _Site, robot_id: str, radius_m: float = 0.0) -> Descrip
 
 @lru_cache(maxsize=None)
 def _bundled(name: str) -> Description:
-    return parse_urdf(urdf_in(_FOLDER / f'{name}.urdf'), name, _FOLDER)
+    return parse_urdf(xml_in(_FOLDER / f'{name}.urdf'), name, _FOLDER)
 
 
 @lru_cache(maxsize=64)
-def _own(path: str) -> Description:
-    return load_description(path)
+def _own(path: str) -> Union[Description, str]:
+    """Return the description in a file, or what is wrong with it."""
+    try:
+        return load_description(path)
+    except ConfigError as error:
+        return str(error)
 
 
 def _scaled(name: str, scale: Scale) -> Description:
@@ -121,12 +138,9 @@ def _in_polygon(name: str, polygon: Polygon) -> Description:
         length_m, width_m = np.ptp(polygon, axis=0)
         name = 'forklift' if length_m >= _ELONGATED * width_m else 'default'
     factors = np.maximum(_extents(polygon) / _extents(_bundled(name).footprint), _SCALE_MIN)
-    sides = ConvexHull(polygon).equations
-    normals = sides * (1.0, 1.0, 0.0)
     for _ in range(20):  # where the polygon is not a rectangle, the corners may stick out
         robot = _scaled(name, Scale(*factors.tolist()))
-        if all((reach_of(shape, normals) + sides[:, 2] <= 1e-6).all()
-               for shape in robot.collisions):
+        if fits_into(robot.collisions, polygon):
             break
         factors *= 0.95
     return robot

@@ -15,9 +15,9 @@ from robot_swarm_orch.util.text_files import read_text
 _COMMENT = re.compile(r'<!--.*?-->', re.DOTALL)
 
 
-def urdf_in(path: Path) -> str:
-    """Return the URDF text of a file; xacro is expanded with its default arguments."""
-    text = read_text(path, 'robot description')
+def xml_in(path: Path, kind: str = 'robot description') -> str:
+    """Return the text of a URDF or SDF file; xacro is expanded with its default arguments."""
+    text = read_text(path, kind)
     is_xacro = path.suffix.lower() == '.xacro' or '<xacro:' in _COMMENT.sub('', text)
     return _expanded(path) if is_xacro else text
 
@@ -61,7 +61,7 @@ def _expanded(path: Path) -> str:
         import xacro.substitution_args
     except ImportError as error:
         raise ConfigError(f'reading {path} needs xacro: run `pip install xacro` or install '
-                          'ros-$ROS_DISTRO-xacro, or give a plain URDF file') from error
+                          'ros-$ROS_DISTRO-xacro, or give an expanded file') from error
 
     def find(name: str) -> str:
         folder = find_package(name, path.parent)

@@ -45,6 +45,20 @@ def outline_of(shapes: Sequence[Visual]) -> Polygon:
     return tuple(clockwise[first:] + clockwise[:first])
 
 
+def fits_into(shapes: Sequence[Visual], polygon: Polygon) -> bool:
+    """Return whether shapes lie within the convex hull of a polygon, seen from above."""
+    sides = ConvexHull(polygon).equations
+    normals = sides * (1.0, 1.0, 0.0)
+    return all((reach_of(shape, normals) + sides[:, 2] <= 1e-6).all() for shape in shapes)
+
+
+def radius_of(shapes: Sequence[Visual]) -> float:
+    """Return how far shapes reach from the vertical axis of their frame, within 0.004 % [m]."""
+    angles = np.radians(np.arange(360))
+    directions = np.column_stack([np.cos(angles), np.sin(angles), np.zeros_like(angles)])
+    return max((float(reach_of(shape, directions).max()) for shape in shapes), default=0.0)
+
+
 def reach_of(shape: Visual, directions: np.ndarray) -> np.ndarray:
     """Return how far a shape extends along unit vectors (n, 3) of the base frame [m]."""
     local, size = directions @ matrix_of(shape.xyz, shape.rpy)[:3, :3], np.array(shape.size)

@@ -8,11 +8,14 @@ from pathlib import Path
 import socket
 from typing import Mapping
 
+from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import check
+from robot_swarm_orch.description import description_of
 from robot_swarm_orch.devices.device_table import read_table
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
 from robot_swarm_orch.perception.onnx_runtime import model_file
+from robot_swarm_orch.site import load_site, robot_ids
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.roster import read_roster
 
@@ -43,7 +46,15 @@ def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = Fals
         _check_file('model', str(model_file(values['model'])))
     elif kind == 'gateway':
         _check_gateway(values)
-    elif kind == 'sim' and values['physics'] == 'gazebo':
+    elif kind == 'sim':
+        _check_simulator(values)
+
+
+def _check_simulator(values: Mapping[str, Json]) -> None:
+    site = load_site(values['site_file'] or default_site_file())
+    for robot in robot_ids(values['robot_count']):
+        description_of(site, robot)
+    if values['physics'] == 'gazebo':
         from robot_swarm_orch.sim.gazebo.engine import find_gazebo
         find_gazebo()
 

@@ -176,4 +176,17 @@ def test_other_machines_do_not_need_the_file(tmp_path):
         site_with(description=str(urdf))  # as a browser would send it
     urdf.unlink()
     received = site_in(unpacked(site.source))
-    assert received.hash == site.hash and description_of(received, 'r1').name == 'default'
+    assert received.hash == site.hash
+
+
+@pytest.mark.parametrize('text, words', (
+    ('', 'does not exist on this machine: copy it'), ('<robot', 'is not valid XML')))
+def test_an_unusable_file_is_an_error_or_one_warning(text, words, tmp_path):
+    if text:
+        written(tmp_path / 'r.urdf', text)
+    site, warnings = site_with(description=str(tmp_path / 'r.urdf'), footprint=TRUCK), []
+    with pytest.raises(ConfigError, match=f'robot r1: .*r.urdf {words}'):
+        description_of(site, 'r1')
+    for robot in ('r1', 'r2'):
+        assert description_of(site, robot, warn=warnings.append).name == 'forklift'
+    assert len(warnings) == 1 and words in warnings[0]

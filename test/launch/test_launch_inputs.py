@@ -43,6 +43,15 @@ def test_a_missing_gazebo_is_rejected(monkeypatch):
         check('sim', physics='gazebo')
 
 
+def test_a_simulator_needs_the_descriptions_of_its_robots(tmp_path):
+    site = tmp_path / 'site.yaml'
+    site.write_text('{nodes: {a: [0, 0], b: [8, 0]}, edges: [[a, b]], robots: {cart: '
+                    '{names: r002, description: cart.urdf, footprint_radius_m: 0.3}}}')
+    check('sim', site_file=str(site), robot_count=1)
+    with pytest.raises(ConfigError, match=f'robot r002: .*{tmp_path}/cart.urdf does not exist'):
+        check('sim', site_file=str(site), robot_count=2)
+
+
 def test_an_including_launch_file_may_supply_the_table_of_doors():
     values = {'doors_file': '', 'fleet_keys': ''}
     check_inputs('device', values, may_inherit=True)
