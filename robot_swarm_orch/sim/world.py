@@ -92,7 +92,7 @@ class WorldOptions:
               f'drive {self.drive!r} needs physics gazebo')
         check(not (self.gazebo_world or self.gazebo_model)
               or (self.physics, self.drive) == ('gazebo', 'forces'),
-              'your own Gazebo world or model needs physics gazebo and drive forces')
+              'gazebo_world and gazebo_model need physics gazebo and drive forces')
 
 
 @dataclass(frozen=True)
