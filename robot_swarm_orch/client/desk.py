@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 import random
 import secrets
 import time
-from typing import Callable, cast, List, Optional, Protocol, Tuple
+from typing import Callable, cast, Dict, List, Optional, Protocol, Tuple
 
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.order_sequences import in_turn
@@ -25,6 +25,7 @@ from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_o
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.stops.overview import HeldStop, naming, StopOverview
+from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import (
     AuditNote, Clearance, Order, OrderState, OrderStatus, Settlement, Stranding, Unloading)
 from robot_swarm_orch.util.breaker import Breaker
@@ -149,6 +150,7 @@ class Desk:
         self._view, self._view_s = None, float('-inf')
         self._reports = {}   # robot -> (Report, when heard [s])
         self._stops = StopOverview()
+        self._repeated: Dict[object, Tuple[str, str]] = {}  # call of `stop` -> (robot, stop id)
         self._wanted = 0
         self._wanted_since_s = self._unwanted_s = float('-inf')
         self._listeners = []
@@ -370,11 +372,17 @@ class Desk:
         Publish a stop or release until all robots confirm it; see FleetPort.
 
         Without a leader there may be robots that this client does not know of yet: it listens
-        for longer then, and to the end if no coordinator has listed the robots.
+        for longer then, and to the end if no coordinator has listed the robots. A release ends
+        the repeats of the stops that it names, since a later copy would count as a new stop.
         """
         act = replace(act, is_fleet=not robot)
         if not act.active and act.ends is None:
             act = naming(act, await self.stops(), robot)
+        released, call = {(robot, name) for name in act.ends or ()}, object()
+        self._repeated = {other: stop for other, stop in self._repeated.items()
+                          if stop not in released}
+        if act.active:
+            self._repeated[call] = robot, stop_id(act)
         self.want_reports(True)
         began_s = send_s = self._timeout_s()
         since_s, obeys = self._clock(), {}
@@ -384,6 +392,8 @@ class Desk:
                     send_s = self._timeout_s() + STOP_AGAIN_S
                     self._radio.send_stop(act, robot)
                 await self._sleep(STOP_LOOK_S)
+                if act.active and call not in self._repeated:
+                    break
                 obeys = self._obeys(act, robot, since_s)
                 knows_all = robot or self.view() or self.enrolled() and (
                     self._timeout_s() >= began_s + REPORTS_S)
@@ -392,6 +402,7 @@ class Desk:
                         for one in self.last_stops()):
                     break
         finally:
+            self._repeated.pop(call, None)
             self.want_reports(False)
         return obeys
 

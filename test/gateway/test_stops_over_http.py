@@ -7,8 +7,10 @@ import json
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
+from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.middleware.tokens import Caller
+from robot_swarm_orch.types import EmergencyStop
 from virtual_fleet import VirtualFleet
 
 FORM = (b'content-type', b'application/x-www-form-urlencoded')
@@ -51,6 +53,29 @@ def noted(rig, count=1):
         if len(rig.notes) >= count:
             break
     return rig.notes
+
+
+def test_a_stop_that_is_still_being_repeated_does_not_come_back_after_its_release(rig):
+    first, second = rig.robots
+    rig.fleet.cluster.kill_robot(second)  # it never confirms, so the stop is repeated
+
+    async def sleep(for_s):
+        await rig.fleet.sleep(for_s)
+        await asyncio.sleep(0.0)
+    desk = Desk(rig.fleet, rig.config, rig.fleet.clock, sleep=sleep)
+    rig.fleet.attach(desk)
+
+    async def stop_and_release():
+        stopping = asyncio.create_task(desk.stop(EmergencyStop('kim', 1, True), ''))
+        while not desk.last_stops():
+            await asyncio.sleep(0.0)
+        await sleep(0.1)
+        assert not stopping.done()
+        await desk.stop(EmergencyStop('kim', 2, False), '')
+        return await stopping
+    confirmed = rig.run(stop_and_release())
+    assert not rig.fleet.cluster.robots[first].agent.latch.by
+    assert confirmed[first]
 
 
 def test_a_stop_that_one_robot_does_not_obey_is_no_success_and_names_it(rig):
