@@ -9,7 +9,7 @@ what to do.
 
 from typing import Optional, Sequence, Tuple
 
-from robot_swarm_orch.domain.charging import CHARGING
+from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
 from robot_swarm_orch.insight.cause import (
     Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
 from robot_swarm_orch.insight.charging_causes import charging_cause
@@ -29,6 +29,7 @@ SILENT_S = 1.5
 
 # With less charge than this a robot that nobody charges is as good as empty, 0 to 1.
 EMPTY = 0.1
+_CHARGE_REMEDY = 'check that a charger is free and reachable, or move the robot to one'
 
 # What the limiter of a robot may report while it waits for a person, who may stand next to it.
 _AT_REST = (Reason.NONE, Reason.AUTHORITY, Reason.SCAN, Reason.PEER, Reason.DETECTION,
@@ -187,8 +188,7 @@ def _held_back(picture: Picture, report: Report, place: str) -> Optional[Cause]:
     if report.battery < EMPTY:
         return Cause('battery', robot, f'is stopped{place}: its battery is at '
                      f'{100.0 * report.battery:.0f} %, and it gets no orders',
-                     f'is stopped{place} with an empty battery',
-                     'check that a charger is free and reachable, or move the robot to one')
+                     f'is stopped{place} with an empty battery', _CHARGE_REMEDY)
     if view is not None and _is_paused(picture, report):
         return Cause('paused', robot, f'is idle{place}: an operator paused it or its area, so it '
                      'gets no orders', f'is paused{place}',
@@ -214,6 +214,16 @@ def soon_held_back(picture: Picture, robot: str) -> Tuple[Cause, ...]:
         found.append(Cause('drained', robot, 'is drained: it gets no further orders until '
                            + picture.command('undrain', robot)))
     return tuple(found)
+
+
+def running_empty(picture: Picture, robot: str, causes: Sequence[Cause]) -> Tuple[Cause, ...]:
+    """Return that a robot is nearly empty, if its causes need a person and do not say so."""
+    report, own = picture.reports.get(robot), {one.kind for one in causes if one.who == robot}
+    if (report is None or not report.battery < EMPTY or not any(one.remedy for one in causes)
+            or own & {'battery', 'silent', CHARGING, CHARGER_QUEUE}):
+        return ()
+    return (Cause('battery', robot, 'is nearly empty: its battery is at '
+                  f'{100.0 * report.battery:.0f} %', '', _CHARGE_REMEDY),)
 
 
 def _is_paused(picture: Picture, report: Report) -> bool:

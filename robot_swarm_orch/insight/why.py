@@ -17,7 +17,7 @@ from dataclasses import asdict, dataclass
 from typing import Mapping, Optional, Tuple
 
 from robot_swarm_orch.insight.causes import (
-    Cause, cause_of, has_twin, simulation_paused, soon_held_back)
+    Cause, cause_of, has_twin, running_empty, simulation_paused, soon_held_back)
 from robot_swarm_orch.insight.charging_causes import failed_chargers
 from robot_swarm_orch.insight.picture import Picture, Wait
 from robot_swarm_orch.insight.robot_causes import no_lease
@@ -58,7 +58,7 @@ def explain(picture: Picture, robot: str) -> Answer:
     others = [word for word in picture.lacks.get(robot, {}).values() if word not in text]
     known = {cause.kind for cause in causes if cause.who == robot}
     soon = [cause for cause in soon_held_back(picture, robot) if cause.kind not in known]
-    soon += failed_chargers(picture)
+    soon += running_empty(picture, robot, causes) + failed_chargers(picture)
     causes, others = (*causes, *soon), others + [sentence((cause,)) for cause in soon]
     if len(picture.logs) > 1 or has_twin(picture.leaders):
         rivals = Cause('two_fleets', picture.site_id, 'is the site id of two fleets, which are '

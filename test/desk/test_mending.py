@@ -23,7 +23,9 @@ QUEUE_BOUND = 3
 
 def new_fleet():
     """Return a fleet of five robots, few of whose orders may wait, behind a gateway."""
-    return ServedFleet(fleet=LiveFleet(len(ROBOTS), 5.0, queue_bound=QUEUE_BOUND))
+    # Without top-ups, which would send idle robots off in the middle of whichever test runs then.
+    return ServedFleet(
+        fleet=LiveFleet(len(ROBOTS), 5.0, queue_bound=QUEUE_BOUND, top_up_below=0.0))
 
 
 @pytest.fixture(scope='module')

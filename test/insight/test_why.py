@@ -116,6 +116,16 @@ def test_a_robot_at_work_says_at_once_what_people_have_just_told_it(asked, words
     assert f'and nothing limits it. In addition, {words}' in explain(seen, 'r1').text
 
 
+def test_a_nearly_empty_battery_is_not_hidden_by_another_cause_that_needs_a_person():
+    word = report('r1', Reason.AUTHORITY, wanted=(4,), goal=7, battery=0.04)
+    shut = {'waits': (waits('r1', 4, '', 'shut'),)}
+    assert kinds(word, **shut) == ['way_blocked', 'battery']
+    assert 'r1 is nearly empty: its battery is at 4 %; check that a charger' in said(word, **shut)
+    assert kinds(replace(word, battery=0.5), **shut) == ['way_blocked']
+    assert kinds(report('r1', goal=7, speed_mps=1.0, battery=0.04)) == ['driving']
+    assert kinds(report('r1', battery=0.04)) == ['battery']
+
+
 def test_a_blocked_node_is_named_without_the_leaders_words_too():
     seen = picture(report('r1', Reason.AUTHORITY, wanted=(4,), goal=7))
     seen = replace(seen, view=replace(seen.view, blocked=(4,)))
