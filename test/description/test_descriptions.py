@@ -17,6 +17,7 @@ from robot_swarm_orch.description import BUNDLED, description_of, load_descripti
 from robot_swarm_orch.description.poses import matrix_of
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
+from robot_swarm_orch.sim.hardware.mujoco_model import load_mujoco, NoPhysics
 from robot_swarm_orch.sim.hardware.obstacles import LASER_HEIGHT_M
 from robot_swarm_orch.sim.hardware.wheels import BASE_KG, Chassis, WHEEL_RADIUS_M
 from robot_swarm_orch.site.loading import load_site, site_in, unpacked
@@ -86,8 +87,10 @@ def test_a_bundled_robot_is_scaled_into_the_polygon_of_its_type(name):
 
 @pytest.mark.parametrize('seed', range(10))
 def test_poses_agree_with_mujoco_and_the_footprint_contains_all_geometry(seed, tmp_path):
-    os.environ.setdefault('MUJOCO_GL', 'osmesa')  # later tests render; the first import decides
-    mujoco, rng = pytest.importorskip('mujoco'), np.random.default_rng(seed)
+    try:
+        mujoco, rng = load_mujoco(), np.random.default_rng(seed)
+    except NoPhysics as error:
+        pytest.skip(str(error))
 
     def origin():
         xyz, rpy = (' '.join(map(str, rng.uniform(-most, most, 3))) for most in (0.5, 3.0))
