@@ -379,6 +379,8 @@ class CoordinatorNode(Host):
             wire.grow(self._replica.state.keeper.node_count)
             if not leads:
                 self._withdraw_view()
+        if leads or self._replica.raft.leader_id not in (None, self._config.node_id):
+            self._trail.applied(self._replica.state.index)
         if outputs is NOTHING or not leads and not outputs.answers:
             return
         wire.set_time(self.clock.ros_ns())

@@ -35,6 +35,7 @@ class CoordinatorTrail:
         self._commands = {}           # robot -> its newest command
         self._acks = {}               # robot -> (command id, outcome) of the newest line
         self._since_index = 0
+        self._logged_index: Optional[int] = None
 
     def status(self, status) -> None:
         """Note what has become of an order (types.OrderStatus), after commit."""
@@ -82,14 +83,21 @@ class CoordinatorTrail:
             command_id=ack.command_id, outcome=Outcome(ack.outcome).name.lower(), seq=ack.seq,
             **_reason(ack.reason))
 
+    def applied(self, index: int) -> None:
+        """Note a log index that a leader, this one or another, is known to have applied."""
+        self._logged_index = index
+
     def leads(self, since_index: Optional[int], term: int) -> None:
         """
         Note that this coordinator began to lead, or (None) that it no longer does.
 
         since_index: log entry with which it began. What became of orders before that is told to
-        the world again, but was in the log lines of the leader before.
+        the world again, but was in the log lines of the leader before, up to the index given
+        to `applied`. Later entries may have been committed only by this leader.
         """
         self._since_index = since_index or 0
+        if self._logged_index is not None:
+            self._since_index = min(self._since_index, self._logged_index)
         self._log.event('following' if since_index is None else 'leading', term=term)
 
     def disk(self, refused: str, refuses: str, repaired: str) -> None:

@@ -128,6 +128,18 @@ def test_a_new_leader_does_not_write_again_what_the_old_one_wrote():
         ('leading', ''), ('order_done', 'o2'), ('following', '')]
 
 
+def test_a_new_leader_writes_what_the_old_one_proposed_but_did_not_see_committed():
+    log = Log()
+    trail = CoordinatorTrail(log.log)
+    trail.applied(8)
+    trail.leads(10, 4)
+    trail.applied(10)
+    trail.status(OrderStatus('o1', 't', 4, 8, OrderState.DONE))
+    trail.status(OrderStatus('o2', 't', 4, 9, OrderState.DONE))
+    assert [(event['event'], event['order_id']) for event in log.events()] == [
+        ('leading', ''), ('order_done', 'o2')]
+
+
 def test_an_answer_to_a_command_of_the_leader_before_is_told_with_its_order():
     log = Log()
     trail = CoordinatorTrail(log.log)

@@ -134,19 +134,19 @@ class Watched:
         watcher = self.watcher
         watcher.until(lambda: len(watcher.reports) == 2 and all(
             report.mode == Mode.AUTOMATIC for report in watcher.reports.values()), 'all joined')
+        watcher.until(lambda: {f'/coordinator_c{number}' for number in (1, 2, 3)}
+                      <= set(watcher.health), 'all coordinators are up')
+        watcher.until(self.follow, 'the others follow')
         now_s = time.time()
         orders = [Order(f'o{number}', f'trace-{number}', OrderKind.MOVE, 'shelf', 'desk',
                         deadline_s=now_s + (5.0 if number % 2 else 500.0))
                   for number in range(ORDERS)]
 
-        def hand_in():
-            for order in orders:
-                if order.order_id not in watcher.statuses:
-                    watcher.orders.send(watcher.wire.write_order(order))
-        watcher.until(lambda: len(watcher.statuses) == ORDERS, 'all are accepted', hand_in)
-        watcher.until(lambda: {f'/coordinator_c{number}' for number in (1, 2, 3)}
-                      <= set(watcher.health), 'all coordinators are up')
-        watcher.until(self.follow, 'the others follow')
+        # One by one, so that the last one waits for a robot until long after the kill, which
+        # takes the leader's newest log lines with it.
+        for order in orders:
+            watcher.until(lambda: order.order_id in watcher.statuses, 'it is accepted',
+                          lambda: watcher.orders.send(watcher.wire.write_order(order)))
         watcher.until(lambda: sum(self.fleet.said(spec.name).count('order_accepted')
                                   for spec in self.specs) >= ORDERS,
                       'leaders have written down what they accepted')
@@ -236,9 +236,9 @@ def trail_of(watched, trace_id):
 def test_an_order_can_be_followed_through_the_logs_by_its_trace_id(watched):
     """From its acceptance to its end, with every command between, on both sides."""
     trace_id = f'trace-{ORDERS - 1}'
-    watched.watcher.until(lambda: any(event['event'] == 'order_done'
-                                      for event in trail_of(watched, trace_id)),
-                          'the end is written down')
+    watched.watcher.until(lambda: {('order_done', None), ('command_done', 'drop')} <= {
+        (event['event'], event.get('kind')) for event in trail_of(watched, trace_id)},
+        'both sides have written the end down')
     trail = trail_of(watched, trace_id)
     assert {event['order_id'] for event in trail} == {f'o{ORDERS - 1}'}
     happened = list(dict.fromkeys(event['event'] for event in trail
