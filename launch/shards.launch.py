@@ -14,7 +14,7 @@ ARGUMENTS = {
                  'empty: robot_swarm_orch/shards in ROS_HOME (default ~/.ros)'),
 }
 # Each shard has its own.
-OF_EACH = ('site', 'site_id', 'params_file', 'metrics_port', 'rviz', 'headless')
+OF_EACH = ('site', 'site_id', 'params_file', 'metrics_port', 'rviz', 'rviz_robot', 'headless')
 
 
 def plan(given):

@@ -35,7 +35,7 @@ BESIDE_THE_LANE = frozenset({
     'test_bad_files.py', 'test_crashes_over_dds.py', 'test_interfaces.py',
     'test_lifts_over_dds.py', 'test_shift_leader.py', 'test_signed_fleet.py',
     'test_site_over_dds.py', 'test_staging.py', 'test_tutorials.py', 'test_viz_node.py',
-    'test_work_over_dds.py'})
+    'test_rviz_over_dds.py', 'test_work_over_dds.py'})
 
 
 def pytest_addoption(parser):

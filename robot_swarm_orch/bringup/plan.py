@@ -334,8 +334,23 @@ def sim_process(plan: FleetPlan) -> ProcessSpec:
 
 def viz_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that draws the fleet for RViz and Foxglove."""
-    goals = {'goal_robot': plan.robots[0]} if plan.simulate and plan.robots else {}
-    return _process(plan, 'viz', {'nice': VIZ_NICE, **goals})
+    own: Dict[str, object] = {'nice': VIZ_NICE}
+    robot = shown_robot(plan)
+    if robot:
+        own['goal_robot' if plan.simulate else 'shown_robot'] = robot
+    return _process(plan, 'viz', own)
+
+
+def shown_robot(plan: FleetPlan) -> str:
+    """Return the robot that RViz shows in detail, '' if the plan has none; or ConfigError."""
+    given = plan.viz_parameters
+    robot = str(given.get('shown_robot') or given.get('goal_robot') or '')
+    if robot and plan.simulate:
+        check(robot in plan.robots, f'RViz cannot show robot {robot!r:.80}: choose one of the '
+              f'simulated robots, {plan.robots[0]} to {plan.robots[-1]}')
+    check(not robot or is_ros_name(robot),
+          f'RViz cannot show robot {robot!r:.80}: give a robot id, such as r001')
+    return robot or next(iter(plan.robots), '')
 
 
 def gateway_process(plan: FleetPlan) -> ProcessSpec:
@@ -423,8 +438,8 @@ def rviz_config(site_id: str, folder: Path, site_file: str = '',
         for name, value in (('X', 0.5 * (x0 + x1)), ('Y', 0.5 * (y0 + y1) + 0.5 * RVIZ_BANNER_M),
                             ('Scale', scale)):
             text = re.sub(rf'(?m)^      {name}: .*$', f'      {name}: {value:.3f}', text)
-    if robots:
-        text = with_robots(text, site_id, robots, chosen or robots[0])
+    if robots or chosen:
+        text = with_robots(text, robots, chosen or robots[0])
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f'{site_id}.rviz'
     path.write_text(text, encoding='utf-8')

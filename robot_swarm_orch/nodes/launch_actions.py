@@ -26,6 +26,7 @@ from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
 from robot_swarm_orch.bringup import (
     default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config, share_dir)
+from robot_swarm_orch.bringup.plan import shown_robot
 from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
@@ -54,6 +55,9 @@ COMMON: Dict[str, Tuple[str, str]] = {
     'respawn': ('true', 'restart a node that dies, with a backoff of 1, 2, 4, ... 30 s; a node '
                 'with an invalid configuration is not restarted'),
     'rviz': ('false', 'publish the fleet visualization and open RViz'),
+    'rviz_robot': ('', 'with rviz:=true: the robot shown with its TF tree, scan, camera, '
+                   'detections, route and reserved area; in a simulation, the 2D Goal Pose tool '
+                   'gives it orders; empty: the first robot'),
     'headless': ('false', 'with rviz:=true: publish the visualization without opening a window, '
                  'for Foxglove or recording'),
     'fastdds_profile': ('', 'Fast DDS profile (XML file) for all nodes; one_host: the bundled '
@@ -81,6 +85,7 @@ ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_s
                'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
                'join': 'join', 'cmd_vel_stamped': 'cmd_vel_stamped', 'driver': 'driver',
                'voters': 'voters', 'seed': 'seed',
+               'shown_robot': 'rviz_robot', 'goal_robot': 'rviz_robot',
                'address': 'gateway_address', 'port': 'gateway_port',
                'keys_file': 'gateway_keys_file', 'vehicles_file': 'vehicles_file',
                'broker': 'broker', 'broker_port': 'broker_port'}
@@ -261,8 +266,7 @@ def window(plan: FleetPlan, given: Dict[str, str]) -> Action:
           'rviz:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; '
           'headless:=true publishes the visualization without one')
     layout = rviz_config(site_id_of(given), Path(fresh_dir()), plan.site_file,
-                         plan.robots if plan.simulate else (),
-                         str(plan.viz_parameters.get('goal_robot', '')))
+                         plan.robots if plan.simulate else (), shown_robot(plan))
     return Node(package='rviz2', executable='rviz2', name='rviz', namespace='/',
                 arguments=['-d', layout], parameters=[{'use_sim_time': plan.use_sim_time}])
 
@@ -297,6 +301,7 @@ def common_of(given: Dict[str, str]) -> dict:
           f'log_format:={given["log_format"]} must be text or json')
     return {'site_file': file_of(given, 'site'), 'site_id': given['site_id'],
             'use_sim_time': truth_of(given, 'use_sim_time'), 'viz': truth_of(given, 'rviz'),
+            'viz_parameters': {'shown_robot': given['rviz_robot']} if given['rviz_robot'] else {},
             'viz_files': files_of(given, 'params_file'), 'log_format': given['log_format'],
             'metrics_port': count_of(given, 'metrics_port', 0), 'yielding': given['yielding'],
             'action': 'action' in given and truth_of(given, 'action')}

@@ -35,6 +35,7 @@ FORMS: Mapping[str, _Form] = MappingProxyType({
     'frame_groups': (lambda text: all(map(is_robot_id, text.split())),
                      'robot ids separated by spaces'),
     'goal_robot': (lambda text: not text or is_robot_id(text), 'a robot id, such as r001'),
+    'shown_robot': (lambda text: not text or is_robot_id(text), 'a robot id, such as r001'),
     'ray': (re.compile(rf'|(ray://)?({_NAME}|\[{_IPV6}\])(:\d+)?').fullmatch,
             'local, auto or host:port'),
     'tools': (lambda text: len(text) <= TEXT_MAX, f'a name of at most {TEXT_MAX} characters'),

@@ -28,6 +28,7 @@ from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.nodes.simulation.robot_frames import FleetFrames
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.nodes.simulation.simulated_robot import SENSOR_PERIOD_S, SimulatedRobot
 from robot_swarm_orch.nodes.simulation.time_source import TimeSource
@@ -95,6 +96,7 @@ class SimNode(Host):
             self._robots.append(SimulatedRobot(index, robot, node, self.endpoints, options,
                                                self.wire.header))
         self.metrics.set('robots', len(self._robots))
+        self._tf = FleetFrames(self, [robot.node for robot in self._robots], self._world, options)
         if options.camera_frames_per_s > 0.0:
             from robot_swarm_orch.nodes.simulation.camera_feed import CameraFeed
             self._cameras = CameraFeed(self, [(robot.robot, robot.node) for robot in self._robots],
@@ -249,6 +251,7 @@ class SimNode(Host):
                 robot = self._robots[index]
                 robot.handle_load(world, self.wire)
                 robot.sense(world, ranges)
+        self._tf.publish(chosen.tolist())
         for index in range(step % self._slow_turns, len(self._robots), self._slow_turns):
             self._robots[index].tell_slowly(world)
 

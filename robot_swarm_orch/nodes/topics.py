@@ -22,16 +22,17 @@ from typing import Dict, Optional, Tuple
 
 __all__ = [
     'ACTION_STEPS', 'ALARM', 'AUTHORITY', 'BATTERY_STATE', 'BEGIN', 'BID', 'BY_KEY',
-    'CALL_FOR_BIDS', 'CLOCK', 'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS', 'DEVICE_REQUEST',
-    'DEVICE_STATE', 'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'EXECUTE_ORDER', 'FIND_LOADS',
-    'FIND_ORDERS', 'FLEET', 'FLEET_STATUS', 'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME', 'GET_GROUP',
-    'GET_LOG', 'GET_ORDER', 'GET_REPORT', 'IMAGE', 'INITIAL_POSE', 'LEASE', 'LEVEL', 'LIST_ORDERS',
-    'LOAD_COMMAND', 'LOAD_STATE', 'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP',
-    'markdown_table', 'MARKERS', 'MODELS', 'NEW_ESTIMATE', 'ODOM', 'OF_ACTION', 'OF_ROBOT',
-    'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS', 'OURS', 'POSE', 'PRESENCE', 'Qos', 'RAFT',
-    'ROADMAP', 'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP', 'ROBOT_STOPS', 'SAFETY_STATE', 'SCAN',
-    'SIMULATION_ACK', 'SIMULATION_CONTROL', 'SIMULATION_TIME', 'SITE', 'SUBMIT_ORDER',
-    'TASK_STATUS', 'TF', 'Topic', 'TOPICS', 'with_table']
+    'CALL_FOR_BIDS', 'CAMERA_INFO', 'CLOCK', 'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS',
+    'DEVICE_REQUEST', 'DEVICE_STATE', 'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'EXECUTE_ORDER',
+    'FIND_LOADS', 'FIND_ORDERS', 'FLEET', 'FLEET_STATUS', 'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME',
+    'GET_GROUP', 'GET_LOG', 'GET_ORDER', 'GET_REPORT', 'GOAL_MARKERS', 'GOAL_POSE', 'IMAGE',
+    'INITIAL_POSE', 'JOINT_STATES', 'LEASE', 'LEVEL', 'LIST_ORDERS', 'LOAD_COMMAND', 'LOAD_STATE',
+    'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP', 'markdown_table', 'MARKERS', 'MODELS',
+    'NEW_ESTIMATE', 'ODOM', 'OF_ACTION', 'OF_ROBOT', 'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS',
+    'OURS', 'POSE', 'PRESENCE', 'Qos', 'RAFT', 'ROADMAP', 'ROBOT_DESCRIPTION', 'ROBOT_MARKERS',
+    'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP', 'ROBOT_STOPS', 'ROBOT_TF', 'ROBOT_TF_STATIC',
+    'SAFETY_STATE', 'SCAN', 'SIMULATION_ACK', 'SIMULATION_CONTROL', 'SIMULATION_TIME', 'SITE',
+    'SUBMIT_ORDER', 'TASK_STATUS', 'TF', 'TF_STATIC', 'Topic', 'TOPICS', 'with_table']
 
 OURS = 'robot_swarm_orch'
 _NAMESPACE = '/{robot}/'
@@ -322,6 +323,11 @@ IMAGE = Topic(
     'image', 'camera/image_raw', 'sensor_msgs/msg/Image', 'camera -> edge', _best_effort(1),
     'Camera images, subscribed with `camera: true`: rgb8, bgr8, mono8, rgba8 or bgra8. Only the '
     'latest is used.')
+CAMERA_INFO = Topic(
+    'camera_info', 'camera/camera_info', 'sensor_msgs/msg/CameraInfo', 'camera -> people',
+    _reliable(1), 'Camera calibration, sent with each simulated image; both name the frame '
+    '`<robot>/camera_optical_frame`. Optional: only the visualization uses it, to place '
+    'detections, and subscribes best effort.', heard=_best_effort(1))
 BATTERY_STATE = Topic(
     'battery_state', 'battery_state', 'sensor_msgs/msg/BatteryState', 'base -> edge',
     _best_effort(1), 'Battery state. Only the latest message is used.')
@@ -359,6 +365,18 @@ MARKERS = Topic(
     _reliable(1),
     'Markers of the whole fleet, at 5 Hz while there is a subscriber. Reliable, as RViz requests; '
     'depth 1, because only the latest is used.')
+ROBOT_MARKERS = Topic(
+    'robot_markers', FLEET + 'robot_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
+    'Markers of the robot `shown_robot`, while there is a subscriber. Namespaces: `route`, '
+    '`reserved_area`, `detection` and `detection_text`. Beyond the nodes that the robot has '
+    'requested, the route is the shortest one, which ignores congestion and obstacles.')
+GOAL_POSE = Topic(
+    'goal_pose', '/goal_pose', 'geometry_msgs/msg/PoseStamped', 'RViz, Foxglove -> viz',
+    _reliable(1), "Goals from RViz's 2D Goal Pose tool: an order sends the robot `goal_robot` to "
+    'the nearest place within 5 m. A fleet with keys rejects them.')
+GOAL_MARKERS = Topic(
+    'goal_markers', FLEET + 'goal_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
+    "The state of the last goal's order, or why the goal was rejected, as text. Sent on change.")
 ROADMAP = Topic(
     'roadmap', FLEET + 'roadmap', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove',
     _latched(1),
@@ -368,7 +386,28 @@ MAP = Topic(
     'Occupancy grid of racks and lanes, published once. Latched, as is usual for ROS maps.')
 TF = Topic(
     'tf', '/tf', 'tf2_msgs/msg/TFMessage', 'viz -> all', _reliable(100),
-    'Robot poses of a simulated fleet, with publish_tf: true. Uses the standard TF profile.')
+    'The simulator publishes `map -> <robot>/odom -> <robot>/base_link` and the moving joints of '
+    'its robots, at 10 Hz while there is a subscriber. With publish_tf: true, viz adds the poses '
+    'of other robots. Uses the standard TF profile.')
+TF_STATIC = Topic(
+    'tf_static', '/tf_static', TF.type_name, 'simulated fleet -> people', _latched(1),
+    'Fixed joints of all simulated robots, as `<robot>/<link>`, in one message.')
+ROBOT_TF = Topic(
+    'robot_tf', 'tf', TF.type_name, TF_STATIC.flow, TF.qos,
+    "One simulated robot's part of /tf without the prefix, as in Nav2's multi-robot bringup.")
+ROBOT_TF_STATIC = Topic(
+    'robot_tf_static', 'tf_static', TF.type_name, TF_STATIC.flow, _latched(1),
+    "One simulated robot's fixed joints without the prefix, and identity transforms to the "
+    'prefixed frames that its odometry, scans and images name.')
+JOINT_STATES = Topic(
+    'joint_states', 'joint_states', 'sensor_msgs/msg/JointState', TF_STATIC.flow, _reliable(10),
+    'Positions of the wheels and the lift of a simulated robot, at 10 Hz while there is a '
+    'subscriber.')
+ROBOT_DESCRIPTION = Topic(
+    'robot_description', 'robot_description', 'std_msgs/msg/String', TF_STATIC.flow, _latched(1),
+    'URDF of a simulated robot. From the 21st robot on, this topic, `joint_states`, `tf` and '
+    '`tf_static` are advertised only once one of them has a subscriber: within 4 s for 100 '
+    'robots.')
 
 DIAGNOSTICS = Topic(
     'diagnostics', '/diagnostics', 'diagnostic_msgs/msg/DiagnosticArray', 'all -> people',
@@ -402,10 +441,11 @@ TOPICS: Tuple[Topic, ...] = (
     DEVICE_STATE, ORDER, ORDERS, TASK_STATUS, ORDER_NEWS, FLEET_STATUS, SITE, EMERGENCY_STOP,
     ROBOT_STOPS, FLEET_STOPS, ALARM,
     SUBMIT_ORDER, OPERATE, GET_ORDER, LIST_ORDERS, GET_GROUP, GET_LOG, GET_REPORT, FIND_ORDERS,
-    FIND_LOADS, ODOM, POSE, INITIAL_POSE, NEW_ESTIMATE, LEVEL, SCAN, IMAGE, BATTERY_STATE,
-    CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL, MARKERS,
-    ROADMAP, MAP, TF, DIAGNOSTICS, CLOCK, SIMULATION_TIME, SIMULATION_ACK, SIMULATION_CONTROL,
-    FRAME)
+    FIND_LOADS, ODOM, POSE, INITIAL_POSE, NEW_ESTIMATE, LEVEL, SCAN, IMAGE, CAMERA_INFO,
+    BATTERY_STATE, CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL,
+    MARKERS, ROBOT_MARKERS, GOAL_POSE, GOAL_MARKERS, ROADMAP, MAP, TF, TF_STATIC, ROBOT_TF,
+    ROBOT_TF_STATIC, JOINT_STATES, ROBOT_DESCRIPTION, DIAGNOSTICS, CLOCK, SIMULATION_TIME,
+    SIMULATION_ACK, SIMULATION_CONTROL, FRAME)
 OF_ACTION: Tuple[Topic, ...] = (EXECUTE_ORDER, ACTION_STEPS)
 """The action and the topic between its servers. Neither is ever signed."""
 BY_KEY: Dict[str, Topic] = {topic.key: topic for topic in TOPICS}

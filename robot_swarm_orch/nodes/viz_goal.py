@@ -12,12 +12,6 @@ from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter
 from robot_swarm_orch.types import Order, OrderKind
 from robot_swarm_orch.viz.shapes import Drawing, INK, text
 
-GOAL_POSE = topics.Topic(
-    'goal_pose', '/goal_pose', 'geometry_msgs/msg/PoseStamped', 'RViz -> viz',
-    topics.Qos(reliable=True, latched=False, depth=1), 'Goals for the robot `goal_robot`.')
-GOAL_MARKERS = topics.Topic(
-    'goal_markers', topics.FLEET + 'goal_markers', topics.MARKERS.type_name, 'viz -> RViz',
-    topics.MARKERS.qos, 'The state of the last goal, as text.')
 REACH_M = 5.0  # from the click to the place
 ANSWER_S = 5.0  # an order is repeated for so long
 
@@ -28,8 +22,8 @@ class GoalTool:
     def __init__(self, host: Any, node: Any, robot: str, header: Any):
         """Open the topics on a node of the viz process `host`; `header` names the map frame."""
         self._host, self._robot, self._header = host, robot, header
-        self._goals_in = host.endpoints.inbox(node, GOAL_POSE)
-        self._markers_out = host.endpoints.outlet(node, GOAL_MARKERS)
+        self._goals_in = host.endpoints.inbox(node, topics.GOAL_POSE)
+        self._markers_out = host.endpoints.outlet(node, topics.GOAL_MARKERS)
         self._node = node
         self._order_out: Any = None
         self._status_in: Any = None
@@ -47,8 +41,8 @@ class GoalTool:
                 status = wire.hear(wire.read_status, msg)
                 if status is not None:
                     self._repeat_until_s = None
-                    self._show(f'{self._robot} to {self._order.drop}: '
-                               f'{status.state.name.lower()} {status.reason}'.strip())
+                    self._show(f'{self._robot} to {self._order.drop}: {status.state.name.lower()}'
+                               + (f' ({status.reason})' if status.reason else ''))
         if self._order is None or self._repeat_until_s is None:
             return
         if time.monotonic() < self._repeat_until_s:

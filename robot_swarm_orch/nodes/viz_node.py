@@ -25,8 +25,10 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.nodes.viz_focus import FocusMarkers
 from robot_swarm_orch.nodes.viz_goal import GoalTool
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.viz.focus import Focus
 from robot_swarm_orch.viz.roadmap import occupancy, roadmap
 from robot_swarm_orch.viz.scene import Scene
 from robot_swarm_orch.viz.settings import VizParams
@@ -62,7 +64,10 @@ class VizNode(Host):
         self._scene = Scene(self.site, options.forget_s, route)
         header = self._header = self.wire.header(options.map_frame)
         self._period_s = 1.0 / options.rate_hz
-        self._writer = MarkerWriter(header, 2.0 + 2.0 * self._period_s)
+        lifetime_s = 2.0 + 2.0 * self._period_s
+        self._writer = MarkerWriter(header, lifetime_s)
+        self._focus = FocusMarkers(endpoints, self._node, Focus(self.site, route),
+                                   MarkerWriter(header, lifetime_s))
         self._markers_out = endpoints.outlet(self._node, topics.MARKERS)
         self._map_out = endpoints.outlet(self._node, topics.MAP)
         self._roadmap_out = endpoints.outlet(self._node, topics.ROADMAP)
@@ -104,7 +109,10 @@ class VizNode(Host):
             self._goal_tool.step()
         viewers = self._markers_out.listeners if self.active else 0
         followers = self._tf_out.listeners if self.active and self._tf_out is not None else 0
-        if not viewers and not followers:
+        is_focused = self.active and self._focus.listeners > 0
+        if not is_focused:
+            self._focus.rest()
+        if not (viewers or followers or is_focused):
             self._rest(now_s)
             return
         self._left_s = None
@@ -120,6 +128,9 @@ class VizNode(Host):
             self._markers_out.send(self._writer.write(self._scene.draw(fleet_s)))
             self._scene_s.observe(time.monotonic() - now_s)
             self.metrics.count('scenes', 1)
+        if is_focused:
+            self._focus.publish(now_s, self._scene.report_of(
+                self._options.shown_robot or self._options.goal_robot))
         # tf2 warns of each transform that repeats a stamp.
         if followers and not (is_paused(self.clock.simulation) and self._stamp_ns == before_ns):
             # The simulator publishes the frames of its robots; a frame may have only one parent.

@@ -84,6 +84,11 @@ class Scene:
         """Return (robot, pose) of all robots that are drawn."""
         return [(robot, track.report.pose) for robot, track in self._tracks.items()]
 
+    def report_of(self, robot: str) -> Optional[Report]:
+        """Return the newest report of a robot, or of the first by id for ''; None without one."""
+        track = self._tracks.get(robot or min(self._tracks, default=''))
+        return None if track is None else track.report
+
     # -- hearing --------------------------------------------------------------------------------
 
     def hear(self, now_s: float, report: Report) -> bool:

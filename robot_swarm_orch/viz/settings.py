@@ -21,6 +21,9 @@ class VizParams:
         False, "publish robots' poses on /tf; on real robots localization does that")
     map_frame: str = param('map', 'frame of markers, map and transforms')
     base_frame: str = param('base_link', 'frame of the base on /tf: <robot>/<frame>')
+    shown_robot: str = param(
+        '', 'robot whose route, reserved area and detections are on robot_markers; empty: '
+        'goal_robot, or else the first robot by id')
     goal_robot: str = param(
         '', "robot that RViz's goal tool sends to the nearest place, for anybody who can publish "
         '/goal_pose; empty: off. A fleet with keys rejects such goals')

@@ -37,7 +37,7 @@ class Shape:
     One thing to draw; what `size` means depends on the kind, as in a Marker.
 
     Solids: lengths along x, y and z. Arrows: length, width and height. Lines: the width first.
-    Dots: width and height. Texts: the height of a capital letter last.
+    Dots: width and height. Texts: the width of a space first, the height of a capital last.
     """
 
     namespace: str
@@ -83,7 +83,9 @@ def line(namespace: str, number: int, kind: Kind, width_m: float, color: Color,
 def text(namespace: str, number: int, words: str, height_m: float, color: Color,
          at: Point) -> Shape:
     """Return words around a point."""
-    return Shape(namespace, number, Kind.TEXT, (0.0, 0.0, height_m), color, at, text=words)
+    # Without a width, RViz draws the spaces of every text as if it were 1 m high.
+    size = (0.7 * height_m, 0.0, height_m)
+    return Shape(namespace, number, Kind.TEXT, size, color, at, text=words)
 
 
 INK: Color = (0.11, 0.14, 0.18, 1.0)

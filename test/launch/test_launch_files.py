@@ -199,6 +199,21 @@ def test_rviz_opens_on_the_layout_of_the_package(monkeypatch):
         'viz_node', 'action_node', 'rviz2']
 
 
+def test_rviz_robot_chooses_the_robot_of_the_layout_and_of_the_viz_node(monkeypatch):
+    monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
+    monkeypatch.setenv('DISPLAY', ':0')
+    plans, layouts = [], []
+    monkeypatch.setattr(launch_actions, 'rviz_config', lambda *given: layouts.append(given) or '')
+    window = launch_actions.window
+    monkeypatch.setattr(launch_actions, 'window',
+                        lambda plan, given: plans.append(plan) or window(plan, given))
+    started('warehouse.launch.py', rviz='true', rviz_robot='r007')
+    viz, = (spec for spec in launch_actions.processes(plans[0]) if spec.name == 'viz')
+    assert layouts[0][-1] == viz.firm['shown_robot'] == viz.firm['goal_robot'] == 'r007'
+    with pytest.raises(ConfigError, match="robot 'r011': choose one of .* r001 to r010"):
+        started('warehouse.launch.py', rviz='true', rviz_robot='r011')
+
+
 def test_rviz_without_a_screen_is_refused_with_the_way_out(monkeypatch):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.delenv('DISPLAY', raising=False)

@@ -36,10 +36,11 @@ class Host:
     """What a CameraFeed needs of its node."""
 
     def __init__(self, deaf=()):
-        self.sent, self.warnings = [], []
+        self.sent, self.infos, self.warnings = [], [], []
         self.site, self.metrics = None, Metrics()
         self.endpoints = SimpleNamespace(outlet=lambda node, topic: SimpleNamespace(
-            listeners=node not in deaf, send=lambda msg: self.sent.append(msg)))
+            listeners=node not in deaf,
+            send=(self.sent if topic.key == 'image' else self.infos).append))
 
     def get_logger(self):
         return SimpleNamespace(warning=self.warnings.append, error=self.warnings.append)
@@ -76,16 +77,19 @@ def test_robots_take_turns_within_the_budget(monkeypatch):
     run_feed(host, ('r1', 'r2', 'r3'), 10.0, 3.0)
     frames = [msg.header.frame_id for msg in host.sent]
     assert 27 <= len(frames) <= 32
-    assert frames[:4] == ['r1/camera', 'r2/camera', 'r3/camera', 'r1/camera']
+    assert frames[:4] == [f'{robot}/camera_optical_frame' for robot in ('r1', 'r2', 'r3', 'r1')]
     assert (host.sent[0].height, host.sent[0].width, host.sent[0].encoding) == (72, 96, 'rgb8')
     assert host.sent[0].header.stamp.sec == 5
+    assert [info.header for info in host.infos] == [image.header for image in host.sent]
+    assert host.infos[0].k.tolist() == pytest.approx(
+        [62.354, 0.0, 47.5, 0.0, 62.354, 35.5, 0.0, 0.0, 1.0], abs=1e-3)
 
 
 def test_nothing_is_drawn_for_robots_whose_images_nobody_hears(monkeypatch):
     monkeypatch.setattr(camera_feed, 'Camera', FakeCamera)
     host = Host(deaf=('r1', 'r3'))
     run_feed(host, ('r1', 'r2', 'r3'), 10.0, 1.0)
-    assert {msg.header.frame_id for msg in host.sent} == {'r2/camera'}
+    assert {msg.header.frame_id for msg in host.sent} == {'r2/camera_optical_frame'}
 
 
 def test_without_opengl_the_simulation_says_so_once_and_goes_on(monkeypatch):

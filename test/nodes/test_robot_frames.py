@@ -1,124 +1,121 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""TF and robot_description of a running simulator, read over DDS."""
+"""Frames and joints of simulated robots; test_rviz_over_dds.py reads those of a running fleet."""
 
-from dataclasses import replace
-from math import atan2, cos, sin
 from pathlib import Path
 import sys
 import time
+from types import SimpleNamespace
 
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('tf2_msgs', reason='tf2_msgs is missing: run ./swarm setup')
-from geometry_msgs.msg import PoseStamped  # noqa: E402,I100
-from nav_msgs.msg import OccupancyGrid  # noqa: E402
-from rclpy.context import Context  # noqa: E402
-from rclpy.executors import SingleThreadedExecutor  # noqa: E402
-from rclpy.node import Node  # noqa: E402
-from rclpy.qos import DurabilityPolicy, QoSProfile  # noqa: E402
-from robot_swarm_orch.bringup import rviz_config  # noqa: E402
-from sensor_msgs.msg import LaserScan  # noqa: E402
-from std_msgs.msg import String  # noqa: E402
+from builtin_interfaces.msg import Time  # noqa: E402,I100
+import numpy as np  # noqa: E402
+from rclpy.serialization import deserialize_message  # noqa: E402
+from robot_swarm_orch.config import RobotConfig  # noqa: E402
+from robot_swarm_orch.description import load_description  # noqa: E402
+from robot_swarm_orch.description.poses import matrix_of  # noqa: E402
+from robot_swarm_orch.nodes import topics  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms  # noqa: E402
+from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
+from robot_swarm_orch.nodes.simulation import robot_frames  # noqa: E402
+from robot_swarm_orch.nodes.simulation.frame_tree import FrameTree  # noqa: E402
+from robot_swarm_orch.nodes.simulation.settings import SimParams  # noqa: E402
+from robot_swarm_orch.sim.world import World  # noqa: E402
+from robot_swarm_orch.types import Motion, Pose  # noqa: E402
+from scipy.spatial.transform import Rotation  # noqa: E402
 from tf2_msgs.msg import TFMessage  # noqa: E402
-from visualization_msgs.msg import MarkerArray  # noqa: E402
-import yaml  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+# Its root is above its base, its wheel's frame is turned, and it has no camera.
+OWN = """<robot name="own"><link name="base_link"/><link name="base_footprint"/>
+<link name="wheel"><collision><geometry><sphere radius="0.05"/></geometry></collision></link>
+<joint name="down" type="fixed"><parent link="base_link"/><child link="base_footprint"/>
+<origin xyz="0.1 0 -0.2"/></joint>
+<joint name="axle" type="continuous"><parent link="base_link"/><child link="wheel"/>
+<origin xyz="0 0.2 -0.15" rpy="1.5707963268 0 0"/><axis xyz="0 0 1"/></joint></robot>"""
 
 
-def test_both_trees_lead_from_the_sensors_to_the_robots_place_on_the_map(tmp_path):
-    fleet, context = Fleet(tmp_path), Context()
-    context.init(domain_id=fleet.domain)
-    node, executor = Node('viewer', context=context), SingleThreadedExecutor(context=context)
-    executor.add_node(node)
-    latched = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
-    edges, urdfs = {}, []
-    for space in ('', '/r001'):
-        for name, qos in (('tf', 100), ('tf_static', latched)):
-            node.create_subscription(TFMessage, f'{space}/{name}', lambda msg: edges.update(
-                {edge.child_frame_id: edge for edge in msg.transforms}), qos)
-    node.create_subscription(String, '/r001/robot_description', urdfs.append, latched)
+def in_map(tree, frame, pose=Pose(0.0, 0.0, 0.0), odom=Pose(3.0, -1.0, 2.0)):
+    """Return the homogeneous transform of a frame."""
+    edges = {child: (parent, one) for parent, child, one in tree.static + tree.edges(pose, odom)}
+    found = np.eye(4)
+    while frame != 'map':
+        frame, transform = edges[frame]
+        step = np.eye(4)
+        step[:3, :3], step[:3, 3] = Rotation.from_quat(transform[3:]).as_matrix(), transform[:3]
+        found = step @ found
+    return found
+
+
+@pytest.mark.parametrize('name', ['default', 'forklift'])
+def test_wheels_roll_and_the_lift_rises_under_a_load(name):
+    tree = FrameTree(load_description(name), 'map', 'odom', 'base_link')
+    low = in_map(tree, 'lift')
+    tree.move(0.1, Motion(1.0, 2.0), True)
+    assert tree.positions == pytest.approx(
+        {'left_wheel_joint': 0.4, 'right_wheel_joint': 1.6, 'lift_joint': 0.02})
+    assert in_map(tree, 'left_wheel') == pytest.approx(matrix_of((0, 0.3, 0.1), (0, 0.4, 0)))
+    tree.move(0.6, Motion(0.0, 0.0), True)
+    assert (in_map(tree, 'lift') - low)[:3, 3] == pytest.approx([0.0, 0.0, 0.08])
+    tree.move(1.1, Motion(0.0, 0.0), False)
+    assert in_map(tree, 'lift') == pytest.approx(low)
+
+
+def test_an_own_description_stands_on_its_base_and_gets_the_frames_of_its_messages(tmp_path):
+    (tmp_path / 'own.urdf').write_text(OWN)
+    tree = FrameTree(load_description(tmp_path / 'own.urdf'), 'map', 'odom', 'base')
+    for frame in ('base_footprint', 'base'):
+        assert in_map(tree, frame, Pose(5.0, 6.0, -1.0)) == pytest.approx(
+            matrix_of((5.0, 6.0, 0.0), (0.0, 0.0, -1.0)))
+    bundled = FrameTree(load_description('default'), 'map', 'odom', 'base_link')
+    for frame in ('camera', 'camera_optical_frame'):
+        assert in_map(tree, frame) == pytest.approx(in_map(bundled, 'camera_optical_frame'),
+                                                    abs=1e-3)
+    tree.move(0.1, Motion(1.0, 0.0), False)
+    assert tree.positions == pytest.approx({'axle': -2.0}), 'its axis points to the right'
+
+
+@pytest.mark.parametrize('length', range(1, 9))
+def test_packed_transforms_are_read_back_whatever_the_length_of_the_names(length):
+    edges = [('p' * length, 'c' * other, (1.0, 2.0, other, 0.1, 0.2, 0.3, 0.4))
+             for other in range(1, 9)]
+    msg = deserialize_message(write_transforms(Time(sec=7, nanosec=9), edges), TFMessage)
+    assert [(edge.header.frame_id, edge.child_frame_id, (
+        *(getattr(edge.transform.translation, axis) for axis in 'xyz'),
+        *(getattr(edge.transform.rotation, axis) for axis in 'xyzw')))
+        for edge in msg.transforms] == edges
+    assert msg.transforms[-1].header.stamp == Time(sec=7, nanosec=9)
+
+
+@pytest.mark.dds
+def test_nothing_is_sent_unasked_and_a_further_robot_advertises_when_asked(tmp_path, monkeypatch):
+    monkeypatch.setattr(robot_frames, 'ADVERTISED_ROBOTS', 1)
+    fleet = Fleet(tmp_path)
+    watcher, world = Watcher(fleet), World(fleet.site, fleet.site.place_robots(2), RobotConfig())
+    host, endpoints = watcher.node, watcher.endpoints
+    host.wire, host.endpoints = watcher.wire, endpoints
+    nodes = [quiet_node(host, '_base', f'/{robot}') for robot in world.robots]
     try:
-        fleet.start('sim')
-        end_s = time.monotonic() + PATIENCE_S
-        while not (urdfs and {'odom', 'laser', 'r001/odom', 'r001/laser'} <= edges.keys()):
-            assert time.monotonic() < end_s and fleet.processes['sim'].poll() is None, \
-                fleet.said('sim')
-            executor.spin_once(0.1)
+        frames = robot_frames.FleetFrames(host, nodes, world, SimParams())
+        for _ in range(3):
+            frames.publish([0, 1])
+        assert endpoints.traffic.sent == 0
+        assert [node.count_publishers('joint_states') for node in nodes] == [1, 0]
+        monkeypatch.setattr(world, 'load', lambda index: SimpleNamespace(carrying=True))
+        inbox = endpoints.inbox(nodes[1], topics.JOINT_STATES)
+        msg, end_s = None, time.monotonic() + PATIENCE_S
+        while msg is None or dict(zip(msg.name, msg.position))['lift_joint'] < 0.08:
+            assert time.monotonic() < end_s
+            world.step(0.1)
+            frames.publish([0, 1])
+            msg = inbox.newest()
     finally:
-        node.destroy_node()
-        context.try_shutdown()
-        fleet.close()
-    assert '<link name="laser"' in urdfs[0].data
-    for prefix in ('', 'r001/'):
-        for link in ('laser', 'camera', 'left_wheel', 'lift'):
-            frame = prefix + link
-            while frame != prefix + 'base_link':
-                frame = edges[frame].header.frame_id
-        x = y = 0.0
-        for child, parent in ((frame, prefix + 'odom'), (prefix + 'odom', 'map')):
-            assert edges[child].header.frame_id == parent
-            shift, turn = edges[child].transform.translation, edges[child].transform.rotation
-            yaw = 2.0 * atan2(turn.z, turn.w)
-            x, y = shift.x + x * cos(yaw) - y * sin(yaw), shift.y + x * sin(yaw) + y * cos(yaw)
-        start = fleet.site.xy[fleet.site.place_robots(2)[0][1]].tolist()
-        assert [x, y] == pytest.approx(start, abs=0.2)
-
-
-def test_the_rviz_layout_matches_a_running_fleet_and_its_goal_tool_gives_an_order(tmp_path):
-    fleet, context = Fleet(tmp_path), Context()
-    fleet.plan = replace(fleet.plan, viz=True, viz_parameters={'goal_robot': 'r001'})
-    manager = yaml.safe_load(Path(rviz_config(
-        fleet.site.name, tmp_path, robots=fleet.plan.robots)).read_text())['Visualization Manager']
-    context.init(domain_id=fleet.domain)
-    node, executor = Node('viewer', context=context), SingleThreadedExecutor(context=context)
-    executor.add_node(node)
-    kinds = {'Map': OccupancyGrid, 'MarkerArray': MarkerArray, 'LaserScan': LaserScan,
-             'RobotModel': String}
-    received, frames, names = {}, {'map'}, set()
-    for group in manager['Displays']:
-        for display in group.get('Displays', [group]):
-            kind = kinds.get(display['Class'].split('/')[1])
-            if kind:
-                topic = display.get('Topic') or display['Description Topic']
-                names.add(display['Name'])
-                node.create_subscription(
-                    kind, topic['Value'],
-                    lambda msg, name=display['Name']: received.update({name: msg}), QoSProfile(
-                        depth=5, durability=1 if topic['Durability Policy'] != 'Volatile' else 2,
-                        reliability=1 if topic['Reliability Policy'] == 'Reliable' else 2))
-    node.create_subscription(TFMessage, '/tf', lambda msg: frames.update(
-        edge.child_frame_id for edge in msg.transforms), 100)
-    goals = node.create_publisher(PoseStamped, manager['Tools'][-1]['Topic']['Value'], 5)
-
-    def until(holds):
-        end_s = time.monotonic() + PATIENCE_S
-        while not holds():
-            assert time.monotonic() < end_s and fleet.processes['viz'].poll() is None, (
-                names - received.keys(), fleet.said('viz'))
-            executor.spin_once(0.1)
-
-    def click(x, y, answer):
-        goal = PoseStamped()
-        goal.header.frame_id, goal.pose.position.x, goal.pose.position.y = 'map', x, y
-        goals.publish(goal)
-        until(lambda: 'Goal' in received and answer in received['Goal'].markers[0].text)
-    try:
-        fleet.start()
-        until(lambda: names - received.keys() == {'Goal'} and 'r001/base_link' in frames
-              and goals.get_subscription_count())
-        fleet.until_led_by('c1')
-        click(1e4, 0.0, 'goal rejected: click within')
-        click(*fleet.site.xy[fleet.site.places[fleet.site.stations[0]].node].tolist(),
-              f'r001 to {fleet.site.stations[0]}: assigned')
-    finally:
-        node.destroy_node()
-        context.try_shutdown()
-        fleet.close()
-    parts = [received['Map'], received['Scan'], *received['Fleet'].markers]
-    assert {part.header.frame_id for part in parts} <= frames
+        endpoints.close()
+        for node in nodes:
+            node.destroy_node()
+        watcher.close()

@@ -56,7 +56,7 @@ def test_from_outside_a_robots_own_topic_stands_in_its_namespace():
 def test_a_type_can_be_imported(topic):
     """Ours when they are built, the others wherever ROS is."""
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-    if topic is topics.TF:
+    if topic.type_name == topics.TF.type_name:
         pytest.importorskip('tf2_msgs', reason='tf2_msgs comes with ROS, not with the wheels')
     assert topic.message.__name__ == topic.type_name.split('/')[-1]
 

@@ -16,12 +16,15 @@ from robot_swarm_orch.viz.roadmap import roadmap
 import yaml
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config'
-SHOWN = {'Map': topics.MAP, 'Roadmap': topics.ROADMAP, 'Fleet': topics.MARKERS}
+SHOWN = {'Map': topics.MAP, 'Roadmap': topics.ROADMAP, 'Fleet': topics.MARKERS,
+         'Goal': topics.GOAL_MARKERS, 'Route, reserved area, detections': topics.ROBOT_MARKERS}
 # Names that rviz_default_plugins/plugins_description.xml registers, by what they are used for.
-DISPLAYS = {'Map': 'rviz_default_plugins/Map', 'Roadmap': 'rviz_default_plugins/MarkerArray',
-            'Fleet': 'rviz_default_plugins/MarkerArray'}
+DISPLAYS = {name: f'rviz_default_plugins/{kind}' for name, kind in {
+    **dict.fromkeys(SHOWN, 'MarkerArray'), 'Map': 'Map', 'Model': 'RobotModel', 'TF': 'TF',
+    'Scan': 'LaserScan', 'Camera': 'Image'}.items()}
 TOOLS = {'rviz_default_plugins/MoveCamera', 'rviz_default_plugins/Select',
-         'rviz_default_plugins/FocusCamera', 'rviz_default_plugins/Measure'}
+         'rviz_default_plugins/FocusCamera', 'rviz_default_plugins/Measure',
+         'rviz_default_plugins/SetGoal'}
 PANELS = {'rviz_common/Displays', 'rviz_common/Views'}
 
 
@@ -38,8 +41,9 @@ def site():
 
 
 def displays(rviz):
-    """Return the displays by name."""
-    return {display['Name']: display for display in rviz['Visualization Manager']['Displays']}
+    """Return the displays by name, those in groups included."""
+    return {display['Name']: display for group in rviz['Visualization Manager']['Displays']
+            for display in group.get('Displays', [group])}
 
 
 def test_rviz_has_a_display_of_the_right_class_for_each_topic(rviz):
@@ -86,8 +90,20 @@ def test_rviz_names_the_namespaces_that_are_drawn(rviz, site):
 def test_a_configuration_for_another_site_has_its_topics(tmp_path):
     path = rviz_config('north', tmp_path / 'rviz')
     text = Path(path).read_text(encoding='utf-8')
-    assert 'warehouse/' not in text and text.count('Value: /fleet/north/') == 4
+    assert 'warehouse/' not in text and text.count('Value: /fleet/north/') == 6
     yaml.safe_load(text)
+
+
+def test_a_large_fleet_has_models_of_twenty_robots_with_the_chosen_one_among_them(tmp_path):
+    robots = tuple(f'r{number:03d}' for number in range(1, 101))
+    text = Path(rviz_config('r001_site', tmp_path, '', robots, 'r057')).read_text()
+    shown = displays(yaml.safe_load(text))
+    models = {one['TF Prefix']: one['Description Topic']['Value'] for one in shown.values()
+              if 'TF Prefix' in one}
+    assert models == {robot: f'/{robot}/robot_description' for robot in ('r057', *robots[:19])}
+    assert shown['Scan']['Topic']['Value'] == '/r057/scan' and 'Follow r057' in text
+    assert text.count('/fleet/r001_site/') == 6
+    assert shown['Fleet']['Namespaces']['robot'], 'the others are discs'
 
 
 def test_a_configuration_for_another_site_looks_down_on_all_of_it(tmp_path, rviz, site):

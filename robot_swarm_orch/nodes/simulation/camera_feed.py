@@ -8,6 +8,7 @@ own, which OpenGL asks for anyway. A frame that is not done when the next is due
 the budget is a limit, not a promise.
 """
 
+from math import tan
 from threading import Event, Thread
 from time import perf_counter
 
@@ -15,8 +16,11 @@ from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import write_image
+from robot_swarm_orch.nodes.simulation.frame_tree import OPTICAL_FRAME
+from robot_swarm_orch.perception.onboard.ground_projection import Mount
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
 from robot_swarm_orch.types import Image, Pose
+from sensor_msgs.msg import CameraInfo
 from std_msgs.msg import Header
 
 
@@ -32,6 +36,7 @@ class CameraFeed:
         self._host, self._period_s = host, 1.0 / frames_per_s
         self._names = [name for name, _ in robots]
         self._outlets = [host.endpoints.outlet(node, topics.IMAGE) for _, node in robots]
+        self._infos = [host.endpoints.outlet(node, topics.CAMERA_INFO) for _, node in robots]
         self._frame = host.metrics.histogram('camera_frame_s')
         self._look = Look.draw(np.random.default_rng(seed))
         self._seed = seed
@@ -100,7 +105,18 @@ class CameraFeed:
         me = poses.pop(index)
         loads = loaded[:index] + loaded[index + 1:]
         picture = camera.picture(me, View(tuple(zip(poses, loads)), things))
-        header = Header(frame_id=f'{self._names[index]}/camera',
+        header = Header(frame_id=f'{self._names[index]}/{OPTICAL_FRAME}',
                         stamp=Time(sec=stamp_ns // 10 ** 9, nanosec=stamp_ns % 10 ** 9))
         self._outlets[index].send(write_image(Image(picture, 'rgb8', 0.0), header))
+        if self._infos[index].listeners:
+            self._infos[index].send(camera_info(header, *picture.shape[:2]))
         self._frame.observe(perf_counter() - began)
+
+
+def camera_info(header: Header, height: int, width: int) -> CameraInfo:
+    """Return the calibration of the simulated camera: a pinhole without distortion."""
+    focal = 0.5 * height / tan(0.5 * Mount().field_rad)
+    matrix = np.array([[focal, 0.0, 0.5 * (width - 1), 0.0], [0.0, focal, 0.5 * (height - 1), 0.0],
+                       [0.0, 0.0, 1.0, 0.0]])
+    return CameraInfo(header=header, height=height, width=width, distortion_model='plumb_bob',
+                      d=[0.0] * 5, k=matrix[:, :3].ravel(), r=np.eye(3).ravel(), p=matrix.ravel())

@@ -51,8 +51,9 @@ class SimParams:
         0.0, 'total rate of simulated camera images, shared by all robots; 0: no cameras [1/s]',
         0.0, 200.0)
     obstacles: tuple = param(
-        (), 'simulated obstacles, each `x y radius [kind [from [until]]]` [m; s]; kinds: pallet, '
-        'forks, box, person')
+        (), 'simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] '
+        '[hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person; it walks to x y when a '
+        'robot is within `trigger` of there, and back after `stay`')
     doors: bool = param(
         True, 'simulate the doors of the site file; false: other nodes publish their state')
     cmd_vel_stamped: bool = param(

@@ -15,7 +15,6 @@ from robot_swarm_orch.nodes.messages.robot_wire import (
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
-from robot_swarm_orch.nodes.simulation.robot_frames import RobotFrames
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
@@ -55,7 +54,6 @@ class SimulatedRobot:
         self._stamped = options.cmd_vel_stamped
         self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
         self._header = header(base)
-        self._frames = RobotFrames(index, robot, node, endpoints, options, self._header.stamp)
         self._load: Optional[LoadReading] = None
 
     @property
@@ -78,8 +76,6 @@ class SimulatedRobot:
         else:
             self._odom_out.send(self._odometry.write(world.wheel_odometry(self.index)))
             self._tell_pose(world)
-        if self._frames.wanted:
-            self._frames.publish(world, world.odometry(self.index).pose)
         if self._scan is None:
             laser = world.scan_value(ranges)
             self._scan = ScanWriter(self._scan_header, len(ranges), laser.angle_min_rad,
@@ -109,7 +105,6 @@ class SimulatedRobot:
 
     def tell_slowly(self, world: World) -> None:
         """Publish what changes slowly: battery, and the load state again for who needs it."""
-        self._frames.check_subscribers(world)
         self._battery.percentage = float(world.battery[self.index])
         self._battery_out.send(self._battery)
         reading = world.load(self.index)
