@@ -30,7 +30,7 @@ from robot_swarm_orch.bringup.plan import shown_robot
 from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.launch_checks import client_arguments, judge
+from robot_swarm_orch.nodes.launch_checks import client_arguments, judge, robot_hint
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
@@ -149,6 +149,9 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
         if coordinators:
             words = client_arguments(plan, specs) + ['--orders'] * (has_orders and plan.simulate)
             result += ClientKeeper(words, plan.domain).start(respawn)
+            result.append(LogInfo(msg='Starting the fleet; a line will say when it is ready'))
+        elif plan.robots and not plan.obeys:
+            result.append(LogInfo(msg=robot_hint(specs[0])))
         if plan.viz and not is_headless:
             result.append(window(plan, given))
     return result
@@ -171,7 +174,7 @@ class Keeper:
         self._started_s = time.monotonic()
         spec, on_exit = self._spec, self.again if respawn else self.ended
         if spec.executable == 'sim_node':
-            on_exit = [Shutdown(reason='the simulation has ended')]
+            on_exit = self._end_all
         environment = {name: os.environ.get(name, value) for name, value in spec.environment}
         environment[GIVES_WAY] = str(EXIT_GIVES_WAY)
         if spec.domain is not None:
@@ -213,6 +216,10 @@ class Keeper:
             return []
         return [OpaqueFunction(function=lambda context: _fail(f'{self._spec.name} died'))]
 
+    def _end_all(self, event, context) -> List[Action]:
+        """End the launch, with exit status 1 if the process failed."""
+        return [*self.ended(event, context), Shutdown(reason='the simulation has ended')]
+
     def _give_up(self, context) -> List[Action]:
         """Leave it down, and let the launch fail: at once if nobody is left to lead."""
         text = f'{self._spec.name} is not restarted: its configuration is invalid, see above'
@@ -228,7 +235,9 @@ class ClientKeeper(Keeper):
 
     def __init__(self, words: List[str], domain: Optional[int]):
         """Take its arguments and its ROS domain."""
-        super().__init__(ProcessSpec('fleet', 'fleet', '/', {}, domain=domain), 'info')
+        super().__init__(ProcessSpec(  # `python -m` must not import from the current directory
+            'fleet', 'fleet', '/', {}, environment=(('PYTHONSAFEPATH', '1'),), domain=domain),
+            'info')
         self._words = words
 
     def _node(self, **common) -> Node:

@@ -62,10 +62,9 @@ def judge(specs: Iterable[ProcessSpec],
 def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]:
     """Return the arguments of `launch_client.py` for a fleet with coordinators on this machine."""
     of_kind = {spec.kind: spec for spec in specs}
-    values = values_of(of_kind['coordinator'])
-    path = values.get('site_file') or default_site_file()
-    words = ['--site', path, '--site-id', values.get('site_id') or load_site(path).name,
-             '--seed', str(plan.seed), '--robots', *plan.robots]
+    path, site_id = _site_of(values_of(of_kind['coordinator']))
+    words = ['--site', path, '--site-id', site_id, '--seed', str(plan.seed),
+             '--robots', *plan.robots]
     gateway = values_of(of_kind['gateway']) if 'gateway' in of_kind else {}
     if gateway.get('port'):
         address = str(gateway['address'])
@@ -75,6 +74,28 @@ def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]
     if plan.domain is not None:
         words += ['--domain', str(plan.domain)]
     return words + ['--simulated'] * plan.simulate
+
+
+def robot_hint(spec: ProcessSpec) -> str:
+    """
+    Return what a real robot's edge node needs, and how to see whether it has joined.
+
+    No client waits for that: on every robot, it would double the fleet's DDS discovery traffic.
+    """
+    values, robot = values_of(spec), spec.namespace.strip('/')
+    site_id, remapped = _site_of(values)[1], dict(spec.remappings)
+    pose = {'tf': ('/tf',), 'pose': ('pose',)}.get(values.get('pose_source', ''), ())
+    inputs = (remapped.get(name, name) for name in (*pose, 'odom', 'scan'))
+    topics = ', '.join(name if name.startswith('/') else f'/{robot}/{name}' for name in inputs)
+    site = '' if site_id == DEFAULT_SITE else f' --site {site_id}'
+    return (f'Robot {robot} joins fleet {site_id} once it receives the coordinators and {topics}. '
+            f'Check with: ros2 run robot_swarm_orch swarm why {robot}{site}')
+
+
+def _site_of(values: Document) -> Tuple[str, str]:
+    """Return the site file and the site id of a process with these parameters."""
+    path = values.get('site_file') or default_site_file()
+    return path, values.get('site_id') or load_site(path).name
 
 
 def _judge(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]:

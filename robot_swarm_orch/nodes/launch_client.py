@@ -13,7 +13,7 @@ import signal
 import socket
 import sys
 import time
-from typing import List, Optional, Sequence, Set, Tuple
+from typing import Callable, List, Optional, Sequence, Set, Tuple
 from urllib.parse import urlsplit
 import uuid
 
@@ -24,6 +24,7 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 from robot_swarm_orch.nodes.client.fleet_site import site_with
+from robot_swarm_orch.nodes.client.probing import key_problem
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG
 from robot_swarm_orch.sim.workload import Workload
 from robot_swarm_orch.site import load_site
@@ -33,6 +34,22 @@ LATE_S, GIVE_UP_S = 30.0, 300.0
 """Real time after which it reports what is missing, and stops waiting if it has no orders."""
 REFILL_S = 2.0  # fleet time between two refills
 _NAP_S = 0.2
+_signals: List[int] = []
+
+
+class _Client(FleetClient):
+    """
+    A client whose waits end with KeyboardInterrupt after a signal.
+
+    The handler itself raises nothing: Python drops an exception that arrives in a finalizer.
+    """
+
+    def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
+        """Receive until something holds, the time is over, or a signal has arrived."""
+        holds = super().wait(for_s, lambda: bool(_signals) or until())
+        if _signals:
+            raise KeyboardInterrupt
+        return holds
 
 
 def offline(view: FleetView, robots: Sequence[str]) -> List[str]:
@@ -105,7 +122,8 @@ def await_ready(client: FleetClient, options: argparse.Namespace) -> None:
             return
         if lack != said and now_s - said_s > options.late:
             said, said_s = lack, now_s
-            _say(f'Fleet {options.site_id} is not ready after {now_s - began_s:.0f} s: {lack}')
+            _say(f'Fleet {options.site_id} is not ready after {now_s - began_s:.0f} s: '
+                 + (view is None and key_problem(client) or lack))
         if now_s - began_s > GIVE_UP_S and (view is not None or not options.orders):
             _say('No longer waiting for the fleet; `swarm doctor` shows its state')
             return
@@ -124,6 +142,7 @@ def generate(client: FleetClient, options: argparse.Namespace) -> None:
         if view.site_hash != site_hash:
             site = site_with(client, options.site, view.site_hash)
             if site is None:
+                due_s = client.clock.now_s() + LATE_S
                 continue
             site_hash = view.site_hash
             workload = Workload(site, options.robots, options.seed, f'gen-{uuid.uuid4().hex[:8]}')
@@ -161,20 +180,13 @@ def _options(args: List[str]) -> argparse.Namespace:
     return parser.parse_args(args)
 
 
-def _interrupt(*_: object) -> None:
-    """Leave at the first signal; a terminal and `ros2 launch` may both send one."""
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, signal.SIG_IGN)
-    raise KeyboardInterrupt
-
-
 def main() -> int:
     """Run the client, and return its exit status."""
     options = _options(remove_ros_args(sys.argv)[1:])
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, lambda received, _: _signals.append(received))
     try:
-        for number in (signal.SIGINT, signal.SIGTERM):
-            signal.signal(number, _interrupt)
-        with FleetClient(options.site_id) as client:
+        with _Client(options.site_id) as client:
             await_ready(client, options)
             if options.orders:
                 generate(client, options)

@@ -47,7 +47,8 @@ def running_program() -> str:
         module = sys.orig_argv[-len(arguments)]
         if module == f'{_PACKAGE}.cli':
             return 'swarm'
-        is_node = module.startswith(f'{_PACKAGE}.nodes.') and module.endswith('_node')
+        is_node = module.startswith(f'{_PACKAGE}.nodes.') and module.endswith(
+            ('_node', '.launch_client'))
         return module if is_node else ''
     name = os.path.basename(arguments[0])
     if name != 'swarm' and not name.endswith('_node'):

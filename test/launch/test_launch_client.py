@@ -2,10 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ready line and the generated orders; these tests need no `launch`."""
 
+import os
+import signal
+import subprocess
+import sys
+import time
 from types import SimpleNamespace
 
+import psutil
 import pytest
-from robot_swarm_orch.bringup import default_site_file, processes, simulated_fleet
+from robot_swarm_orch.bringup import (
+    default_site_file, FleetPlan, one_host_environment, processes, simulated_fleet)
 from robot_swarm_orch.sim.workload import Workload
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, OrderKind
@@ -54,3 +61,30 @@ def test_the_ready_line_has_the_port_of_a_parameter_file_and_an_order_to_try(tmp
     for part in ('leader c2, 2 of 2 robots online', 'http://127.0.0.1:9001/', 'orders:=true',
                  'swarm order station_', '--pick storage_', '--site north'):
         assert part in line
+
+
+def test_the_hint_for_a_robot_names_its_remapped_inputs():
+    spec, = processes(FleetPlan(
+        default_site_file(), '', robots=('r7',), coordinators=(), site_id='north',
+        edge_parameters={'pose_source': 'pose'}, remappings=(('pose', 'amcl_pose'),)))
+    hint = launch_checks.robot_hint(spec)
+    assert '/r7/amcl_pose, /r7/odom, /r7/scan' in hint and 'swarm why r7 --site north' in hint
+
+
+@pytest.mark.dds
+@pytest.mark.parametrize('library', ('numpy', 'libfastrtps'), ids=('importing', 'joining'))
+def test_one_ctrl_c_ends_the_client_quietly(library):
+    with subprocess.Popen(
+            [sys.executable, '-P', '-m', launch_client.__name__, '--site', default_site_file(),
+             '--site-id', 'nobody', '--orders'], stderr=subprocess.PIPE,
+            env=one_host_environment(os.environ),
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)) as client:
+        try:
+            deadline_s = time.monotonic() + 90.0
+            while not any(library in one.path for one in psutil.Process(client.pid).memory_maps()):
+                assert client.poll() is None and time.monotonic() < deadline_s
+                time.sleep(0.01)
+            client.send_signal(signal.SIGINT)
+            assert (client.communicate(timeout=90.0)[1], client.returncode) == (b'', 0)
+        finally:
+            client.kill()

@@ -304,6 +304,13 @@ def test_a_wrong_configuration_and_a_wanted_end_are_final():
     assert died(keeper, -9, context) == []
 
 
+@pytest.mark.parametrize('code, count', [(0, 1), (EXIT_CONFIG, 2)])
+def test_the_end_of_the_simulator_ends_the_launch_and_its_failure_fails_it(code, count):
+    keeper = launch_actions.Keeper(ProcessSpec('sim', 'sim_node', '/', {}), 'info')
+    actions = keeper._end_all(SimpleNamespace(returncode=code), launch.LaunchContext())
+    assert len(actions) == count and isinstance(actions[-1], launch.actions.Shutdown)
+
+
 @pytest.mark.parametrize('name, given, word', [
     ('coordinator.launch.py', {'node_id': 'c9'}, 'not among the voters'),
     ('warehouse.launch.py', {'robots': 'many'}, 'whole number'),

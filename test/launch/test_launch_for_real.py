@@ -65,13 +65,17 @@ def test_ctrl_c_ends_ros2_launch_and_leaves_no_process(environment, tmp_path, wh
     with open(log, 'w') as output:
         launch = subprocess.Popen(
             [*ROS2, 'launch', 'robot_swarm_orch', 'warehouse.launch.py', 'robots:=2', 'voters:=c1',
-             f'data_dir:={tmp_path}'], env=environment, stdin=subprocess.DEVNULL,
+             'orders:=true', f'data_dir:={tmp_path}'], env=environment, stdin=subprocess.DEVNULL,
             stdout=output, stderr=subprocess.STDOUT, start_new_session=True)
     try:
         ready = subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'leader',
                                 '--timeout', str(PATIENCE_S)], env=environment,
                                capture_output=True, text=True, timeout=2 * PATIENCE_S)
         assert ready.returncode == 0, ready.stderr + log.read_text()
+        end_s = time.monotonic() + PATIENCE_S
+        while 'is ready: leader c1, 2 of 2 robots online. Orders are' not in log.read_text():
+            assert time.monotonic() < end_s, log.read_text()
+            time.sleep(0.1)
         if whom == 'terminal':
             os.killpg(launch.pid, signal.SIGINT)
         else:

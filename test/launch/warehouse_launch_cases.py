@@ -99,7 +99,7 @@ class TestEndedWarehouse(unittest.TestCase):
     def test_every_process_ended_well_but_the_one_that_was_killed(self, proc_info):
         """Exit code 0: nothing died, nothing had to be killed."""
         codes = sorted(info.returncode for info in proc_info)
-        self.assertEqual(codes, [-signal.SIGKILL, 0, 0, 0, 0, 0])
+        self.assertEqual(codes, [-signal.SIGKILL, 0, 0, 0, 0, 0, 0])
 
     def test_nobody_says_a_traceback(self, proc_output):
         """An end is no error."""
