@@ -8,7 +8,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
     ACTION, count_of, described, file_of, number_of, truth_of)
 from robot_swarm_orch.nodes.launch_warehouse import ARGUMENTS, gazebo_window, warehouse_of
-from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site import load_site, robot_ids
 
 OWN = {
     'gui': ('true', 'open the Gazebo window'),
@@ -45,7 +45,8 @@ def model_limits(given):
     check(count_of(given, 'model_robots') <= count_of(given, 'robots'),
           f'model_robots:={given["model_robots"]} must not exceed robots:={given["robots"]}')
     model = UserModel(file_of(given, 'model'), truth_of(given, 'model_lidar'))
-    model.check_radius(load_site(file_of(given, 'site')).footprint_radius_m)
+    model.check_site(load_site(file_of(given, 'site')),
+                     robot_ids(count_of(given, 'model_robots')))
     return model.robot_parameters()
 
 

@@ -57,6 +57,9 @@ def _check_simulator(values: Mapping[str, Json]) -> None:
     if values['physics'] == 'gazebo':
         from robot_swarm_orch.sim.gazebo.engine import find_gazebo
         find_gazebo()
+        if values['gazebo_model'] and values['model_lidar']:
+            from robot_swarm_orch.sim.gazebo.rendering import check_rendering
+            check_rendering()
 
 
 def _check_file(name: str, path: str) -> None:

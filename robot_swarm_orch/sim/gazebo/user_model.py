@@ -8,18 +8,21 @@ model's frame. Each copy gets a link there (`AXLE`) and topics below /model/<rob
 """
 
 from copy import deepcopy
-from itertools import product
 from math import cos, inf, sin
 from pathlib import Path
-from typing import Dict, Optional, Sequence
+from typing import Dict, Optional, Sequence, Tuple
 from xml.etree.ElementTree import Element, fromstring
 
 import numpy as np
 
 from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.description import Visual
+from robot_swarm_orch.description.outline import fits_into, radius_of
+from robot_swarm_orch.description.poses import rpy_of, xyz_of
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo.server import AXLE
 from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
+from robot_swarm_orch.site import Site
 from scipy.spatial.transform import Rotation
 
 # A field of RobotConfig, and the limit of DiffDrive that it must not exceed.
@@ -28,6 +31,7 @@ _LIMITS = {'speed_mps': 'max_linear_velocity', 'acceleration_mps2': 'max_linear_
            'yaw_acceleration_radps2': 'max_angular_acceleration'}
 _LIDAR_HZ_MIN, _LIDAR_HZ_DEFAULT, _ODOMETRY_HZ = 4.0, 10.0, 100
 _FRAME_DEPTH_MAX = 100
+_DROP_M = 0.05  # models start this high, since the floors of many worlds are a little above z = 0
 
 
 class UserModel:
@@ -62,10 +66,13 @@ class UserModel:
         self._axle = np.eye(4)
         self._axle[:3, 3] = 0.5 * (left + right)
         self._axle[2, 3] -= float(drive.findtext('wheel_radius', '0.2'))  # on the floor
-        self.radius_m = max((
-            _reach_m(self._on_link(link, collision), collision)
-            for link in self._model.findall('link') for collision in link.findall('collision')),
-            default=0.0)
+        self._shapes = [_shape(self._on_link(link, part), part)
+                        for link in self._model.findall('link')
+                        for part in link.findall('collision')]
+        try:
+            self.radius_m = radius_of(self._shapes)
+        except ConfigError as error:
+            raise ConfigError(f'cannot measure {self.path}: {error}') from error
         # DiffDrive also accepts limits for both motions, such as max_velocity.
         given = {name: drive.findtext(tag) or drive.findtext(
             tag.replace('_linear', '').replace('_angular', '')) for name, tag in _LIMITS.items()}
@@ -89,15 +96,24 @@ class UserModel:
         usual = RobotConfig()
         return {name: most for name, most in self.limits.items() if most < getattr(usual, name)}
 
-    def check_radius(self, radius_m: float) -> None:
+    def check_site(self, site: Site, robots: Sequence[str]) -> None:
+        """Raise ConfigError unless the model fits into the footprints of these robots."""
+        for robot in robots:
+            self._check_radius(site.footprint_of(robot))
+            polygon = site.polygon_of(robot)
+            check(polygon is None or fits_into(self._shapes, polygon.empty), f'{self.path} does '
+                  f'not fit into the footprint of {robot}, measured from between the wheels: '
+                  "enlarge the robot type's `footprint` in the site file")
+
+    def _check_radius(self, radius_m: float) -> None:
         """Raise ConfigError unless the model fits into a footprint."""
-        check(self.radius_m <= radius_m + 1e-6, f'{self.path} has a radius of {self.radius_m:.2f} '
+        check(self.radius_m <= radius_m + 1e-6, f'{self.path} has a radius of {self.radius_m:.3f} '
               f'm, but the footprint is {radius_m:g} m: raise footprint_radius_m in the site file '
               'and the robot parameters')
 
     def check_config(self, config: RobotConfig) -> None:
         """Raise ConfigError if the edge node would expect more than the model can do."""
-        self.check_radius(config.footprint_radius_m)
+        self._check_radius(config.footprint_radius_m)
         for name in _LIMITS:
             most = self.limits.get(name, inf)
             check(getattr(config, name) <= most, f'{name} is {getattr(config, name):g}, but the '
@@ -107,7 +123,7 @@ class UserModel:
         """Return x, y, z and yaw of the model's frame when its axle is at (x, y, yaw)."""
         (x, y, yaw), (ahead, left, up) = pose, self._axle[:3, 3].tolist()
         return (x - ahead * cos(yaw) + left * sin(yaw), y - ahead * sin(yaw) - left * cos(yaw),
-                -up, yaw)
+                _DROP_M - up, yaw)
 
     def copy(self, robot: str, pose: Sequence[float]) -> Element:
         """Return the model of one robot at (x, y, yaw), with its own topics and frames."""
@@ -192,17 +208,22 @@ def _is_lidar(sensor: Element) -> bool:
     return sensor.get('type') in ('gpu_lidar', 'gpu_ray')
 
 
-def _reach_m(pose: np.ndarray, collision: Element) -> float:
-    """Return how far a collision shape reaches from the axle; a mesh counts as a point."""
-    radius = float(collision.findtext('geometry/*/radius', '0'))
-    half = 0.5 * float(collision.findtext('geometry/*/length', '0'))
-    size = collision.findtext('geometry/box/size')
-    if size:
-        points = np.array(list(product((-0.5, 0.5), repeat=3))) * np.array(size.split(), float)
-    elif collision.find('geometry/cylinder') is not None:
-        points = np.array([(radius * cos(turn), radius * sin(turn), z) for z in (-half, half)
-                           for turn in np.linspace(0.0, 2.0 * np.pi, 73)])
-        radius = 0.0
+def _shape(pose: np.ndarray, collision: Element) -> Visual:
+    """Return a collision shape at a pose; a capsule, cone or ellipsoid as a shape around it."""
+    def numbers(tag: str, default: str = '1') -> Tuple[float, ...]:
+        return tuple(map(float, collision.findtext(f'geometry/*/{tag}', default).split()))
+
+    size: Tuple[float, ...]
+    geometry = collision.find('geometry/*')
+    kind = 'empty' if geometry is None else geometry.tag
+    if kind in ('cylinder', 'cone', 'capsule'):
+        (radius,), (length,) = numbers('radius'), numbers('length')
+        kind, size = 'cylinder', (radius, length + 2.0 * radius * (kind == 'capsule'))
+    elif kind == 'ellipsoid':
+        kind, size = 'box', tuple(2.0 * radius for radius in numbers('radii', '1 1 1'))
+    elif kind in ('box', 'mesh'):
+        size = numbers('size' if kind == 'box' else 'scale', '1 1 1')
     else:
-        points = np.array([(0.0, 0.0, -half), (0.0, 0.0, half)])
-    return float(np.hypot(*(points @ pose[:3, :3].T + pose[:3, 3])[:, :2].T).max()) + radius
+        kind, size = 'sphere', numbers('radius', '0')
+    return Visual('', '', kind, size, xyz_of(pose), rpy_of(pose), (),
+                  collision.findtext('geometry/mesh/uri', ''))

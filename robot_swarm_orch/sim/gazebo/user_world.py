@@ -4,7 +4,7 @@
 Puts a user's scenery and robot models into the generated world.
 
 The world keeps its name, time step and core systems, which the simulator controls. The frame of
-the user's world is the map frame of the site, and its floor is at z = 0.
+the user's world is the map frame of the site, and its floor is within 5 cm of z = 0.
 """
 
 from copy import deepcopy
@@ -18,9 +18,10 @@ from robot_swarm_orch.sim.gazebo.server import ROBOTS
 from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
 
 _OWN_SYSTEMS = ('Physics', 'UserCommands', 'SceneBroadcaster')
-_SENSORS = ('<plugin filename="gz-sim-sensors-system" name="gz::sim::systems::Sensors">'
-            '<render_engine>ogre2</render_engine></plugin>')
+SENSORS = ('<plugin filename="gz-sim-sensors-system" name="gz::sim::systems::Sensors">'
+           '<render_engine>ogre2</render_engine></plugin>')
 _FLOOR_BITMASK = 0x0002  # as the generated floor: robots that forces move hover above it
+_CLEARANCE_M, _TIPPING_KGM2 = 0.06, 1e7  # of generated robots
 
 
 def read_world(path: str) -> Element:
@@ -34,6 +35,10 @@ def read_world(path: str) -> Element:
             if (re.search('ground|floor', name.lower())
                     or collision.find('geometry/plane') is not None):
                 set_text(collision, 'surface/contact/collide_bitmask', _FLOOR_BITMASK)
+    for model in world.iter('model'):
+        if model.findtext('static', '').strip() in ('1', 'true'):
+            for link in model.findall('link'):  # unused, but in older worlds often invalid
+                link[:] = [child for child in link if child.tag != 'inertial']
     return world
 
 
@@ -52,14 +57,38 @@ def combined(generated: str, scenery: Optional[Element], robots: Sequence[Elemen
         physics[:] = [child for child in physics if child.tag != 'dart']
     if scenery is not None:
         world[:] = [child for child in world
-                    if child.tag in ('physics', 'plugin') or child.get('name') == ROBOTS]
-        world.extend([deepcopy(child) for child in scenery if child.tag != 'physics'
-                      and _system(child) not in _OWN_SYSTEMS
-                      and (render or _system(child) != 'Sensors')])
+                    if child.tag in ('physics', 'plugin') or child.get('name') == ROBOTS
+                    or child.tag == 'gui' and scenery.find('gui') is None]
+        world.extend([deepcopy(child) for child in scenery
+                      if child.tag != 'physics' and _system(child) not in _OWN_SYSTEMS])
+    for link in world.iterfind(f'model[@name="{ROBOTS}"]/link'):
+        _keep_level(link)
     world.extend(robots)
-    if render and not any(_system(plugin) == 'Sensors' for plugin in world.iter('plugin')):
-        world.append(fromstring(_SENSORS))
+    # A server can run one Sensors system, but many robot models bring their own.
+    sensors = [(parent, child) for parent in world.iter() for child in parent
+               if _system(child) == 'Sensors']
+    for parent, child in sensors:
+        parent.remove(child)
+    if render:
+        world.append(sensors[0][1] if sensors else fromstring(SENSORS))
     return tostring(root, encoding='unicode')
+
+
+def _keep_level(link: Element) -> None:
+    """
+    Make a generated robot an upright cylinder that cannot tip.
+
+    As a weightless sphere it would slide up and over a low obstacle or a user's robot.
+    """
+    geometry = link.find('collision/geometry[sphere]')
+    if geometry is None:
+        return
+    radius = float(geometry.findtext('sphere/radius', ''))  # and the height of its center
+    geometry.clear()
+    set_text(geometry, 'cylinder/radius', radius)
+    set_text(geometry, 'cylinder/length', 2.0 * max(radius - _CLEARANCE_M, 0.01))
+    for tag in ('ixx', 'iyy'):
+        set_text(link, f'inertial/inertia/{tag}', _TIPPING_KGM2)
 
 
 def _system(element: Element) -> str:

@@ -17,7 +17,9 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import check, RobotConfig
-from robot_swarm_orch.sim.gazebo.engine import Engine
+from robot_swarm_orch.errors import ConfigError, InvariantError
+from robot_swarm_orch.sim.gazebo.engine import Engine, find_gazebo, NoGazebo
+from robot_swarm_orch.sim.gazebo.rendering import FIRST_SCAN_S, NO_RENDERING, POLL_S
 from robot_swarm_orch.sim.gazebo.user_model import UserModel
 from robot_swarm_orch.sim.gazebo.user_world import combined, read_world
 from robot_swarm_orch.sim.hardware.bodies import towards, wrapped
@@ -26,7 +28,6 @@ from robot_swarm_orch.site import robot_ids, Site
 from robot_swarm_orch.types import Pose
 
 _STEP_S = 0.005  # longest physics step with a user's model
-_FIRST_SCAN_S, _POLL_S = 60.0, 0.05  # wall time; shaders are compiled before the first scan
 _HISTORY_S = 2.0
 
 
@@ -49,11 +50,19 @@ class GazeboModels(GazeboBodies):
             self._model = UserModel(options.gazebo_model, options.model_lidar)
             self._model.check_config(config)
             self._names = robot_ids(len(self._start))[:options.model_robots]
+            self._model.check_site(site, self._names)
             options = replace(options, physics_step_s=min(options.physics_step_s, _STEP_S))
         self._commands: np.ndarray = np.zeros((2, len(self._names)))  # speeds and yaw rates
         self._odometry = np.zeros((len(self._names), 5))  # x, y, yaw, speed, yaw rate
         self._points: Dict[int, Tuple[float, np.ndarray]] = {}  # time and map points of a scan
-        super().__init__(site, config, options, poses, seed, engine)
+        try:
+            super().__init__(site, config, options, poses, seed, engine)
+            self._gazebo.relay({})  # a server without a world ends at its first request
+        except (NoGazebo, InvariantError) as error:
+            find_gazebo()  # raises if that is the cause
+            files = ' with '.join(filter(None, (options.gazebo_world, options.gazebo_model)))
+            raise ConfigError(f'Gazebo cannot load {files}: see its output above, and check the '
+                              'file with `gz sdf -k`') from error
         self._history: Deque[Tuple[float, np.ndarray]] = deque(
             [(0.0, self._start)], maxlen=ceil(_HISTORY_S / self._step_s))
         if self._renders:
@@ -67,13 +76,14 @@ class GazeboModels(GazeboBodies):
 
     def _wait_for_scans(self) -> None:
         """Step with all robots at rest until every lidar has been rendered."""
-        deadline, rest = time.monotonic() + _FIRST_SCAN_S, np.zeros(len(self.x))
+        deadline, rest = time.monotonic() + FIRST_SCAN_S, np.zeros(len(self.x))
         while len(self._points) < len(self._names):
-            check(time.monotonic() < deadline, f'Gazebo rendered no lidar scan within '
-                  f'{_FIRST_SCAN_S:g} s: it needs ogre2 and a display (xvfb-run works) or EGL; '
-                  'model_lidar:=false uses computed scans instead')
-            self.advance(self._step_s, rest, rest)
-            time.sleep(_POLL_S)
+            check(time.monotonic() < deadline, NO_RENDERING)
+            try:
+                self.advance(self._step_s, rest, rest)
+            except InvariantError as error:
+                raise ConfigError(NO_RENDERING) from error
+            time.sleep(POLL_S)
 
     def advance(self, dt: float, target_v: np.ndarray, target_w: np.ndarray) -> np.ndarray:
         """Obey velocities for `dt` seconds; return how far each robot went [m]."""
