@@ -1,6 +1,6 @@
 # A person steps into the south aisle of camera_site.yaml, in a live fleet. In this folder:
 #   ros2 launch robot_swarm_orch warehouse.launch.py site:=camera_site.yaml \
-#       params_file:=camera_scene.yaml robots:=3 orders:=true rviz:=true
+#       params_file:=camera_scene.yaml robots:=3 orders:=true rviz:=true rviz_robot:=r002
 # Needs MuJoCo, OpenGL (libosmesa6) and ONNX Runtime. The detector was trained on synthetic images.
 /**:
   ros__parameters:

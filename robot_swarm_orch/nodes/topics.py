@@ -406,8 +406,8 @@ JOINT_STATES = Topic(
 ROBOT_DESCRIPTION = Topic(
     'robot_description', 'robot_description', 'std_msgs/msg/String', TF_STATIC.flow, _latched(1),
     'URDF of a simulated robot. From the 21st robot on, this topic, `joint_states`, `tf` and '
-    '`tf_static` are advertised only once one of them has a subscriber: within 4 s for 100 '
-    'robots.')
+    '`tf_static` are advertised only once one of them has a subscriber. With 100 robots that '
+    'takes up to 20 s, or 4 s while /tf has a subscriber.')
 
 DIAGNOSTICS = Topic(
     'diagnostics', '/diagnostics', 'diagnostic_msgs/msg/DiagnosticArray', 'all -> people',

@@ -102,7 +102,7 @@ def test_nothing_is_sent_unasked_and_a_further_robot_advertises_when_asked(tmp_p
     nodes = [quiet_node(host, '_base', f'/{robot}') for robot in world.robots]
     try:
         frames = robot_frames.FleetFrames(host, nodes, world, SimParams())
-        for _ in range(3):
+        for _ in range(10):
             frames.publish([0, 1])
         assert endpoints.traffic.sent == 0
         assert [node.count_publishers('joint_states') for node in nodes] == [1, 0]

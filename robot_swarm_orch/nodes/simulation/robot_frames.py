@@ -30,6 +30,8 @@ from sensor_msgs.msg import JointState
 from std_msgs.msg import Header, String
 
 ADVERTISED_ROBOTS = 20
+_IDLE_STEPS = 5  # between two searches for subscribers; 1 while a viewer subscribes to /tf
+_TURNS_PER_CHECK = 10  # a robot counts the subscribers of its publishers once a second
 HAS_TF = find_spec('tf2_msgs') is not None
 OF_ROBOT = (topics.ROBOT_DESCRIPTION, topics.JOINT_STATES,
             *((topics.ROBOT_TF, topics.ROBOT_TF_STATIC) if HAS_TF else ()))
@@ -47,6 +49,7 @@ class FleetFrames:
         for robot in self._robots[:ADVERTISED_ROBOTS]:
             robot.advertise(self._endpoints)
         self._unadvertised = deque(self._robots[ADVERTISED_ROBOTS:])
+        self._steps = 0
         self._tf_out: Optional[Outlet] = None
         self._static_out: Optional[Outlet] = None  # until its message is sent
         if HAS_TF:
@@ -57,13 +60,15 @@ class FleetFrames:
 
     def publish(self, indices: Iterable[int]) -> None:
         """Publish what is subscribed to, of the robots that get sensor data in this step."""
-        self._advertise_next()
         stamp = self._header.stamp
         if self._static_out is not None and self._static_out.listeners:
             self._static_out.send(write_transforms(stamp, [
                 edge for robot in self._robots for edge in robot.prefixed(robot.tree.static)]))
             self._static_out = None
         tf_out = self._tf_out if self._tf_out is not None and self._tf_out.listeners else None
+        self._steps += 1
+        if tf_out is not None or self._steps % _IDLE_STEPS == 0:
+            self._advertise_next()
         edges: List[Edge] = []
         for index in indices:
             robot = self._robots[index]
@@ -73,7 +78,7 @@ class FleetFrames:
             tf_out.send(write_transforms(stamp, edges))
 
     def _advertise_next(self) -> None:
-        """Look for subscribers of one robot per step: each query scans the whole ROS graph."""
+        """Look for subscribers of one robot only: each query scans the whole ROS graph."""
         if self._unadvertised and self._unadvertised[0].has_subscribers():
             self._unadvertised.popleft().advertise(self._endpoints)
         else:
@@ -90,6 +95,8 @@ class _Robot:
         self._name = world.robots[index]
         self._tree: Optional[FrameTree] = None
         self.outlets: Dict[str, Outlet] = {}  # by topic key; latched ones until they have sent
+        self._wanted: List[str] = []  # the keys of those with subscribers
+        self._turns = 0
 
     @property
     def tree(self) -> FrameTree:
@@ -118,14 +125,19 @@ class _Robot:
 
     def publish(self, for_fleet: bool) -> List[Edge]:
         """Publish its subscribed topics; return its moving edges for /tf if `for_fleet`."""
-        wanted = {key: outlet for key, outlet in self.outlets.items() if outlet.listeners}
-        if not (wanted or for_fleet):
+        if self._turns % _TURNS_PER_CHECK == 0:
+            self._wanted = [key for key, outlet in self.outlets.items() if outlet.listeners]
+        self._turns += 1
+        if not (self._wanted or for_fleet):
             return []
         world, tree, options, header = self._world, self.tree, self._options, self._header
         odometry = world.wheel_odometry(self._index)
         tree.move(world.time_s, odometry.motion, world.load(self._index).carrying)
         edges = tree.edges(world.odometry(self._index).pose, odometry.pose)
-        for key, outlet in wanted.items():
+        for key in self._wanted:
+            outlet = self.outlets.get(key)
+            if outlet is None:
+                continue
             if key == topics.ROBOT_TF.key:
                 outlet.send(write_transforms(header.stamp, edges))
             elif key == topics.JOINT_STATES.key:
