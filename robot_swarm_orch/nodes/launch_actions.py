@@ -149,7 +149,7 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
         if coordinators:
             words = client_arguments(plan, specs) + ['--orders'] * (has_orders and plan.simulate)
             result += ClientKeeper(words, plan.domain).start(respawn)
-            result.append(LogInfo(msg='Starting the fleet; a line will say when it is ready'))
+            result.append(LogInfo(msg='Starting the fleet; its status follows shortly'))
         elif plan.robots and not plan.obeys:
             result.append(LogInfo(msg=robot_hint(specs[0])))
         if plan.viz and not is_headless:
