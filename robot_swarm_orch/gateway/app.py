@@ -37,7 +37,7 @@ from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
 from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
 from robot_swarm_orch.gateway.routes.loads import add_load_routes
 from robot_swarm_orch.gateway.routes.maps import add_map_routes
-from robot_swarm_orch.gateway.routes.openapi import add_pages, describe
+from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
 from robot_swarm_orch.gateway.routes.order_groups import add_group_routes
 from robot_swarm_orch.gateway.routes.orders import add_order_routes
 from robot_swarm_orch.gateway.routes.reports import add_report_routes
@@ -107,6 +107,8 @@ class Gateway:
     def _application(self, config, site):
         @asynccontextmanager
         async def life(app):
+            if config.pages:
+                docs_page(app)  # before serving, so that it never delays an emergency stop
             self.couriers.start()
             self.alerts.start()
             notes_of(self.gate).start(config.data_dir)

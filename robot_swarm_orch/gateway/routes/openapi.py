@@ -114,8 +114,14 @@ def add_pages(app: FastAPI, page_path: str = '') -> None:
 
     @app.get('/docs', include_in_schema=False, openapi_extra=needs(ANYBODY))
     async def page():
-        return HTMLResponse(app.state.page)
-    app.state.page = render(app.openapi())
+        return HTMLResponse(docs_page(app))
+
+
+def docs_page(app: FastAPI) -> str:
+    """Return the page for people; the first call builds the document, which takes some 0.2 s."""
+    if not hasattr(app.state, 'page'):
+        app.state.page = render(app.openapi())
+    return str(app.state.page)
 
 
 def render(document: dict) -> str:
