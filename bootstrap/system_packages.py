@@ -38,6 +38,8 @@ class SystemPackage:
 SYSTEM_PACKAGES = (
     SystemPackage('chromium', ('test/desk', 'test/docs/test_site.py'),
                   (os.environ.get('CHROMIUM') or 'chromium', 'google-chrome')),
+    SystemPackage('chromium-headless-shell', ('test/desk',),  # faster than the whole browser
+                  (os.environ.get('CHROMIUM') or 'chromium-headless-shell',)),
     SystemPackage('npm', ('test/desk', 'test/vda5050', 'test/gateway/test_generated_clients.py',
                           'test/gateway/test_examples.py', 'test/site/test_curves.py',
                           'test/docs/test_site.py'), ('npm',)),

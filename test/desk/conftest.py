@@ -17,7 +17,9 @@ _playwright = pytest.importorskip(
     'playwright.sync_api', reason='playwright is not installed: run .ci/browser')
 PATIENCE_MS = 120_000  # other tests may keep all cores busy
 _playwright.expect.set_options(timeout=PATIENCE_MS)
-CHROMIUM = os.environ.get('CHROMIUM') or shutil.which('chromium') or shutil.which('google-chrome')
+# The headless shell is the same engine without a window around each page: half the CPU time.
+CHROMIUM = os.environ.get('CHROMIUM') or next(filter(None, map(
+    shutil.which, ('chromium-headless-shell', 'chromium', 'google-chrome'))), None)
 # Nothing here needs a network, and a closed one would delay the start.
 _QUIET = ('--disable-background-networking', '--disable-component-update', '--disable-sync',
           '--no-first-run')
@@ -35,6 +37,13 @@ def browser():
         pytest.skip('no Chromium is installed: apt install chromium, or name one in CHROMIUM')
     with _playwright.sync_playwright() as playwright:
         started = playwright.chromium.launch(executable_path=CHROMIUM, args=_QUIET)
+        new_context = started.new_context
+
+        def with_few_frames(**options):
+            context = new_context(**options)
+            context.add_init_script(_FEW_FRAMES)
+            return context
+        started.new_context = with_few_frames
         yield started
         started.close()
 
@@ -44,7 +53,6 @@ def page(browser):
     """Return a page that may say nothing wrong on its console while the gateway is there."""
     context = browser.new_context(viewport={'width': 1280, 'height': 800}, reduced_motion='reduce')
     context.set_default_timeout(PATIENCE_MS)
-    context.add_init_script(_FEW_FRAMES)
     made = context.new_page()
     made.complaints = []
     made.on('pageerror', lambda error: made.complaints.append(str(error)))

@@ -15,6 +15,7 @@ from looks import assert_plain_words, choose, expect_leader, open_desk
 from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.coordinator.state.saga import IN_DOUBT
+from robot_swarm_orch.insight.stalls import stalls_in
 from robot_swarm_orch.types import LoadReading, LoadStatus, Mode, Reason
 
 DEAD, DOUBTFUL, LADEN, EMPTY, OTHER = ROBOTS = tuple(f'r{number:03}' for number in range(1, 6))
@@ -310,6 +311,7 @@ def test_a_stall_needs_attention_until_the_robot_in_the_way_is_resumed(page, fre
     fresh.until(lambda: node in robot(fresh, DEAD).report.held)
     tell(page, f'/robots/{DEAD}/pause')
     order(page, kind='go', drop=shelf, robot=OTHER)
+    fresh.until(lambda: stalls_in(fresh.fleet.cluster.picture().waits))
     row = page.locator('#list tr', has_text='Stuck')
     expect(row).to_contain_text(f'because {DEAD} was paused or stopped by an operator')
     expect(row.get_by_role('button')).to_have_text(OTHER)

@@ -34,6 +34,8 @@ def test_the_scripts_of_the_page_are_sound(checks, command):
 
 def test_a_wrong_type_is_found(checks):
     """A check that cannot fail is none."""
+    for script in (checks / 'page').rglob('*.js'):
+        script.unlink()  # the test above checks them
     (checks / 'page' / 'bad.js').write_text('/** @type {number} */\nexport const one = "one";\n')
     done = subprocess.run([checks / 'node_modules' / '.bin' / 'tsc', '-p', '.'], cwd=checks,
                           capture_output=True, text=True)
