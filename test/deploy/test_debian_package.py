@@ -21,7 +21,8 @@ def installed(wheel, tmp_path_factory):
         pytest.skip('packages are installed with dpkg, by root')
     folder = tmp_path_factory.mktemp('debian')
     subprocess.run([sys.executable, ROOT / 'deploy/debian/build_package.py', wheel, '--out',
-                    folder], check=True, capture_output=True)
+                    folder], check=True, capture_output=True,
+                   env={**os.environ, 'DPKG_DEB_COMPRESSOR_LEVEL': '0'})  # the quickest
     package, = folder.glob('robot-swarm-orch_*.deb')
     root = folder / 'root'
     (root / 'var/lib/dpkg/info').mkdir(parents=True)

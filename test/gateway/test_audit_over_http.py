@@ -56,6 +56,7 @@ def watch(rig, for_s):
 
 
 def test_closures_carry_their_reason_and_commands_from_elsewhere_are_listed(rig):
+    rig.fleet.cluster.run(7.0 - rig.fleet.clock())  # later than `until` below
     lanes = [[SITE.node_names[node] for node in ends]
              for ends in ways_in(SITE, part_named('aisle_01', SITE).nodes)]
     post(rig, '/ways/block', streets=lanes, reason='spill')

@@ -24,6 +24,7 @@ from robot_swarm_orch.insight.group import offline_voters
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.spelling import alike, meant
 from staged_fleet import Staged
 
@@ -31,6 +32,7 @@ SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 PATIENCE_S = 1.0
 TERMS = 'group', 'after', 'not_before_s', 'appointment_s', 'repeat'
 QUESTIONS = GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport
+_READY = Mode.AUTOMATIC, Reason.NONE
 CLOCK = LogClock()
 CLOCK.note(0, 1)
 
@@ -50,7 +52,9 @@ class VirtualFleet:
                               coordinator=CoordinatorConfig(**coordinator), **self.options)
         self.cluster.overhear = self._hear
         self._answered = set()
-        self.cluster.run(5.0)
+        self.cluster.run(5.0, until=lambda: all(
+            robot.report and (robot.report.mode, robot.report.safety) == _READY
+            for robot in self.cluster.robots.values()))
 
     def clock(self) -> float:
         """Return the virtual time [s]."""
