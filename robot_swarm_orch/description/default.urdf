@@ -209,12 +209,12 @@
   <link name="laser"/>
   <joint name="camera_joint" type="fixed">
     <parent link="chassis"/>
-    <child link="camera"/>
+    <child link="camera_link"/>
     <origin xyz="0.45 0 0.55" rpy="0 0.349 0"/>
   </joint>
-  <link name="camera"/>
+  <link name="camera_link"/>
   <joint name="camera_optical_joint" type="fixed">
-    <parent link="camera"/>
+    <parent link="camera_link"/>
     <child link="camera_optical_frame"/>
     <origin xyz="0 0 0" rpy="-1.5707963268 0 -1.5707963268"/>
   </joint>

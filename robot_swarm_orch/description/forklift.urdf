@@ -73,6 +73,16 @@
       <geometry><box size="0.34 0.46 0.04"/></geometry>
       <material name="status"/>
     </visual>
+    <visual name="cross_member">
+      <origin xyz="0.04 0 0.035"/>
+      <geometry><box size="0.32 0.5 0.03"/></geometry>
+      <material name="frame"/>
+    </visual>
+    <visual name="leg_mount">
+      <origin xyz="0.16 0 0.034"/>
+      <geometry><box size="0.08 0.6 0.028"/></geometry>
+      <material name="frame"/>
+    </visual>
     <visual name="left_leg">
       <origin xyz="0.41 0.31 0.055"/>
       <geometry><box size="0.58 0.08 0.07"/></geometry>
@@ -238,12 +248,12 @@
   <link name="laser"/>
   <joint name="camera_joint" type="fixed">
     <parent link="chassis"/>
-    <child link="camera"/>
+    <child link="camera_link"/>
     <origin xyz="0.45 0 0.55" rpy="0 0.349 0"/>
   </joint>
-  <link name="camera"/>
+  <link name="camera_link"/>
   <joint name="camera_optical_joint" type="fixed">
-    <parent link="camera"/>
+    <parent link="camera_link"/>
     <child link="camera_optical_frame"/>
     <origin xyz="0 0 0" rpy="-1.5707963268 0 -1.5707963268"/>
   </joint>

@@ -16,7 +16,7 @@ import numpy as np
 from robot_swarm_orch.description.urdf import numbers_of
 
 _FULL_HEIGHT_FROM = 1.0 / 3.0  # of the horizontal scale
-_SENSOR_LINKS = ('laser', 'camera')
+_SENSOR_LINKS = ('laser', 'camera_link')
 
 
 class Scale(NamedTuple):

@@ -228,6 +228,7 @@ class SimNode(Host):
         for state in self._doors.step(world.time_s, passed_s, world.x, world.y):
             self._doors_out.send(wire.write_device_state(state))
         world.ride(self._doors.rides)
+        world.show_doors(self._doors)
 
     def _tell_time(self, now_s: float) -> int:
         """Set the stamp of what is published now, and publish it if this is its source."""

@@ -296,6 +296,7 @@ class Cluster:
             for host in self.hosts:
                 self.network.send(self.now_s, 'doors', host, ('hear_device', state))
         self.world.ride(self.doors.rides)
+        self.world.show_doors(self.doors)
         between = perf_counter()
         self.cpu_s['world'] += between - started
         self.judges.moved(self.world.drain())

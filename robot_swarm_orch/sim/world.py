@@ -27,6 +27,8 @@ import numpy as np
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.gazebo.controls import Requests
+from robot_swarm_orch.sim.gazebo.shown import Thing
+from robot_swarm_orch.sim.hardware.doors import Doors
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
@@ -270,6 +272,8 @@ class World:
             bound = self.options.pose_noise_m
             self._pose_error = self._noise.uniform(-bound, bound, (2, len(self.robots)))
         self._work()
+        if self.options.physics == 'gazebo':
+            self._show()
         moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
         for robot in (moving != self._moving).nonzero()[0]:
             self.note('moves' if moving[robot] else 'rests', robot)
@@ -286,6 +290,23 @@ class World:
                 self._working.remove(robot)
                 self._masses_kg[robot] = device.mass_kg
         self.bodies.carry(self._masses_kg)
+
+    def _show(self) -> None:
+        """Update the loads and obstacles that Gazebo displays."""
+        display = self.bodies.display
+        display.show_obstacles({
+            number: Thing(one.x_m, one.y_m, one.radius_m, one.height_m, one.kind, one.yaw_rad)
+            for number, one in enumerate(self.obstacles) if one.is_there(self.time_s)})
+        if self.time_s >= display.next_frame_s:
+            display.show_loads(
+                self.time_s, np.column_stack([self.x, self.y, self.yaw]), self._masses_kg,
+                {robot: transfer for robot in sorted(self._working)
+                 if (transfer := self._payloads[robot].transfer())})
+
+    def show_doors(self, doors: Doors) -> None:
+        """Let Gazebo display how far doors and lifts are open."""
+        if self.options.physics == 'gazebo':
+            self.bodies.display.show_doors(doors.opened)
 
     def _chargers_of(self, site):
         """Return where the powered chargers are, as a tree to look the nearest one up in."""

@@ -73,8 +73,8 @@ def test_the_default_robot_agrees_with_the_simulated_one(radius_m):
     assert tire.size[0] == tire.xyz[2] == WHEEL_RADIUS_M
     assert 2.0 * tire.xyz[1] == pytest.approx(Chassis(radius_m).track_m)
     assert joints['laser'].xyz == (0.0, 0.0, LASER_HEIGHT_M)
-    assert joints['camera'].xyz == (camera.camera_forward_m, 0.0, camera.camera_height_m)
-    assert joints['camera'].rpy == (0.0, camera.camera_pitch_rad, 0.0)
+    assert joints['camera_link'].xyz == (camera.camera_forward_m, 0.0, camera.camera_height_m)
+    assert joints['camera_link'].rpy == (0.0, camera.camera_pitch_rad, 0.0)
 
 
 @pytest.mark.parametrize('name', BUNDLED)

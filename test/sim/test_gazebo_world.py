@@ -36,14 +36,16 @@ def checker():
 def sites(folder):
     """Return the site files that are checked; some are made for it."""
     made = {'small': SMALL, 'a rack': {**SMALL, 'racks': [[1, 3, 3, 9]]},
+            'forklift': {**SMALL, 'robots': {'truck': {'names': 'r*', 'description': 'forklift',
+                                                       'footprint_radius_m': 0.7}}},
             'wide': {'warehouse': {'columns': 8, 'blocks': 1}}}
     for name, mapping in made.items():
         (folder / f'{name}.yaml').write_text(repr({'name': 'hall', **mapping}), encoding='utf-8')
     return [*sorted(folder.glob('*.yaml')), ROOT / 'config' / 'site.yaml',
-            ROOT / 'config' / 'free_zone_site.yaml']
+            ROOT / 'config' / 'free_zone_site.yaml', ROOT / 'config' / 'two_floors_site.yaml']
 
 
-def test_worlds_of_five_sites_are_valid_sdformat(tmp_path):
+def test_worlds_of_seven_sites_are_valid_sdformat(tmp_path):
     command = checker()
     for site in sites(tmp_path):
         out = tmp_path / 'hall.sdf'
@@ -51,6 +53,8 @@ def test_worlds_of_five_sites_are_valid_sdformat(tmp_path):
                      '--robots', '1']) == 0
         said = subprocess.run([*command, str(out)], capture_output=True, text=True, check=False)
         assert (said.stdout.strip(), said.stderr) == ('Valid.', ''), site
+        meshes = [uri.text for uri in ElementTree.parse(out).iter('uri')]
+        assert meshes and all((tmp_path / uri).is_file() for uri in meshes)
     out.write_text(out.read_text().replace('</model>', '', 1))
     assert subprocess.run([*command, str(out)], capture_output=True, check=False).stderr
 

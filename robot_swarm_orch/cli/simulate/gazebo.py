@@ -29,8 +29,8 @@ def add_gazebo(verbs: Subcommands) -> None:
                             'walls')
     add = world.add_argument
     add('--site-file', default='', metavar='YAML', help='site file (default: the demo warehouse)')
-    add('--out', default='hall.sdf', metavar='SDF', help='world file to write (default: '
-        '%(default)s)')
+    add('--out', default='hall.sdf', metavar='SDF', help='world file to write, with its meshes in '
+        'the folder <name>_meshes beside it (default: %(default)s)')
     add('--robots', type=a_count, default=0, metavar='N',
         help='number of robot bodies to add, without wheels or motors (default: none)')
     add('--walls', default='', metavar='MAP.yaml',
@@ -56,6 +56,7 @@ def _world(options: argparse.Namespace) -> int:
     """Write the world of a site."""
     from robot_swarm_orch.maps.map_file import read_floor
     from robot_swarm_orch.maps.wall_boxes import wall_boxes
+    from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
     from robot_swarm_orch.sim.gazebo.world import models_of, world_sdf
     from robot_swarm_orch.sim.hardware.gazebo_bodies import hull_of
     from robot_swarm_orch.sim.hardware.wheels import Chassis
@@ -65,11 +66,15 @@ def _world(options: argparse.Namespace) -> int:
     drawn = read_floor(options.walls).walls if options.walls else None
     walls = wall_boxes(drawn) if drawn else []
     radius_m = site.footprint_radius_m or RobotConfig().footprint_radius_m
+    out = Path(options.out)
+    meshes = out.with_name(f'{out.stem}_meshes')
     text = world_sdf(site, robots, hull_of(Chassis(radius_m)), options.physics_step, walls,
-                     more=_read(options.models, models_of) if options.models else '')
-    Path(options.out).write_text(text, encoding='utf-8')
+                     more=_read(options.models, models_of) if options.models else '',
+                     assets=Assets(meshes, meshes.name), has_lidars=bool(options.models))
+    out.write_text(text, encoding='utf-8')
     print(f'{options.out}: {len(site.racks)} racks, {len(site.places)} places, {len(walls)} '
-          f'walls, {len(robots)} robots; view it with: gz sim {options.out}')
+          f'walls, {len(robots)} robots; keep {meshes} beside it, and view it with: '
+          f'gz sim {options.out}')
     return 0
 
 

@@ -17,13 +17,14 @@ from pathlib import Path
 import subprocess
 import sys
 import tempfile
-from typing import Any, Dict, List, Optional, Sequence, Tuple
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple
 import weakref
 
 import numpy as np
 
 from robot_swarm_orch.errors import ConfigError, InvariantError
 from robot_swarm_orch.sim.gazebo.controls import Requests
+from robot_swarm_orch.sim.gazebo.sdf import linear
 from robot_swarm_orch.sim.gazebo.server import EVENTS_FD, FLOORS, HEAD, PARTS
 
 _SERVER = str(Path(__file__).with_name('server.py'))
@@ -62,6 +63,7 @@ class Engine:
         os.set_blocking(self._events, False)
         self._unread = b''
         self._requests = Requests()
+        self._camera: Optional[List[float]] = None
         with open(writer, 'wb'), tempfile.TemporaryDirectory(prefix='swarm_gazebo_') as folder:
             path = Path(folder) / 'world.sdf'
             path.write_text(world, encoding='utf-8')
@@ -101,6 +103,11 @@ class Engine:
         requests, self._requests = self._requests, Requests()
         return requests
 
+    def camera(self) -> Optional[List[float]]:
+        """Return the window's camera, x, y, z and its axis; None until a window has opened."""
+        self._read_events()
+        return self._camera
+
     def show_paused(self, paused: bool) -> None:
         """Display the simulation as paused or running; steps are executed in both states."""
         self._ask(b'h', np.array([paused]))
@@ -127,6 +134,7 @@ class Engine:
             raise self._ended()
         *lines, self._unread = (self._unread + data).split(b'\n')
         for fields in map(json.loads, lines):
+            self._camera = fields.pop('camera', self._camera)
             fields['step_s'] = self._requests.step_s + fields.get('step_s', 0.0)
             self._requests = self._requests._replace(**fields)
 
@@ -135,8 +143,12 @@ class Engine:
         self._ask(b'p', np.array([number, x_m, y_m, yaw_rad]))
 
     def paint(self, number: int, part: str, color: Sequence[float]) -> None:
-        """Give a part of a robot (`PARTS`) another colour."""
-        self._ask(b'c', np.array([number, PARTS.index(part), *color[:3]]))
+        """Give a part of a robot (`PARTS`) another color, RGB or RGBA."""
+        self._ask(b'c', np.array([number, PARTS.index(part), *linear(color)]))
+
+    def move(self, placements: Mapping[str, Sequence[float]]) -> None:
+        """Move models that were brought to x, y, z [m], pitch and yaw [rad]."""
+        self._say(b'm', json.dumps(placements))
 
     def bring(self, model: str) -> None:
         """Add a model, an SDF text of its own."""

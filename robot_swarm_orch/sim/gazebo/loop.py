@@ -129,6 +129,7 @@ class Loop:
             self._time += self._step
             self._iterations += 1
             self._floor.push(ecm)
+            self._floor.move_models(ecm)
             if self.paused:
                 self._floor.publish(ecm)
         info.paused = not self._advancing

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reads from Gazebo's topics what its Python API does not expose: step requests, real-time factor.
+Reads from Gazebo's topics what its Python API lacks: step requests, real-time factor, camera.
 
 Part of the server process (`server.py`): it uses the standard library and Gazebo only. Without
 Gazebo's modules for messages it reports nothing.
@@ -15,6 +15,7 @@ from typing import Any, List, Optional
 
 _WORLD = '/world/hall'
 _STATS = '/stats'  # unlike the world's own topic, it is published in every iteration
+_CAMERA, _CAMERA_HZ = '/gui/camera/pose', 2
 _TIMEOUT_S = 1.0
 _UNLIMITED = 1000.0  # a factor from here on means no limit; Gazebo itself ignores 0
 _TINY_STEP_S = 1e-6
@@ -48,6 +49,8 @@ class Monitor:
         self._physics: SimpleQueue = SimpleQueue()
         self._watching = False
         self._factors: List[float] = []  # set by the user, while own calls are under way
+        self._camera: List[float] = []
+        self._reported_camera = self._camera
         self._node: Any = None
         try:
             module = import_module(transport)
@@ -57,6 +60,9 @@ class Monitor:
         self._node = module.Node()
         self._node.subscribe_raw(f'{_WORLD}/state', self._on_state,
                                  self._state.DESCRIPTOR.full_name, module.SubscribeOptions())
+        seldom = module.SubscribeOptions()
+        seldom.msgs_per_sec = _CAMERA_HZ
+        self._node.subscribe(self._kind('pose', 'Pose'), _CAMERA, self._on_camera, seldom)
 
     def forget(self) -> None:
         """Drop what is known of a world that has been replaced."""
@@ -84,6 +90,11 @@ class Monitor:
         except Empty:
             pass  # another server in this partition owns the topic
         return False
+
+    def moved_camera(self) -> List[float]:
+        """Return the position and axis of a window's camera if they have changed, else []."""
+        before, self._reported_camera = self._reported_camera, self._camera
+        return self._reported_camera if before != self._reported_camera else []
 
     def is_busy(self) -> bool:
         """Return whether `new_speed` has a change to process."""
@@ -122,6 +133,12 @@ class Monitor:
         request.reset.all = True
         self._call('control', request)
         return True
+
+    def _on_camera(self, pose: Any) -> None:
+        """Keep the camera's position, and its x axis, along which it looks."""
+        at, q = pose.position, pose.orientation
+        self._camera = [at.x, at.y, at.z, 1.0 - 2.0 * (q.y * q.y + q.z * q.z),
+                        2.0 * (q.x * q.y + q.w * q.z), 2.0 * (q.x * q.z - q.w * q.y)]
 
     def _on_stats(self, stats: Any) -> None:
         """Keep the statistics of unpaused iterations."""

@@ -17,16 +17,18 @@ values or a text.
                with the drive wheels, for each robot also the torques of its left and right wheel
                [N m], and in the reply how fast these turn [rad/s]
     p   put    number of the robot, then x, y [m] and yaw [rad], with the drive wheels; no reply
-    c   color  number of the robot, number of the part (`PARTS`), red, green, blue; no reply
+    c   color  number of the robot, number of the part (`PARTS`), red, green, blue, alpha; no reply
     b   bring  a model as SDF text, which is there from the next step on; no reply
+    m   move   JSON with x, y, z, pitch and yaw of models that were brought, by name; no reply
     t   take   the name of a model that was brought; no reply
     h   hold   1 or 0: display the simulation as paused or running; no reply
     r   relay  JSON for a user's robot models (`relay.py`); replies one line of JSON
     l   load   JSON with `world`, an SDF text, and `time_s`: start again from it; replies one byte
 
 What a user does with Gazebo's controls is written as lines of JSON, with fields of
-`controls.Requests`, to the file descriptor that the variable `EVENTS_FD` names. From a user's
-reset until the next load, steps are answered with NaN and changes to the scene are ignored.
+`controls.Requests`, to the file descriptor that the variable `EVENTS_FD` names; so is `camera`,
+the pose of a window's camera. From a user's reset until the next load, steps are answered with NaN
+and changes to the scene are ignored.
 
 It ends when its standard input does, so it never outlives who started it. Commands of velocity are
 not used: Harmonic goes on with zero after the last one, for ever.
@@ -55,7 +57,7 @@ AXLE = 'swarm_axle'
 """The link between the wheels of a robot that is a user's model."""
 ROBOTS = 'robots'
 """The model whose links the robots are."""
-PARTS = ('lid', 'load')
+PARTS = ('lid', 'load', 'pallet')
 """What changes its colour of a robot: visuals of its one link."""
 
 
@@ -113,8 +115,7 @@ class Wishes:
             message = self._color()
             message.entity.name = visual
             for light in (message.ambient, message.diffuse):
-                light.r, light.g, light.b = color
-                light.a = 1.0
+                light.r, light.g, light.b, light.a = color
             self._colors.publish(message)
 
     def bring(self, sdf: str) -> None:
@@ -149,8 +150,17 @@ class Floor:
     def forget(self) -> None:
         """Drop what is known of a world that is being replaced."""
         self._links: List[Any] = []
+        self.placements: Dict[str, Sequence[float]] = {}  # of models that were brought
         self.wrenches = array('d', bytes(8 * self.WIDTH * len(self._names)))  # for the next step
         self.poses = array('d', self.wrenches)  # after the last step
+
+    def move_models(self, ecm: Any) -> None:
+        """Execute `placements`; a model that Gazebo has not created yet keeps its entry."""
+        sim = self._sim
+        for name, (x, y, z, pitch, yaw) in list(self.placements.items()):
+            if model := sim.World(sim.world_entity(ecm)).model_by_name(ecm, name):
+                sim.Model(model).set_world_pose_cmd(ecm, self._pose(x, y, z, 0.0, pitch, yaw))
+                del self.placements[name]
 
     def publish(self, ecm: Any) -> None:
         """Make a paused Gazebo send this step's poses to its GUI: removing a component does."""
@@ -324,6 +334,8 @@ class Service:
     def _serve(self, wait_s: float) -> bool:
         """Execute requests for at most `wait_s`; return True as soon as one needs a step."""
         deadline = time.monotonic() + wait_s
+        if camera := self._monitor.moved_camera():
+            self._report(camera=camera)
         while request := self._next_request(deadline):
             letter, data = request
             if letter == b'h':
@@ -355,6 +367,9 @@ class Service:
             self._wishes.bring(data.decode())
         elif letter == b't':
             self._wishes.take(data.decode())
+            self._floor.placements.pop(data.decode(), None)
+        elif letter == b'm':
+            self._floor.placements.update(json.loads(data))
         elif letter == b'c':
             robot, part, *color = array('d', data)
             self._wishes.paint(

@@ -4,31 +4,38 @@
 A site as a world of Gazebo (SDFormat): floor, racks, places, and robots that the simulation moves.
 
 Gazebo goes through all models and links of a world for each model that moves, and through every
-part of it in each step. So what stands still is three models, however large the hall, all places
-of a kind are one shape, and all robots are links of one model (`ROBOTS`), which never moves
+part of it in each step. So what stands still is three models, however large the hall, their detail
+is in meshes (`visuals/`), and all robots are links of one model (`ROBOTS`), which never moves
 itself. A robot is one link without gravity. Its collision shape is a sphere of the
 footprint's radius with its middle as high as all others': so hulls meet where the circles of the
 footprints meet on the floor, and nothing ever tips. They slide along each other without friction,
 and the floor does not touch them.
 """
 
-from typing import Iterable, Mapping, NamedTuple, Optional, Sequence, Tuple
+from functools import lru_cache
+from math import pi
+from typing import Dict, Iterable, Mapping, NamedTuple, Optional, Sequence, Tuple
 import xml.etree.ElementTree as ElementTree
 
-import numpy as np
 from robot_swarm_orch.config import check
+from robot_swarm_orch.description import description_of
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
-from robot_swarm_orch.site import PlaceKind, Site
-from robot_swarm_orch.viz.roadmap import PLACES
-from robot_swarm_orch.viz.shapes import Color, IDLE, INK, WARNING, WHITE
-from scipy.spatial import cKDTree
+from robot_swarm_orch.sim.gazebo.visuals import palette, props
+from robot_swarm_orch.sim.gazebo.visuals.assets import Assets, temporary_assets
+from robot_swarm_orch.sim.gazebo.visuals.building import building
+from robot_swarm_orch.sim.gazebo.visuals.equipment import equipment
+from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
+from robot_swarm_orch.sim.gazebo.visuals.markings import lane_markings, place_markings
+from robot_swarm_orch.sim.gazebo.visuals.mesh import frame, Mesh
+from robot_swarm_orch.sim.gazebo.visuals.racks import rack, RACK_HEIGHT_M
+from robot_swarm_orch.sim.gazebo.visuals.robots import RobotVisuals
+from robot_swarm_orch.sim.gazebo.visuals.window import LIGHT, opening_camera, window
+from robot_swarm_orch.site import Site
 
-RACK_HEIGHT_M = 3.0
-_MARGIN_M = 2.0  # of the floor, around the site
-_FLOOR: Color = (0.78, 0.79, 0.80, 1.0)
-_RACK: Color = (0.33, 0.42, 0.55, 1.0)
-_WALL: Color = (0.60, 0.58, 0.55, 1.0)
+_RACK_VARIANTS = 5  # of each size, with different stock
+_BASE_Z_M = 0.15  # of the main link of a robot on wheels
 # Who touches whom: two bodies do if their numbers have a bit in common.
 _TOUCHES_ALL, _TOUCHES_SOLID, _TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFF, 0x0003, 0x0002, 0x0001
 _SYSTEMS = (('physics', 'Physics'), ('user-commands', 'UserCommands'),
@@ -56,14 +63,18 @@ class Hull(NamedTuple):
 
 
 def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, step_s: float,
-              walls: Iterable[Sequence[float]] = (), pace: float = 1.0, more: str = '') -> str:
+              walls: Iterable[Sequence[float]] = (), pace: float = 1.0, more: str = '',
+              assets: Optional[Assets] = None, has_lidars: bool = False) -> str:
     """
     Return the text of a world file.
 
     robots: pose (x, y, yaw) [m, m, rad] by name. step_s: of the physics. walls: boxes as middle x,
     y, yaw, length and width. pace: how much faster than real time Gazebo lets time run; 0: it
-    never waits. more: models and systems of your own, as SDF text.
+    never waits. more: models and systems of your own, as SDF text. assets: where the mesh files
+    go; by default they last as long as this process. has_lidars: leave out the equipment, which
+    rendered lidars would see although the site does not have it.
     """
+    assets, walls = assets or temporary_assets(), list(walls)
     systems = ''.join(f'<plugin filename="gz-sim-{name}-system" name="gz::sim::systems::{kind}"/>'
                       for name, kind in _SYSTEMS)
     return (
@@ -72,13 +83,9 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, ste
         f'<real_time_factor>{pace}</real_time_factor>'
         '<dart><collision_detector>bullet</collision_detector></dart></physics>\n'  # the quickest
         f'{systems}\n'
-        '<scene><ambient>0.6 0.6 0.6 1</ambient><background>0.9 0.92 0.94 1</background>'
-        '<grid>false</grid><shadows>false</shadows></scene>\n'
-        '<light name="sun" type="directional"><cast_shadows>false</cast_shadows>'
-        '<diffuse>0.7 0.7 0.7 1</diffuse><specular>0.1 0.1 0.1 1</specular>'
-        '<direction>-0.4 0.3 -0.9</direction></light>\n'
-        + _floor(site) + _racks(site) + _walls(walls) + _places(site)
-        + _robots(robots, hull) + more + '</world>\n</sdf>\n')
+        + LIGHT + window(opening_camera(site, list(robots.values())))
+        + _scenery(site, assets, not walls, not has_lidars) + _walls(walls, assets)
+        + _robots(site, robots, hull, assets) + more + '</world>\n</sdf>\n')
 
 
 def models_of(text: str) -> str:
@@ -93,187 +100,125 @@ def models_of(text: str) -> str:
     return ''.join(ElementTree.tostring(part, encoding='unicode') for part in parts)
 
 
-def thing_sdf(name: str, x: float, y: float, radius: float, height: float) -> str:
+def thing_sdf(name: str, x: float, y: float, radius: float, height: float, kind: str = 'box',
+              yaw: float = 0.0) -> str:
     """Return something that stands about, as a model of its own; robots of the site pass it."""
-    shape, middle = _cylinder(radius, height), (0.0, 0.0, 0.5 * height)
-    return (f'<sdf version="1.9"><model name="{name}"><static>true</static>{_at((x, y, 0.0))}'
-            f'<link name="base"><collision name="body">{_at(middle)}<geometry>{shape}</geometry>'
-            f'{_touches(_TOUCHES_FLOOR)}</collision>{_visual("thing", shape, middle, WARNING)}'
-            '</link></model></sdf>')
+    looks = temporary_assets().mesh(kind, props.obstacle(kind, radius, height))
+    return sdf.document(sdf.static_model(name, [
+        f'<collision name="body">{sdf.pose((0.0, 0.0, 0.5 * height))}<geometry>'
+        f'{sdf.cylinder(radius, height)}</geometry>{sdf.surface(_TOUCHES_FLOOR)}</collision>',
+        sdf.visual('thing', looks)], sdf.pose((x, y, 0.0), yaw)))
 
 
 def oil_sdf(spots: Iterable[Sequence[float]], radius: float, grip: float) -> str:
     """Return slippery patches as a model: discs that lie a millimetre high; '' without any."""
-    return _still('oil', [
-        f'<collision name="oil{number}">{_at((x, y, 0.0))}<geometry>{_cylinder(radius, 0.002)}'
-        f'</geometry>{_touches(_TOUCHES_FLOOR, grip)}</collision>'
+    return sdf.static_model('oil', [
+        f'<collision name="oil{number}">{sdf.pose((x, y, 0.0))}<geometry>'
+        f'{sdf.cylinder(radius, 0.002)}</geometry>{sdf.surface(_TOUCHES_FLOOR, grip)}</collision>'
         for number, (x, y) in enumerate(spots)])
 
 
-def _floor(site: Site) -> str:
-    """Return the floor, which carries other people's robots."""
-    x0, y0, x1, y1 = site.bounds
-    size = x1 - x0 + 2.0 * _MARGIN_M, y1 - y0 + 2.0 * _MARGIN_M, 0.02
-    middle = 0.5 * (x0 + x1), 0.5 * (y0 + y1), -0.01
-    plane = '<plane><normal>0 0 1</normal><size>1 1</size></plane>'
-    return _still('floor', [
-        f'<collision name="floor_body"><geometry>{plane}</geometry>{_touches(_TOUCHES_FLOOR)}'
-        '</collision>', _visual('floor', _box(size), middle, _FLOOR)])
+@lru_cache(maxsize=2)  # a reset needs the same again
+def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: bool) -> str:
+    """Return the models of the floor, the racks and the places."""
+    def visuals(shadows: bool, **meshes: Mesh) -> str:
+        return ''.join(sdf.visual(name, assets.mesh(name, mesh), shadows=shadows)
+                       for name, mesh in meshes.items() if mesh)
+
+    layout, plane = Layout(site), '<plane><normal>0 0 1</normal><size>1 1</size></plane>'
+    floor = sdf.static_model('floor', [
+        f'<collision name="floor_body"><geometry>{plane}</geometry>{sdf.surface(_TOUCHES_FLOOR)}'
+        '</collision>',
+        visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
+    return floor + _racks(site, assets) + sdf.static_model('places', [
+        visuals(False, marks=place_markings(layout)),
+        visuals(True, equipment=equipment(layout)) if has_equipment else ''])
 
 
-def _racks(site: Site) -> str:
+def _racks(site: Site, assets: Assets) -> str:
     """Return all racks as one model; '' if there are none."""
-    return _still('racks', [
-        _block(f'rack{number}', (0.5 * (x0 + x1), 0.5 * (y0 + y1), 0.0, x1 - x0, y1 - y0), _RACK)
-        for number, (x0, y0, x1, y1) in enumerate(site.racks.tolist())])
-
-
-def _walls(boxes: Iterable[Sequence[float]]) -> str:
-    """Return the walls of a floor plan as one model; '' if there are none."""
-    return _still('walls', [_block(f'wall{number}', box, _WALL)
-                            for number, box in enumerate(boxes)])
-
-
-def _block(name: str, box: Sequence[float], color: Color) -> str:
-    """Return a box that reaches to the height of racks and touches everybody."""
-    x, y, yaw, length, width = box
-    shape, middle = _box((length, width, RACK_HEIGHT_M)), (x, y, 0.5 * RACK_HEIGHT_M)
-    return (f'<collision name="{name}_body">{_at(middle, yaw)}<geometry>{shape}</geometry>'
-            f'{_touches(_TOUCHES_ALL)}</collision>' + _visual(name, shape, middle, color, yaw))
-
-
-def _places(site: Site) -> str:
-    """Return stations, chargers and the other places as marks on the floor; '' without any."""
+    meshes: Dict[Tuple[float, float, int], str] = {}
     parts = []
-    for kind in PlaceKind:
-        nodes = {site.places[name].node for name in site.names_of(kind)}
-        if nodes:
-            width_m, color, _ = PLACES[kind]
-            marks = _squares(site.xy[sorted(nodes)], width_m)
-            parts.append(_visual(kind.name.lower(), marks, (0.0, 0.0, 0.0), (*color[:3], 1.0)))
-    return _still('places', parts)
+    for number, (x0, y0, x1, y1) in enumerate(site.racks.tolist()):
+        x, y, size = 0.5 * (x0 + x1), 0.5 * (y0 + y1), (x1 - x0, y1 - y0)
+        key = round(max(size), 2), round(min(size), 2), number % _RACK_VARIANTS
+        if key not in meshes:
+            meshes[key] = assets.mesh('rack', rack(*key))
+        yaw = (0.0 if size[0] >= size[1] else 0.5 * pi) + pi * (number % 2)
+        parts += [_block(f'rack{number}', (x, y, 0.0, *size)),
+                  sdf.visual(f'rack{number}', meshes[key], sdf.pose((x, y, 0.0), yaw))]
+    return sdf.static_model('racks', parts)
 
 
-def _robots(robots: Mapping[str, Sequence[float]], hull: Hull) -> str:
+def _walls(boxes: Sequence[Sequence[float]], assets: Assets) -> str:
+    """Return the walls of a floor plan as one model; '' if there are none."""
+    if not boxes:
+        return ''
+    mesh = Mesh()
+    for x, y, yaw, length, width in boxes:
+        mesh.box(palette.WALL, (0.0, 0.0, 0.5 * RACK_HEIGHT_M), (length, width, RACK_HEIGHT_M),
+                 frame(x, y, 0.0, yaw))
+    return sdf.static_model('walls', [
+        *(_block(f'wall{number}', box) for number, box in enumerate(boxes)),
+        sdf.visual('walls', assets.mesh('walls', mesh))])
+
+
+def _block(name: str, box: Sequence[float]) -> str:
+    """Return a collision box that reaches to the height of racks and touches everybody."""
+    x, y, yaw, length, width = box
+    return (f'<collision name="{name}_body">{sdf.pose((x, y, 0.5 * RACK_HEIGHT_M), yaw)}<geometry>'
+            f'{sdf.box((length, width, RACK_HEIGHT_M))}</geometry>{sdf.surface(_TOUCHES_ALL)}'
+            '</collision>')
+
+
+def _robots(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, assets: Assets) -> str:
     """Return all robots, as one model that a link holds where it is; '' without any."""
+    visuals = RobotVisuals(assets, hull.radius_m)
+    looks = {name: visuals.of(description_of(site, name, hull.radius_m),
+                              _BASE_Z_M if hull.wheels else hull.radius_m) for name in robots}
     if hull.wheels:
-        return ''.join(_rolling(name, pose, hull, hull.wheels) for name, pose in robots.items())
+        return ''.join(_rolling(name, pose, hull, hull.wheels, looks[name])
+                       for name, pose in robots.items())
     return (f'<model name="{ROBOTS}" canonical_link="origin"><self_collide>true</self_collide>'
             '<link name="origin"><gravity>false</gravity></link>\n'
-            + ''.join(_robot(name, pose, hull) for name, pose in robots.items())
+            + ''.join(_robot(name, pose, hull, looks[name]) for name, pose in robots.items())
             + '</model>\n' if robots else '')
 
 
-def _robot(name: str, pose: Sequence[float], hull: Hull) -> str:
+def _robot(name: str, pose: Sequence[float], hull: Hull, looks: str) -> str:
     """Return a robot that forces move, as a link."""
     radius, mass, inertia, _ = hull
     return (
-        f'<link name="{name}">{_at((*pose[:2], radius), pose[2])}<gravity>false</gravity>'
-        + _weight(mass, inertia, inertia) + _ball('hull_body', (0.0, 0.0, 0.0), radius,
-                                                  _touches(_TOUCHES_BODIES))
-        + _looks(radius, radius) + '</link>\n')
+        f'<link name="{name}">{sdf.pose((*pose[:2], radius), pose[2])}<gravity>false</gravity>'
+        + sdf.inertial(mass, inertia, inertia)
+        + sdf.ball('hull_body', (0.0, 0.0, 0.0), radius, sdf.surface(_TOUCHES_BODIES, 0.0))
+        + looks + '</link>\n')
 
 
-def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels) -> str:
+def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels, looks: str) -> str:
     """
     Return a robot on two driven wheels and a caster that slides, as a model.
 
     It stands on three points, so that each carries its share however the floor is.
     """
-    radius, half, height = hull.radius_m, 0.5 * wheels.track_m, 0.15
+    radius, half, height = hull.radius_m, 0.5 * wheels.track_m, _BASE_Z_M
     caster = 0.6 * radius
     mass, middle = hull.mass_kg - 2.0 * wheels.mass_kg, wheels.caster_share * caster
     inertia = (hull.inertia_kgm2 - mass * middle ** 2
                - 2.0 * (wheels.mass_kg * half ** 2 + 0.55 * wheels.inertia_kgm2))
-    slides, rolls = _touches(_TOUCHES_SOLID, 0.0), _touches(_TOUCHES_SOLID, wheels.grip)
+    slides, rolls = sdf.surface(_TOUCHES_SOLID, 0.0), sdf.surface(_TOUCHES_SOLID, wheels.grip)
     parts = [
-        f'<link name="base">{_at((0.0, 0.0, height))}' + _weight(mass, inertia, inertia, middle)
-        + f'<collision name="hull_body"><geometry>{_cylinder(radius, 0.2)}</geometry>{slides}'
-        '</collision>' + _ball('caster', (caster, 0.0, 0.05 - height), 0.05, slides)
-        + _looks(radius, height) + '</link>']
+        f'<link name="base">{sdf.pose((0.0, 0.0, height))}'
+        + sdf.inertial(mass, inertia, inertia, middle)
+        + f'<collision name="hull_body"><geometry>{sdf.cylinder(radius, 0.2)}</geometry>{slides}'
+        '</collision>' + sdf.ball('caster', (caster, 0.0, 0.05 - height), 0.05, slides)
+        + looks + '</link>']
     for side, y, size in zip(('left', 'right'), (half, -half), wheels.radii_m[name]):
         parts.append(
-            f'<link name="{side}_wheel">{_at((0.0, y, size))}'
-            + _weight(wheels.mass_kg, 0.55 * wheels.inertia_kgm2, wheels.inertia_kgm2)
-            + _ball('tyre', (0.0, 0.0, 0.0), size, rolls)
+            f'<link name="{side}_wheel">{sdf.pose((0.0, y, size))}'
+            + sdf.inertial(wheels.mass_kg, 0.55 * wheels.inertia_kgm2, wheels.inertia_kgm2)
+            + sdf.ball('tyre', (0.0, 0.0, 0.0), size, rolls)
             + f'</link><joint name="{side}" type="revolute"><parent>base</parent>'
             f'<child>{side}_wheel</child><axis><xyz>0 1 0</xyz></axis></joint>')
-    return f'<model name="{name}">{_at((*pose[:2], 0.0), pose[2])}{"".join(parts)}</model>\n'
-
-
-def _looks(radius: float, height: float) -> str:
-    """Return what one sees of a robot: hull, a lid in its state's colour, its load, its nose."""
-    def part(kind: str, shape: str, at: Tuple[float, float, float], color: Color) -> str:
-        return _visual(kind, shape, (at[0], at[1], at[2] - height), color)
-
-    return (
-        part('hull', _cylinder(radius, 0.25), (0.0, 0.0, 0.175), INK)
-        + part('lid', _cylinder(0.9 * radius, 0.04), (0.0, 0.0, 0.32), IDLE)
-        + part('load', _box((radius, radius, 0.3)), (-0.1 * radius, 0.0, 0.47), INK)
-        + part('nose', _box((0.3 * radius, 0.2 * radius, 0.05)), (0.75 * radius, 0.0, 0.33),
-               WHITE))
-
-
-# The words of SDFormat
-
-def _still(name: str, parts: Iterable[str]) -> str:
-    """Return a model that never moves; '' without parts."""
-    inside = ''.join(parts)
-    return (f'<model name="{name}"><static>true</static><link name="parts">{inside}</link>'
-            '</model>\n' if inside else '')
-
-
-def _visual(name: str, shape: str, middle: Sequence[float], color: Color, yaw: float = 0.0
-            ) -> str:
-    """Return something to look at."""
-    words = ' '.join(f'{part:g}' for part in color)
-    return (f'<visual name="{name}">{_at(middle, yaw)}<geometry>{shape}</geometry><material>'
-            f'<ambient>{words}</ambient><diffuse>{words}</diffuse></material></visual>')
-
-
-def _at(middle: Sequence[float], yaw: float = 0.0) -> str:
-    """Return a pose."""
-    return f'<pose>{" ".join(f"{part:.6g}" for part in (*middle, 0.0, 0.0, yaw))}</pose>'
-
-
-def _box(size: Sequence[float]) -> str:
-    """Return a box."""
-    return f'<box><size>{" ".join(f"{part:.6g}" for part in size)}</size></box>'
-
-
-def _squares(middles: np.ndarray, width: float) -> str:
-    """Return flat squares as one shape; they are smaller where they would touch each other."""
-    if len(middles) > 1:
-        width = min(width, 0.9 * cKDTree(middles).query(middles, 2, p=np.inf)[0][:, 1].min())
-    corners = 0.5 * width * np.array([(-1, -1), (1, -1), (1, 1), (-1, 1), (-1, -1)])
-    return ''.join(
-        '<polyline>' + ''.join(f'<point>{x:.6g} {y:.6g}</point>' for x, y in middle + corners)
-        + '<height>0.02</height></polyline>' for middle in middles)
-
-
-def _cylinder(radius: float, length: float) -> str:
-    """Return an upright cylinder."""
-    return f'<cylinder><radius>{radius:.6g}</radius><length>{length}</length></cylinder>'
-
-
-def _weight(mass: float, aside: float, turning: float, middle: float = 0.0) -> str:
-    """Return an inertial, so far ahead [m]: about the axis y as given, else `aside` [kg m^2]."""
-    return (f'<inertial>{_at((middle, 0.0, 0.0))}<mass>{mass}</mass><inertia>'
-            f'<ixx>{aside:.6g}</ixx><iyy>{turning:.6g}</iyy><izz>{aside:.6g}</izz>'
-            '</inertia></inertial>')
-
-
-def _ball(name: str, middle: Sequence[float], radius: float, surface: str) -> str:
-    """Return a sphere that touches."""
-    return (f'<collision name="{name}">{_at(middle)}<geometry><sphere><radius>{radius:.6g}'
-            f'</radius></sphere></geometry>{surface}</collision>')
-
-
-def _touches(bits: int, grip: Optional[float] = None) -> str:
-    """Return a surface with a friction, and whom it touches."""
-    if bits == _TOUCHES_BODIES:
-        grip = 0.0
-    friction = ('' if grip is None
-                else f'<friction><ode><mu>{grip}</mu><mu2>{grip}</mu2></ode></friction>')
-    return (f'<surface>{friction}<contact><collide_bitmask>{bits}</collide_bitmask></contact>'
-            '</surface>')
+    return (f'<model name="{name}">{sdf.pose((*pose[:2], 0.0), pose[2])}{"".join(parts)}'
+            '</model>\n')

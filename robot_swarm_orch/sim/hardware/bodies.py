@@ -18,6 +18,7 @@ A backend keeps one array entry for each robot, index i for robot i, and offers:
 
 A backend with a user interface of its own (Gazebo) also offers:
 
+    display               shows lights, loads, obstacles and doors (`gazebo/display.py`)
     poll_controls()       what a user did there since the last call (`gazebo/controls.py`)
     show_paused(paused)   display the simulation as paused or running
     renewed(...)          new bodies, from the constructor's arguments, that keep the interface

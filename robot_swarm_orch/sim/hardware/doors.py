@@ -147,6 +147,11 @@ class Doors:
                 if (state := device.tell(now_s)) is not None
                 ] + self.panels.tell() + self.buttons.tell(now_s)
 
+    def opened(self, device: str, level: str) -> float:
+        """Return how far a door is open, or a lift's door at a level, 0 to 1."""
+        lift, door = self.lifts.get(device), self.doors.get(device)
+        return door.opened if door else lift.opened if lift and lift.at == level else 0.0
+
     def _all(self) -> Dict[str, Union[Door, Lift]]:
         return {**self.doors, **self.lifts}
 

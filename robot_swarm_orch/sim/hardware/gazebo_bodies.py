@@ -15,7 +15,6 @@ body that turns takes its speeds along. Things that stand about (`block`) hold r
 they do so where Gazebo cannot be told of new bodies, too; there they are for others to see.
 """
 
-import itertools
 from math import ceil
 from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
@@ -24,18 +23,16 @@ from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.gazebo.controls import Requests
+from robot_swarm_orch.sim.gazebo.display import CHARGING, Display, DRIVING, OFFLINE, RESTING
 from robot_swarm_orch.sim.gazebo.engine import Engine
-from robot_swarm_orch.sim.gazebo.server import PARTS
-from robot_swarm_orch.sim.gazebo.world import Hull, thing_sdf, world_sdf
+from robot_swarm_orch.sim.gazebo.world import Hull, world_sdf
 from robot_swarm_orch.sim.hardware.bodies import wrapped
 from robot_swarm_orch.sim.hardware.tyres import Bases, Moving, roll
 from robot_swarm_orch.sim.hardware.wheels import (
-    BASE_KG, CASTER_SHARE, Chassis, Circle, PhysicsOptions, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M,
+    BASE_KG, CASTER_SHARE, Chassis, PhysicsOptions, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M,
     WheeledBodies)
-from robot_swarm_orch.site import PlaceKind, robot_ids, Site
-from robot_swarm_orch.types import Mode, Pose
-from robot_swarm_orch.viz.roadmap import PLACES
-from robot_swarm_orch.viz.shapes import IDLE, INK, LOAD, MODES, SEVERE
+from robot_swarm_orch.site import robot_ids, Site
+from robot_swarm_orch.types import Pose
 from scipy.spatial import cKDTree
 
 # Longest step of motors and wheels [s]: they take several to one of Gazebo's.
@@ -45,8 +42,6 @@ _GRAVITY_MPS2 = 9.81
 _GIVES_M = 0.01
 # Faster than this a robot shows that it drives [m/s, rad/s].
 _MOVING = 0.05
-# What a lid says: its computer is silent; it drives; stands at a charger; stands.
-_LIDS = SEVERE, MODES[Mode.AUTOMATIC], PLACES[PlaceKind.CHARGER][1], IDLE
 # After a user's reset in Gazebo, bodies are frozen for this long [s]. If the simulation has not
 # been reset by then, it ignores the request, and Gazebo gets the robots back where they were.
 _RESET_GRACE_S = 1.0
@@ -63,6 +58,8 @@ class GazeboBodies(WheeledBodies):
     """Bases on wheels; see `bodies.py` for what they offer."""
 
     _DRIVE = 'forces'
+    _names: Sequence[str] = ()  # of the first robots, if those are a user's models
+    _renders = False  # their lidars
 
     def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
                  seed: int, engine: Optional[Engine] = None):
@@ -84,16 +81,13 @@ class GazeboBodies(WheeledBodies):
         self._chargers = cKDTree(
             [site.xy[site.places[name].node] for name in site.chargers] or [(1e9, 1e9)])
         self._silent: np.ndarray = np.zeros(count, dtype=bool)
-        # 2 x index in `_LIDS` + loaded, as the world file has it; -1: unknown
-        self._looks = np.full(count, -1 if engine else 2 * _LIDS.index(IDLE))
-        self._things: Dict[Circle, str] = {}  # the names of what stands about, by circle
-        self._numbers = itertools.count(1)
-        self._carried = self._load_kg  # what is seen on the robots
         self._site = site
         self._time_s = self._frozen_s = 0.0
         if engine:
             engine.reset(self._world())
         self._gazebo: Engine = engine or Engine(self._world(), robot_ids(count), self._DRIVE)
+        self.display = Display(self._gazebo, site, count, self._chassis.radius_m,
+                               len(self._names))
 
     def _world(self) -> str:
         """Return the world file with the robots where they are."""
@@ -101,7 +95,8 @@ class GazeboBodies(WheeledBodies):
 
     def _sdf(self, robots: Dict[str, List[float]]) -> str:
         """Return the world file with robots, given by their poses."""
-        return world_sdf(self._site, robots, hull_of(self._chassis), self._step_s, pace=0.0)
+        return world_sdf(self._site, robots, hull_of(self._chassis), self._step_s, pace=0.0,
+                         has_lidars=self._renders)
 
     # Gazebo's controls
 
@@ -130,9 +125,7 @@ class GazeboBodies(WheeledBodies):
                 self._at[robot] = pose
             self._put.clear()
             self._gazebo.load(self._world(), self._time_s)
-            for thing, name in self._things.items():
-                self._gazebo.bring(thing_sdf(name, *thing))
-            self._looks[:] = -1
+            self.display.forget()
             self._frozen_s = 0.0
 
     # Moving
@@ -244,19 +237,14 @@ class GazeboBodies(WheeledBodies):
             self._stand(robot, pose)
 
     def _show(self) -> None:
-        """Give robots the colours of what they do, and of what they carry."""
+        """Set the status lights."""
         moving = (np.abs(self.v) > _MOVING) | (np.abs(self.w) > _MOVING)
-        lids = np.where(self._silent, 0, np.where(moving, 1, 3))
-        resting = np.flatnonzero(lids == 3)
+        states = np.where(self._silent, OFFLINE, np.where(moving, DRIVING, RESTING))
+        resting = np.flatnonzero(states == RESTING)
         if len(resting):
             away, _ = self._chargers.query(self._at[resting, :2])
-            lids[resting[away < self._chassis.radius_m]] = 2
-        looks = 2 * lids + (np.asarray(self._carried) != 0.0)
-        for robot in np.flatnonzero(looks != self._looks).tolist():
-            lid, loaded = divmod(int(looks[robot]), 2)
-            for part, color in zip(PARTS, (_LIDS[lid], LOAD if loaded else INK)):
-                self._gazebo.paint(robot, part, color)
-        self._looks = looks
+            states[resting[away < self._chassis.radius_m]] = CHARGING
+        self.display.show_lights(states)
 
     # What others do to the robots
 
@@ -277,7 +265,7 @@ class GazeboBodies(WheeledBodies):
 
     def carry(self, masses_kg: Sequence[float]) -> None:
         """Take loads aboard."""
-        self._load_kg = self._carried = np.array(masses_kg, dtype=float)
+        self._load_kg = np.array(masses_kg, dtype=float)
 
     def block(self, circles: Iterable[Sequence[float]]) -> None:
         """
@@ -285,13 +273,7 @@ class GazeboBodies(WheeledBodies):
 
         What comes to stand where a robot is has no effect until the robot is gone.
         """
-        there = self._in_the_way(circles)
-        for thing in set(self._circles) - set(there):
-            self._gazebo.take(self._things.pop(thing))
-        for thing in [thing for thing in there if thing not in self._things]:
-            self._things[thing] = name = f'thing{next(self._numbers)}'
-            self._gazebo.bring(thing_sdf(name, *thing))
-        self._circles = there
+        self._circles = self._in_the_way(circles)
 
 
 def _coasting(now: Moving, step_s: float) -> Moving:

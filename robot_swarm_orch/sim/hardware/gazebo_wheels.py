@@ -68,5 +68,4 @@ class GazeboWheels(GazeboBodies):
         self._stand(robot, tuple(self._at[robot]))
 
     def carry(self, masses_kg: Sequence[float]) -> None:
-        """Show loads."""
-        self._carried = tuple(masses_kg)
+        """Take loads aboard: they weigh nothing here."""

@@ -2,6 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A simulated payload device: it does whatever it is asked for, one action at a time."""
 
+from typing import Optional
+
+from robot_swarm_orch.sim.gazebo.shown import Transfer
 from robot_swarm_orch.sim.hardware.docking import DockingDrive
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, UNDOCK
 
@@ -104,6 +107,17 @@ class PayloadDevice:
             elif action in (LoadAction.ACT, LoadAction.REPEATABLE_ACT):
                 self._note('act')
         return self._status == LoadStatus.RUNNING
+
+    def transfer(self) -> Optional[Transfer]:
+        """Return the pick or drop that is running, if any."""
+        request, options = self._request, self._world.options
+        if (request is None or self._status != LoadStatus.RUNNING
+                or request.action not in (LoadAction.PICK, LoadAction.DROP)):
+            return None
+        is_pick = request.action == LoadAction.PICK
+        takes_s = max(options.pick_s if is_pick else options.drop_s, 1e-9)
+        return Transfer(request.place, is_pick,
+                        1.0 - (self._done_s - self._world.time_s) / takes_s)
 
     @property
     def mass_kg(self) -> float:

@@ -1,0 +1,176 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Keeps Gazebo's picture up to date: status lights, loads, obstacles and doors.
+
+None of this acts on the fleet's robots. A load aboard is a visual of its robot, which costs the
+server nothing. A load on its way to or from a shelf must be a model, and each model slows the
+server by about 1 %. So only a few are moved, in front of the window's camera; others appear aboard
+when the pick ends. Without a window there are no such models, and no door leaves.
+"""
+
+from itertools import count
+from math import cos, pi, sin
+from typing import Callable, Dict, List, Mapping, Sequence, Tuple
+
+import numpy as np
+
+from robot_swarm_orch.description import description_of
+from robot_swarm_orch.sim.gazebo import sdf
+from robot_swarm_orch.sim.gazebo.engine import Engine
+from robot_swarm_orch.sim.gazebo.shown import Thing, Transfer
+from robot_swarm_orch.sim.gazebo.visuals.assets import temporary_assets
+from robot_swarm_orch.sim.gazebo.visuals.equipment import DOOR_HEIGHT_M, load_spot
+from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
+from robot_swarm_orch.sim.gazebo.visuals.props import door_leaf
+from robot_swarm_orch.sim.gazebo.visuals.robots import deck_of, LOAD_COLORS, load_visuals
+from robot_swarm_orch.sim.gazebo.world import thing_sdf
+from robot_swarm_orch.site import PlaceKind, robot_ids, Site
+from robot_swarm_orch.types import Mode
+from robot_swarm_orch.viz.roadmap import PLACES
+from robot_swarm_orch.viz.shapes import IDLE, MODES, SEVERE
+
+OFFLINE, DRIVING, CHARGING, RESTING = range(4)
+_LIGHTS = SEVERE, MODES[Mode.AUTOMATIC], PLACES[PlaceKind.CHARGER][1], IDLE
+_FRAME_S = 0.1  # between two positions of a load
+_STAYS_S = 8.0  # a dropped load, until it is taken away
+_LIFT_M = 0.12  # above the higher of shelf and deck
+_LOADS_MAX = 6
+_VISIBLE_M, _VISIBLE_RAD = 60.0, 0.7  # from the camera, and from its axis
+_HIDDEN = (0.0, 0.0, -1000.0, 0.0, 0.0)
+
+Placement = Tuple[float, float, float, float, float]  # x, y, z, pitch, yaw
+
+
+def load_path(shelf: Sequence[float], deck: Sequence[float], share: float) -> List[float]:
+    """Return where a load is after a share of a pick: it is lifted, moved across and lowered."""
+    top = max(shelf[2], deck[2]) + _LIFT_M
+    points = np.array([shelf, (*shelf[:2], top), (*deck[:2], top), deck])
+    # Vertical moves are slower, so that the short ones can be seen.
+    times = np.cumsum([0.0, *np.linalg.norm(np.diff(points, axis=0) * (1.0, 1.0, 4.0), axis=1)])
+    return [float(np.interp(share * times[-1], times, axis)) for axis in points.T]
+
+
+class Display:
+    """What is shown of a simulation besides the poses of its robots."""
+
+    def __init__(self, engine: Engine, site: Site, robots: int, radius_m: float, first: int = 0):
+        """Use a freshly loaded world. first: the robots before it are a user's models."""
+        self._engine, self._radius_m, self._first = engine, radius_m, first
+        self._layout = Layout(site)
+        self._doorways = self._layout.doorways()
+        self._descriptions = [description_of(site, name, radius_m) for name in robot_ids(robots)]
+        self._decks = {robot.urdf: deck_of(robot) for robot in set(self._descriptions)}
+        self._load = load_visuals(temporary_assets(), radius_m)
+        self._thing_numbers = count(1)
+        self.forget()
+
+    def forget(self) -> None:
+        """Start again, after Gazebo has loaded the world file."""
+        self._lights = np.full(len(self._descriptions), -1)
+        self._aboard: Dict[int, bool] = {}
+        self._placed: Dict[str, Placement] = {}  # every model that was added
+        self._things: Dict[Tuple[int, str, float], str] = {}
+        self._moving: Dict[int, str] = {}  # the load that each robot is picking or dropping
+        self._dropped: Dict[str, float] = {}  # until when each stays
+        self._spare = [f'load{number}' for number in range(_LOADS_MAX, 0, -1)]
+        self.next_frame_s = 0.0
+
+    def show_lights(self, states: np.ndarray) -> None:
+        """Color each robot's status light: OFFLINE, DRIVING, CHARGING or RESTING."""
+        for robot in np.flatnonzero(states != self._lights).tolist():
+            self._paint(robot, 'lid', _LIGHTS[states[robot]])
+        self._lights = states
+
+    def show_loads(self, time_s: float, poses: np.ndarray, masses_kg: Sequence[float],
+                   transfers: Mapping[int, Transfer]) -> None:
+        """Show the loads aboard robots at poses (n, 3), and those being picked or dropped."""
+        self.next_frame_s = time_s + _FRAME_S - 1e-9
+        moves: Dict[str, Placement] = {}
+        for robot in [robot for robot in self._moving if robot not in transfers]:
+            self._dropped[self._moving.pop(robot)] = time_s + _STAYS_S * (not masses_kg[robot])
+        for name in [name for name, until_s in self._dropped.items() if until_s <= time_s]:
+            del self._dropped[name]
+            self._spare.append(name)
+            moves[name] = _HIDDEN
+        for robot in self._visible(poses, [one for one in transfers if one not in self._moving]):
+            if self._spare:
+                self._moving[robot] = self._spare.pop()
+            elif self._dropped:
+                self._moving[robot] = min(self._dropped, key=self._dropped.__getitem__)
+                del self._dropped[self._moving[robot]]
+        for robot, name in self._moving.items():
+            placement = self._load_at(robot, poses[robot], transfers[robot])
+            if name not in self._placed:
+                self._add(name, self._load, placement)
+            moves[name] = placement
+        self._move(moves)
+        for robot, mass_kg in enumerate(masses_kg):
+            aboard = bool(mass_kg) and robot not in self._moving
+            if aboard != self._aboard.get(robot, False):
+                self._aboard[robot] = aboard
+                for part, color in LOAD_COLORS.items():
+                    self._paint(robot, part, (*color, float(aboard)))
+
+    def _visible(self, poses: np.ndarray, robots: List[int]) -> List[int]:
+        """Return those of some robots that the window shows, the nearest first."""
+        camera = self._engine.camera() if robots else None
+        if camera is None:
+            return []
+        ways = poses[robots] * (1.0, 1.0, 0.0) - camera[:3]
+        away_m = np.linalg.norm(ways, axis=1)
+        seen = (away_m < _VISIBLE_M) & (ways @ camera[3:] > away_m * cos(_VISIBLE_RAD))
+        return [robots[index] for index in np.argsort(away_m) if seen[index]]
+
+    def _load_at(self, robot: int, pose: np.ndarray, transfer: Transfer) -> Placement:
+        (x, y, yaw), (ahead, z) = pose.tolist(), self._decks[self._descriptions[robot].urdf]
+        deck = x + ahead * cos(yaw), y + ahead * sin(yaw), z
+        # The load rests at both ends, so that the last frame shows it there.
+        share = min(max(1.25 * transfer.share - 0.125, 0.0), 1.0)
+        x, y, z = load_path(load_spot(self._layout, transfer.place, (x, y)), deck,
+                            share if transfer.is_pick else 1.0 - share)
+        return x, y, z, 0.0, yaw
+
+    def show_obstacles(self, obstacles: Mapping[int, Thing]) -> None:
+        """Add, move and remove models, given the obstacles that are there by number."""
+        there = {(number, thing.kind, thing.radius): thing for number, thing in obstacles.items()}
+        for key in [key for key in self._things if key not in there]:
+            self._engine.take(self._things[key])
+            del self._placed[self._things.pop(key)]
+        moves = {}
+        for key, thing in there.items():
+            placement = thing.x, thing.y, 0.0, 0.0, thing.yaw
+            if key not in self._things:
+                self._things[key] = name = f'thing{next(self._thing_numbers)}'
+                self._engine.bring(thing_sdf(name, *thing))
+                self._placed[name] = placement
+            moves[self._things[key]] = placement
+        self._move(moves)
+
+    def show_doors(self, opened: Callable[[str, str], float]) -> None:
+        """Swing each door's leaf up and over, as far as `opened(device, level)` says, 0 to 1."""
+        if not self._doorways or self._engine.camera() is None:
+            return
+        moves = {}
+        for number, way in enumerate(self._doorways):
+            name, pitch = f'door{number + 1}', 0.5 * pi * opened(way.device, way.level)
+            moves[name] = (way.x, way.y, DOOR_HEIGHT_M * (1.0 - 0.5 * cos(pitch)), pitch, way.yaw)
+            if name not in self._placed:
+                leaf = temporary_assets().mesh('door', door_leaf(way.width))
+                self._add(name, sdf.visual('leaf', leaf), moves[name])
+        self._move(moves)
+
+    def _paint(self, robot: int, part: str, color: Sequence[float]) -> None:
+        if robot >= self._first:
+            self._engine.paint(robot, part, color)
+
+    def _add(self, name: str, visuals: str, placement: Placement) -> None:
+        x, y, z, pitch, yaw = self._placed[name] = placement
+        self._engine.bring(sdf.document(
+            sdf.static_model(name, [visuals], sdf.pose((x, y, z), yaw, pitch=pitch))))
+
+    def _move(self, placements: Dict[str, Placement]) -> None:
+        changed = {name: now for name, now in placements.items() if now != self._placed[name]}
+        if changed:
+            self._placed.update(changed)
+            self._engine.move(changed)

@@ -1,0 +1,90 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The visuals of a robot, from its description."""
+
+from typing import Dict, List, Tuple
+
+import numpy as np
+from robot_swarm_orch.description import Description
+from robot_swarm_orch.description.parts import Visual
+from robot_swarm_orch.description.poses import matrix_of
+from robot_swarm_orch.sim.gazebo import sdf
+from robot_swarm_orch.sim.gazebo.visuals import palette, props
+from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
+from robot_swarm_orch.sim.gazebo.visuals.mesh import Mesh, plain
+from robot_swarm_orch.viz.shapes import IDLE
+
+LOAD_COLORS = {'pallet': (0.82, 0.72, 0.54), 'load': (0.72, 0.52, 0.30)}
+"""The visuals of a load aboard. Gazebo cannot add or hide a visual, so they turn transparent."""
+_TOP_M = 0.4  # of a robot that consists only of meshes
+
+
+def deck_of(robot: Description) -> Tuple[float, float]:
+    """Return x and z of a load: on the visuals named deck or fork, else on top [m]."""
+    shapes = [shape for shape in (*robot.visuals, *robot.collisions) if shape.shape != 'mesh']
+    decks = [shape for shape in shapes if 'deck' in shape.name or 'fork' in shape.name]
+    tops = [max(faces[..., 2].max() for faces in _merged([shape]).faces().values())
+            for shape in decks or shapes]
+    return (float(np.mean([shape.xyz[0] for shape in decks] or [0.0])),
+            float(max(tops, default=_TOP_M)))
+
+
+class RobotVisuals:
+    """Writes the visuals of links; robots with one description share their meshes."""
+
+    def __init__(self, assets: Assets, radius_m: float):
+        """Draw loads for robots with this footprint radius."""
+        self._assets, self._radius_m = assets, radius_m
+        self._known: Dict[Tuple[str, float], str] = {}
+
+    def of(self, robot: Description, link_z_m: float) -> str:
+        """Return the visuals for a link whose origin is so high above the floor."""
+        key = robot.urdf, link_z_m
+        if key not in self._known:
+            self._known[key] = self._body(robot, -link_z_m) + self._load(robot, -link_z_m)
+        return self._known[key]
+
+    def _body(self, robot: Description, floor_z: float) -> str:
+        shapes = robot.visuals or robot.collisions
+        solids = [shape for shape in shapes if shape.shape != 'mesh']
+        body = _merged([shape for shape in solids if shape.name != 'lid'])
+        lid = _merged([shape for shape in solids if shape.name == 'lid'])
+        if not lid:
+            x, z = deck_of(robot)
+            lid.cylinder(palette.WHITE, (x, 0.0, z + 0.01), 0.15 * self._radius_m, 0.02)
+        floor = sdf.pose((0.0, 0.0, floor_z))
+        parts = [sdf.visual('lid', self._assets.mesh('lid', lid), floor, sdf.material(IDLE))]
+        if body:
+            parts.append(sdf.visual('hull', self._assets.mesh('robot', body), floor))
+        for number, shape in enumerate(shape for shape in shapes if shape.shape == 'mesh'):
+            (x, y, z), (roll, pitch, yaw) = shape.xyz, shape.rpy
+            parts.append(sdf.visual(
+                f'mesh{number}', sdf.mesh(shape.mesh, shape.size),
+                sdf.pose((x, y, z + floor_z), yaw, roll, pitch),
+                sdf.material(shape.color) if shape.mesh.lower().endswith('.stl') else ''))
+        return ''.join(parts)
+
+    def _load(self, robot: Description, floor_z: float) -> str:
+        x, z = deck_of(robot)
+        return load_visuals(self._assets, self._radius_m, sdf.pose((x, 0.0, z + floor_z)), 0.0)
+
+
+def load_visuals(assets: Assets, radius_m: float, where: str = '', alpha: float = 1.0) -> str:
+    """Return a pallet with cartons, for robots with this footprint radius."""
+    return ''.join(
+        sdf.visual(name, assets.mesh(name, mesh), where,
+                   sdf.material((*LOAD_COLORS[name], alpha)), shadows=False)
+        for name, mesh in zip(LOAD_COLORS, props.load(radius_m)))
+
+
+def _merged(shapes: List[Visual]) -> Mesh:
+    mesh, origin = Mesh(), (0.0, 0.0, 0.0)
+    for shape in shapes:
+        material, where = plain(shape.color), matrix_of(shape.xyz, shape.rpy)
+        if shape.shape == 'box':
+            mesh.box(material, origin, shape.size, where)
+        elif shape.shape == 'cylinder':
+            mesh.cylinder(material, origin, shape.size[0], shape.size[1], where)
+        else:
+            mesh.ellipsoid(material, origin, shape.size * 3, where)
+    return mesh

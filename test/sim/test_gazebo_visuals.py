@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The generated scenery, read back from its files and compared with the site."""
+
+from pathlib import Path
+import xml.etree.ElementTree as ElementTree
+
+import numpy as np
+import pytest
+from robot_swarm_orch.description import load_description
+from robot_swarm_orch.description.meshes import vertices_of
+from robot_swarm_orch.description.poses import matrix_of
+from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
+from robot_swarm_orch.sim.gazebo.visuals.mesh import Material, Mesh
+from robot_swarm_orch.sim.gazebo.visuals.racks import rack
+from robot_swarm_orch.sim.gazebo.visuals.window import FIELD_DEG
+from robot_swarm_orch.sim.gazebo.world import Hull, world_sdf
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.lock_sets import point_segment_m
+
+CONFIG = Path(__file__).resolve().parents[2] / 'config'
+
+
+def generated(site, folder, robots=3, **options):
+    poses = {name: (*site.xy[node], 0.0) for name, node in site.place_robots(robots)}
+    return ElementTree.fromstring(world_sdf(site, poses, Hull(0.75, 150.0, 14.0), 0.02,
+                                            assets=Assets(folder, str(folder)), **options))[0]
+
+
+def vertices(visual):
+    pose = [float(word) for word in (visual.findtext('pose') or '0 0 0 0 0 0').split()]
+    where = matrix_of(pose[:3], pose[3:])
+    return vertices_of(visual.findtext('geometry/mesh/uri')) @ where[:3, :3].T + where[:3, 3]
+
+
+@pytest.mark.parametrize('name', ['site', 'two_floors_site', 'free_zone_site', 'camera_site'])
+def test_no_scenery_stands_where_robots_drive_and_the_camera_sees_a_robot(name, tmp_path):
+    site = load_site(CONFIG / f'{name}.yaml')
+    world = generated(site, tmp_path)
+    points = np.vstack([vertices(visual) for model in ('floor', 'racks', 'places')
+                        for visual in world.iterfind(f"model[@name='{model}']/link/visual")])
+    points = np.unique(points[(points[:, 2] > 0.02) & (points[:, 2] < 2.0), :2], axis=0)
+    for a in site.points:
+        for b in site.successors[a]:
+            if site.is_street(a, b):
+                low, high = np.sort(site.xy[[a, b]], axis=0) + [[-1.0], [1.0]]
+                near = points[((points > low) & (points < high)).all(axis=1)]
+                assert (point_segment_m(near, site.xy[a], site.xy[b])
+                        >= site.footprint_radius_m).all(), site.node_names[a]
+    pose = [float(word) for word in world.findtext('gui/plugin/camera_pose').split()]
+    robots = [(*site.xy[node], 0.0) for _, node in site.place_robots(3)]
+    ahead, left, up = ((robots - np.array(pose[:3])) @ matrix_of(pose[:3], pose[3:])[:3, :3]).T
+    assert (np.hypot(left, up) < 0.6 * ahead * np.tan(np.radians(0.5 * FIELD_DEG))).any()
+
+
+def test_detail_adds_no_collisions_and_no_entity_per_place(tmp_path):
+    site = load_site(CONFIG / 'site.yaml')
+    world = generated(site, tmp_path, 100)
+    assert len(world.findall('.//collision')) == 1 + len(site.racks) + 100
+    assert len(world.findall('.//visual')) == 4 + len(site.racks) + 4 * 100
+
+
+def test_rendered_lidars_see_no_equipment_that_the_site_lacks(tmp_path):
+    site = load_site(CONFIG / 'camera_site.yaml')
+    for has_lidars in (False, True):
+        world = generated(site, tmp_path, has_lidars=has_lidars)
+        assert (world.find(".//visual[@name='equipment']") is None) == has_lidars
+
+
+def test_a_robot_has_the_shape_of_its_description(tmp_path):
+    link = generated(load_site(CONFIG / 'camera_site.yaml'), tmp_path).find(".//*[@name='r001']")
+    hull = vertices(link.find("visual[@name='hull']")) + (0.0, 0.0, 0.75)
+    assert np.ptp(hull[:, :2], axis=0) == pytest.approx(
+        np.ptp(load_description('default').footprint, axis=0), abs=0.03)
+    assert hull[:, 2].min() == pytest.approx(0.0, abs=1e-3)
+
+
+@pytest.mark.parametrize('length, depth', [(0.1, 0.1), (0.5, 0.4), (7.8, 1.8), (900.0, 300.0)])
+def test_a_rack_fills_its_rectangle_with_a_bounded_number_of_faces(length, depth):
+    faces = np.concatenate(list(rack(length, depth, 1).faces().values()))
+    assert np.abs(faces[..., :2]).max(axis=(0, 1)) == pytest.approx([length / 2, depth / 2])
+    assert len(faces) < 40_000
+
+
+def test_faces_of_solids_point_outward():
+    mesh, gray, origin = Mesh(), Material(0.5, 0.5, 0.5), (0.0, 0.0, 0.0)
+    mesh.box(gray, origin, (1.0, 2.0, 3.0))
+    mesh.cylinder(gray, origin, 1.0, 2.0)
+    mesh.ellipsoid(gray, origin, (1.0, 1.0, 2.0))
+    faces = mesh.faces()[gray]
+    corners, middles = faces[..., :3], faces[..., :3].mean(axis=1)
+    winding = np.cross(corners[:, 2] - corners[:, 0], corners[:, 3] - corners[:, 1])
+    for normals in (winding, faces[..., 3:6].mean(axis=1)):
+        assert ((normals * middles).sum(axis=1) > 0.0).all()
