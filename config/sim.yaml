@@ -53,7 +53,7 @@
     wheel_odometry: false  # publish drifting wheel odometry on odom and the localization on pose, as on a real robot; edge nodes then need pose_source: pose
     publish_clock: false  # publish ROS time on /clock, starting at 1 s, for nodes with use_sim_time; with simulation_time, /clock is always published
     camera_frames_per_s: 0.0  # total rate of simulated camera images, shared by all robots; 0: no cameras [1/s]; 0.0 to 200.0
-    obstacles: []  # simulated obstacles, each `x y radius [kind [from [until]]]` [m; s]; kinds: pallet, forks, box, person
+    obstacles: []  # simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] [hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person; it walks to x y when a robot is within `trigger` of there, and back after `stay`
     doors: true  # simulate the doors of the site file; false: other nodes publish their state
     cmd_vel_stamped: true  # message type of cmd_vel; true: TwistStamped, false: Twist
     map_frame: 'map'  # TF frame of the poses on odom, or on pose with wheel_odometry

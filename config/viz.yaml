@@ -42,4 +42,5 @@
     publish_tf: false  # publish robots' poses on /tf; on real robots localization does that
     map_frame: 'map'  # frame of markers, map and transforms
     base_frame: 'base_link'  # frame of the base on /tf: <robot>/<frame>
+    shown_robot: ''  # robot whose route, reserved area and detections are on robot_markers; empty: goal_robot, or else the first robot by id
     goal_robot: ''  # robot that RViz's goal tool sends to the nearest place, for anybody who can publish /goal_pose; empty: off. A fleet with keys rejects such goals

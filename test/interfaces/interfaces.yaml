@@ -154,6 +154,10 @@ topics:
     type: robot_swarm_orch/msg/TaskCommand
     subscriptions:
       /r101/edge: reliable, volatile
+  /fleet/ring/robot_markers:
+    type: visualization_msgs/msg/MarkerArray
+    publishers:
+      /viz: reliable, volatile
   /fleet/ring/robot_report:
     type: robot_swarm_orch/msg/RobotReport
     publishers:
@@ -222,6 +226,10 @@ topics:
     type: robot_swarm_orch/msg/EmergencyStop
     subscriptions:
       /r001/_edge: reliable, volatile
+  /r001/joint_states:
+    type: sensor_msgs/msg/JointState
+    publishers:
+      /r001/_base: reliable, volatile
   /r001/load_command:
     type: robot_swarm_orch/msg/LoadCommand
     publishers:
@@ -244,6 +252,10 @@ topics:
       /r001/_base: best effort, volatile
     subscriptions:
       /r001/_edge: best effort, volatile
+  /r001/robot_description:
+    type: std_msgs/msg/String
+    publishers:
+      /r001/_base: reliable, transient local
   /r001/safety_state:
     type: robot_swarm_orch/msg/SafetyState
     publishers:
@@ -254,6 +266,14 @@ topics:
       /r001/_base: best effort, volatile
     subscriptions:
       /r001/_edge: best effort, volatile
+  /r001/tf:
+    type: tf2_msgs/msg/TFMessage
+    publishers:
+      /r001/_base: reliable, volatile
+  /r001/tf_static:
+    type: tf2_msgs/msg/TFMessage
+    publishers:
+      /r001/_base: reliable, transient local
   /r101/battery_state:
     type: sensor_msgs/msg/BatteryState
     subscriptions:
@@ -302,6 +322,14 @@ topics:
     type: lifecycle_msgs/msg/TransitionEvent
     publishers:
       /sim: reliable, volatile
+  /tf:
+    type: tf2_msgs/msg/TFMessage
+    publishers:
+      /sim: reliable, volatile
+  /tf_static:
+    type: tf2_msgs/msg/TFMessage
+    publishers:
+      /sim: reliable, transient local
   /viz/transition_event:
     type: lifecycle_msgs/msg/TransitionEvent
     publishers:
@@ -1148,6 +1176,14 @@ parameters:
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.subscription.reliability: string, default 'reliable', read-only
+    qos_overrides./tf.publisher.depth: integer, default 100, read-only
+    qos_overrides./tf.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./tf.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./tf.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./tf_static.publisher.depth: integer, default 1, read-only
+    qos_overrides./tf_static.publisher.durability: string, default 'transient_local', read-only
+    qos_overrides./tf_static.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./tf_static.publisher.reliability: string, default 'reliable', read-only
     qos_overrides.battery_state.publisher.depth: integer, default 1, read-only
     qos_overrides.battery_state.publisher.durability: string, default 'volatile', read-only
     qos_overrides.battery_state.publisher.history: string, default 'keep_last', read-only
@@ -1156,6 +1192,10 @@ parameters:
     qos_overrides.cmd_vel.subscription.durability: string, default 'volatile', read-only
     qos_overrides.cmd_vel.subscription.history: string, default 'keep_last', read-only
     qos_overrides.cmd_vel.subscription.reliability: string, default 'best_effort', read-only
+    qos_overrides.joint_states.publisher.depth: integer, default 10, read-only
+    qos_overrides.joint_states.publisher.durability: string, default 'volatile', read-only
+    qos_overrides.joint_states.publisher.history: string, default 'keep_last', read-only
+    qos_overrides.joint_states.publisher.reliability: string, default 'reliable', read-only
     qos_overrides.load_command.subscription.depth: integer, default 4, read-only
     qos_overrides.load_command.subscription.durability: string, default 'volatile', read-only
     qos_overrides.load_command.subscription.history: string, default 'keep_last', read-only
@@ -1168,10 +1208,22 @@ parameters:
     qos_overrides.odom.publisher.durability: string, default 'volatile', read-only
     qos_overrides.odom.publisher.history: string, default 'keep_last', read-only
     qos_overrides.odom.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides.robot_description.publisher.depth: integer, default 1, read-only
+    qos_overrides.robot_description.publisher.durability: string, default 'transient_local', read-only
+    qos_overrides.robot_description.publisher.history: string, default 'keep_last', read-only
+    qos_overrides.robot_description.publisher.reliability: string, default 'reliable', read-only
     qos_overrides.scan.publisher.depth: integer, default 1, read-only
     qos_overrides.scan.publisher.durability: string, default 'volatile', read-only
     qos_overrides.scan.publisher.history: string, default 'keep_last', read-only
     qos_overrides.scan.publisher.reliability: string, default 'best_effort', read-only
+    qos_overrides.tf.publisher.depth: integer, default 100, read-only
+    qos_overrides.tf.publisher.durability: string, default 'volatile', read-only
+    qos_overrides.tf.publisher.history: string, default 'keep_last', read-only
+    qos_overrides.tf.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides.tf_static.publisher.depth: integer, default 1, read-only
+    qos_overrides.tf_static.publisher.durability: string, default 'transient_local', read-only
+    qos_overrides.tf_static.publisher.history: string, default 'keep_last', read-only
+    qos_overrides.tf_static.publisher.reliability: string, default 'reliable', read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
     report_waiting_period_s: double, default 0.1, 0.02 to 1.0, read-only
@@ -1248,6 +1300,10 @@ parameters:
     qos_overrides./fleet/ring/roadmap.publisher.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/roadmap.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/roadmap.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/robot_markers.publisher.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/robot_markers.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/robot_markers.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/robot_markers.publisher.reliability: string, default 'reliable', read-only
     qos_overrides./fleet/ring/simulation/time.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/simulation/time.subscription.durability: string, default 'volatile',
       read-only
@@ -1264,6 +1320,7 @@ parameters:
     qos_overrides./goal_pose.subscription.reliability: string, default 'reliable', read-only
     rate_hz: double, default 5.0, 0.2 to 30.0, read-only
     routes: bool, default True, read-only
+    shown_robot: string, default '', read-only
     simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
