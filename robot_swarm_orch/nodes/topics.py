@@ -326,7 +326,7 @@ IMAGE = Topic(
 CAMERA_INFO = Topic(
     'camera_info', 'camera/camera_info', 'sensor_msgs/msg/CameraInfo', 'camera -> people',
     _reliable(1), 'Camera calibration, sent with each simulated image; both name the frame '
-    '`<robot>/camera_optical_frame`. Optional: only the visualization uses it, to place '
+    '`<robot>/camera`. Optional: only the visualization uses it, to place '
     'detections, and subscribes best effort.', heard=_best_effort(1))
 BATTERY_STATE = Topic(
     'battery_state', 'battery_state', 'sensor_msgs/msg/BatteryState', 'base -> edge',

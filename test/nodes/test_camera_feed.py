@@ -77,7 +77,7 @@ def test_robots_take_turns_within_the_budget(monkeypatch):
     run_feed(host, ('r1', 'r2', 'r3'), 10.0, 3.0)
     frames = [msg.header.frame_id for msg in host.sent]
     assert 27 <= len(frames) <= 32
-    assert frames[:4] == [f'{robot}/camera_optical_frame' for robot in ('r1', 'r2', 'r3', 'r1')]
+    assert frames[:4] == [f'{robot}/camera' for robot in ('r1', 'r2', 'r3', 'r1')]
     assert (host.sent[0].height, host.sent[0].width, host.sent[0].encoding) == (72, 96, 'rgb8')
     assert host.sent[0].header.stamp.sec == 5
     assert [info.header for info in host.infos] == [image.header for image in host.sent]
@@ -89,7 +89,7 @@ def test_nothing_is_drawn_for_robots_whose_images_nobody_hears(monkeypatch):
     monkeypatch.setattr(camera_feed, 'Camera', FakeCamera)
     host = Host(deaf=('r1', 'r3'))
     run_feed(host, ('r1', 'r2', 'r3'), 10.0, 1.0)
-    assert {msg.header.frame_id for msg in host.sent} == {'r2/camera_optical_frame'}
+    assert {msg.header.frame_id for msg in host.sent} == {'r2/camera'}
 
 
 def test_without_opengl_the_simulation_says_so_once_and_goes_on(monkeypatch):

@@ -217,7 +217,7 @@ def test_every_frame_that_a_display_needs_resolves_to_the_fixed_frame(viewer):
 def test_both_trees_put_the_sensors_where_the_robot_reports_to_be(viewer):
     pose, received = viewer.watcher.reports['r002'].pose, viewer.received
     image_frame = received['Camera'].header.frame_id
-    assert image_frame == received['info'].header.frame_id == 'r002/camera_optical_frame'
+    assert image_frame == received['info'].header.frame_id == 'r002/camera'
     for space, base in (('', 'r002/base_link'), ('/r002', 'base_link')):
         for frame in (base, received['Scan'].header.frame_id):
             position, rotation = viewer.in_fixed_frame(frame, space)

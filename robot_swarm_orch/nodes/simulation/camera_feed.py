@@ -16,7 +16,7 @@ from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import write_image
-from robot_swarm_orch.nodes.simulation.frame_tree import OPTICAL_FRAME
+from robot_swarm_orch.nodes.simulation.frame_tree import CAMERA_FRAME
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
 from robot_swarm_orch.types import Image, Pose
@@ -105,7 +105,7 @@ class CameraFeed:
         me = poses.pop(index)
         loads = loaded[:index] + loaded[index + 1:]
         picture = camera.picture(me, View(tuple(zip(poses, loads)), things))
-        header = Header(frame_id=f'{self._names[index]}/{OPTICAL_FRAME}',
+        header = Header(frame_id=f'{self._names[index]}/{CAMERA_FRAME}',
                         stamp=Time(sec=stamp_ns // 10 ** 9, nanosec=stamp_ns % 10 ** 9))
         self._outlets[index].send(write_image(Image(picture, 'rgb8', 0.0), header))
         if self._infos[index].listeners:

@@ -18,8 +18,8 @@ Transform = Tuple[float, ...]  # x, y, z [m] and the quaternion x, y, z, w
 Edge = Tuple[str, str, Transform]  # parent, child, and the child's pose in the parent
 
 IDENTITY: Transform = (0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0)
-OPTICAL_FRAME = 'camera_optical_frame'  # of images: z ahead, x right, y down (REP-103)
-DETECTIONS_FRAME = 'camera'  # as edge nodes name it
+OPTICAL_FRAME = 'camera_optical_frame'  # z ahead, x right, y down (REP-103)
+CAMERA_FRAME = 'camera'  # the same frame, as images and detections name it
 CARRY_HEIGHT_M, LIFT_MPS = 0.08, 0.2  # of the link `lift`
 _GAP_S = 0.5  # joints do not make up for a longer time in which nobody subscribed
 
@@ -50,7 +50,7 @@ class FrameTree:
             (description.base, OPTICAL_FRAME, _origin(
                 (mount.forward_m, 0.0, mount.height_m),
                 (-0.5 * pi - mount.pitch_rad, 0.0, -0.5 * pi))),
-            (OPTICAL_FRAME, DETECTIONS_FRAME, IDENTITY)) if edge[1] not in links]
+            (OPTICAL_FRAME, CAMERA_FRAME, IDENTITY)) if edge[1] not in links]
         self._wheels = {
             joint.name: _wheel(description, joint, compose(self._root_in_base, links[joint.child]))
             for joint, _ in self._moving if joint.kind == 'continuous'}

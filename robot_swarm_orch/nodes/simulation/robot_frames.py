@@ -23,7 +23,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
-from robot_swarm_orch.nodes.simulation.frame_tree import Edge, FrameTree, IDENTITY, OPTICAL_FRAME
+from robot_swarm_orch.nodes.simulation.frame_tree import CAMERA_FRAME, Edge, FrameTree, IDENTITY
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.world import World
 from sensor_msgs.msg import JointState
@@ -146,7 +146,7 @@ class _Robot:
             elif key == topics.ROBOT_TF_STATIC.key:
                 self.outlets.pop(key).send(write_transforms(header.stamp, [*tree.static, *(
                     (frame, f'{self._name}/{frame}', IDENTITY)
-                    for frame in (options.odom_frame, options.base_frame, OPTICAL_FRAME))]))
+                    for frame in (options.odom_frame, options.base_frame, CAMERA_FRAME))]))
             else:
                 self.outlets.pop(key).send(String(data=tree.urdf))
         return self.prefixed(edges) if for_fleet else []
