@@ -7,8 +7,8 @@ Gazebo's real-time factor with 100 robots, beside an earlier checkout.
 
 All robots drive, and each picks or drops a load every 40 s, as in the busy demo. The factor is
 simulated time over the CPU time of the simulator and Gazebo's server. The two checkouts run at the
-same time, so that other load on the machine affects them alike. There is no window; `watched`
-moves as many loads as a window can ask for.
+same time on one core, so that other load on the machine affects them alike. There is no window;
+`watched` moves as many loads as a window can ask for.
 """
 
 import os
@@ -49,6 +49,7 @@ def factor(watched):
 
 
 def compare(release, rounds, watched):
+    os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     factors = []
     for _ in range(rounds):
         runs = [subprocess.Popen([sys.executable, __file__], stdout=subprocess.PIPE, env={

@@ -84,6 +84,13 @@ def seen():
     return json.loads(out)
 
 
+def expect_at(name, position, tolerance=1e-4):
+    """Wait until Gazebo shows a model at a position; it moves models a few times a second."""
+    deadline = time.monotonic() + 60.0
+    while (there := seen().get(name)) != pytest.approx(position, abs=tolerance):
+        assert time.monotonic() < deadline, there
+
+
 def run(world, seconds):
     for _ in range(round(seconds / 0.1)):
         world.step(0.1)
@@ -93,9 +100,8 @@ def test_people_and_obstacles_are_seen_in_gazebo_while_they_are_there(made):
     made.obstacles = (parse_obstacle('5 5 0.4 person 0 2 walks 5 4.5 20 9'),
                       Obstacle(9.0, 5.0, 0.4))
     run(made, 1.5)
-    models = seen()
-    assert sorted(models) == ['floor', 'robots', 'thing1', 'thing2']
-    assert models['thing1'] == pytest.approx([5.0, 4.5, 0.0])
+    assert sorted(seen()) == ['floor', 'robots', 'thing1', 'thing2']
+    expect_at('thing1', [5.0, 4.5, 0.0])
     run(made, 0.7)
     assert sorted(seen()) == ['floor', 'robots', 'thing2']
 
@@ -132,15 +138,15 @@ def test_loads_and_doors_move_only_once_a_window_looks_at_them(made):
     made.show_doors(doors)
     made.request_load(0, LoadRequest('drop', LoadAction.DROP, place='shelf'))
     run(made, 2.5)
-    models = seen()
-    assert models['door1'] == pytest.approx([4.0, 0.0, 1.2])
-    assert 0.3 < models['load1'][1] < 1.1 and models['load1'][2] > 0.45  # lifted, on its way
+    x, y, z, *_ = made.bodies.display._placed['load1']
+    assert 0.3 < y < 1.1 and z > 0.45  # lifted, on its way
+    expect_at('load1', [x, y, z])
+    expect_at('door1', [4.0, 0.0, 1.2])
     doors.doors['gate'].opened = 1.0
     made.show_doors(doors)
     run(made, 3.0)
-    models = seen()
-    assert models['door1'] == pytest.approx([4.0, 0.0, 2.4])
-    assert models['load1'] == pytest.approx([0.0, 1.55, 0.36], abs=0.01)  # on the shelf
+    expect_at('door1', [4.0, 0.0, 2.4])
+    expect_at('load1', [0.0, 1.55, 0.36], 0.01)  # on the shelf
 
 
 def test_a_server_that_ends_stops_the_simulation_with_its_reason(made):

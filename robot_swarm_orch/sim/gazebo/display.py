@@ -5,12 +5,12 @@ Keeps Gazebo's picture up to date: status lights, loads, obstacles and doors.
 
 None of this acts on the fleet's robots. A load aboard is a visual of its robot, which costs the
 server nothing. A load on its way to or from a shelf must be a model, and each model slows the
-server by about 1 %. So only a few are moved, in front of the window's camera; others appear aboard
-when the pick ends. Without a window there are no such models, and no door leaves.
+server. So only a few are moved, in front of the window's camera; others appear aboard when the
+pick ends. Without a window there are no such models, and no door leaves.
 """
 
 from itertools import count
-from math import cos, pi, sin
+from math import cos, dist, pi, sin
 from typing import Callable, Dict, List, Mapping, Sequence, Tuple
 
 import numpy as np
@@ -42,13 +42,18 @@ _HIDDEN = (0.0, 0.0, -1000.0, 0.0, 0.0)
 Placement = Tuple[float, float, float, float, float]  # x, y, z, pitch, yaw
 
 
-def load_path(shelf: Sequence[float], deck: Sequence[float], share: float) -> List[float]:
+def load_path(shelf: Sequence[float], deck: Sequence[float], share: float) -> Sequence[float]:
     """Return where a load is after a share of a pick: it is lifted, moved across and lowered."""
     top = max(shelf[2], deck[2]) + _LIFT_M
-    points = np.array([shelf, (*shelf[:2], top), (*deck[:2], top), deck])
+    points = shelf, (*shelf[:2], top), (*deck[:2], top), deck
     # Vertical moves are slower, so that the short ones can be seen.
-    times = np.cumsum([0.0, *np.linalg.norm(np.diff(points, axis=0) * (1.0, 1.0, 4.0), axis=1)])
-    return [float(np.interp(share * times[-1], times, axis)) for axis in points.T]
+    times = 4.0 * (top - shelf[2]), dist(shelf[:2], deck[:2]), 4.0 * (top - deck[2])
+    left = share * sum(times)
+    for start, end, time in zip(points, points[1:], times):
+        if left < time:
+            return [a + (b - a) * left / time for a, b in zip(start, end)]
+        left -= time
+    return deck
 
 
 class Display:
@@ -72,6 +77,7 @@ class Display:
         self._placed: Dict[str, Placement] = {}  # every model that was added
         self._things: Dict[Tuple[int, str, float], str] = {}
         self._moving: Dict[int, str] = {}  # the load that each robot is picking or dropping
+        self._shelves: Dict[int, Sequence[float]] = {}  # where that load starts or ends
         self._dropped: Dict[str, float] = {}  # until when each stays
         self._spare = [f'load{number}' for number in range(_LOADS_MAX, 0, -1)]
         self.next_frame_s = 0.0
@@ -93,12 +99,8 @@ class Display:
             del self._dropped[name]
             self._spare.append(name)
             moves[name] = _HIDDEN
-        for robot in self._visible(poses, [one for one in transfers if one not in self._moving]):
-            if self._spare:
-                self._moving[robot] = self._spare.pop()
-            elif self._dropped:
-                self._moving[robot] = min(self._dropped, key=self._dropped.__getitem__)
-                del self._dropped[self._moving[robot]]
+        if self._spare or self._dropped:
+            self._begin_moves(poses, transfers)
         for robot, name in self._moving.items():
             placement = self._load_at(robot, poses[robot], transfers[robot])
             if name not in self._placed:
@@ -111,6 +113,17 @@ class Display:
                 self._aboard[robot] = aboard
                 for part, color in LOAD_COLORS.items():
                     self._paint(robot, part, (*color, float(aboard)))
+
+    def _begin_moves(self, poses: np.ndarray, transfers: Mapping[int, Transfer]) -> None:
+        """Give the unused load models to the visible transfers that have none."""
+        waiting = self._visible(poses, [one for one in transfers if one not in self._moving])
+        for robot in waiting[:len(self._spare) + len(self._dropped)]:
+            name = (self._spare.pop() if self._spare
+                    else min(self._dropped, key=self._dropped.__getitem__))
+            self._dropped.pop(name, None)
+            self._moving[robot] = name
+            x, y, _ = poses[robot].tolist()
+            self._shelves[robot] = load_spot(self._layout, transfers[robot].place, (x, y))
 
     def _visible(self, poses: np.ndarray, robots: List[int]) -> List[int]:
         """Return those of some robots that the window shows, the nearest first."""
@@ -127,8 +140,7 @@ class Display:
         deck = x + ahead * cos(yaw), y + ahead * sin(yaw), z
         # The load rests at both ends, so that the last frame shows it there.
         share = min(max(1.25 * transfer.share - 0.125, 0.0), 1.0)
-        x, y, z = load_path(load_spot(self._layout, transfer.place, (x, y)), deck,
-                            share if transfer.is_pick else 1.0 - share)
+        x, y, z = load_path(self._shelves[robot], deck, share if transfer.is_pick else 1.0 - share)
         return x, y, z, 0.0, yaw
 
     def show_obstacles(self, obstacles: Mapping[int, Thing]) -> None:

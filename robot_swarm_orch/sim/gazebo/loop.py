@@ -17,12 +17,16 @@ therefore returns after a reset, and the caller loads the world into a new `Loop
 
 from datetime import timedelta
 import threading
+import time
 from typing import Any, Callable
 
 # Longest wait for the client before an iteration without physics serves the GUI [s]. While the
 # simulation runs, its steps do that.
 _PAUSED_WAIT_S, _RUNNING_WAIT_S = 0.04, 0.15
 _RESET_CHECK_S = 0.01
+# Least wall time between two moves of displayed models [s]. Each makes Gazebo publish its state,
+# which would slow a simulation that runs faster than anybody can watch.
+_MOVE_PERIOD_S = 0.08
 # A long multi-step request is reported in parts of this many steps.
 _STEPS_PER_REPORT = 250
 
@@ -43,6 +47,7 @@ class Loop:
         self._step = timedelta()
         self._time = timedelta(seconds=time_s)
         self._iterations = 0
+        self._next_move_s = 0.0
         self._user_steps = 0  # counted, not yet reported
         self._counting = self._advancing = self._leaving = False
         self._serve: Callable[[float], bool] = lambda wait_s: True
@@ -129,9 +134,11 @@ class Loop:
             self._time += self._step
             self._iterations += 1
             self._floor.push(ecm)
-            self._floor.move_models(ecm)
             if self.paused:
                 self._floor.publish(ecm)
+        if self._floor.placements and time.monotonic() >= self._next_move_s:
+            self._next_move_s = time.monotonic() + _MOVE_PERIOD_S
+            self._floor.move_models(ecm)
         info.paused = not self._advancing
         info.dt = self._step if self._advancing else timedelta()
         info.sim_time, info.iterations = self._time, self._iterations
