@@ -142,6 +142,7 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     for tab in page.locator('#nav a[href^="#/"]').all():  # each page loads below the sub-path
         tab.click()
         expect(tab).to_have_attribute('aria-current', 'page')
+        expect(page.locator('#pages .page:empty')).to_have_count(0)
     cookie, = page.context.cookies()
     assert (cookie['path'], cookie['httpOnly'], cookie['secure'], cookie['sameSite']) == (
         '/fleet', True, True, 'Strict')
