@@ -7,13 +7,15 @@ Order time, empty travel and throughput of this checkout's allocator beside an e
 
 Whole fleets run in virtual time. Half of the orders go from storage to a station and half back
 (`--inbound`). Saturated, as many orders wait as in the demo. At 60 % and 90 % of the baseline's
-saturated rate they arrive at random, the same for both. Empty travel includes trips to park and
-to charge. The baseline is the checkout of `--release`, or else this one without look-ahead.
+saturated rate they arrive at random times, the same for both; their number is fixed, so that each
+run has its nominal load. Empty travel includes trips to park and to charge. The baseline is the
+checkout of `--release`, or else this one without look-ahead.
 Queues settle slowly at 90 %, so those runs last longest: saturated ones half, others a third.
 """
 
 import argparse
 from concurrent.futures import ThreadPoolExecutor
+from itertools import chain, count, islice
 import json
 import os
 from pathlib import Path
@@ -43,13 +45,19 @@ class Stream:
     """Seeded orders; rate(now_s) is per second, and None keeps `backlog` orders waiting."""
 
     def __init__(self, site, seed, inbound, backlog, rate, now_s):
-        self._rng, self._times = Random(seed), Random(-seed)
+        self._rng, times = Random(seed), Random(-seed)
+        self._gaps = (times.expovariate(1.0) for _ in count())
         self._stations, self._inbound = site.stations, inbound
         self._storage = self._rng.sample(site.storage, len(site.storage))
         self._is_full = {}
         self._backlog, self._rate, self._now_s = backlog, rate, now_s
         self._due, self._last_s = 0.0, 0.0
         self.placed_s = {}
+
+    def fix_count(self, orders):
+        """Scale the next gaps to a mean of 1: Poisson arrivals, given their number."""
+        gaps = np.array(list(islice(self._gaps, orders)))
+        self._gaps = chain(gaps / gaps.mean(), self._gaps)
 
     def draw(self, slot=None):
         """Return an order; by default its storage place is one of those used longest ago."""
@@ -73,7 +81,7 @@ class Stream:
         self._due -= rate * passed_s
         while self._due < 0.0:
             orders.append(self.draw())
-            self._due += self._times.expovariate(1.0)
+            self._due += next(self._gaps)
         return orders
 
 
@@ -109,6 +117,8 @@ def measure(site, seed, inbound, per_hour, settings, options, share=1.0):
     fleet, stream = make_fleet(
         drawing, robots, seed, inbound, lambda _: per_hour / 3600.0 or None, settings, **options,
         observe=lambda name, took_s: name == 'allocation_s' and rounds_s.append(took_s))
+    if per_hour:
+        stream.fix_count(round(per_hour * duration_s / 3600.0))
     fleet.run(SETTLE_S)
     driven_m = empty_m(fleet, duration_s - SETTLE_S)
     assert not fleet.judges.violations(), fleet.judges.violations()[:5]
