@@ -8,11 +8,14 @@ import re
 from typing import Optional
 from unittest.mock import patch
 from urllib.parse import unquote
+from xml.etree.ElementTree import Element, ParseError, TreeBuilder
+from xml.parsers import expat
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.text_files import read_text
 
 _COMMENT = re.compile(r'<!--.*?-->', re.DOTALL)
+_IGNORED = re.compile(rf'{_COMMENT.pattern}|<\?xml\s.*?\?>', re.DOTALL)
 
 
 def xml_in(path: Path, kind: str = 'robot description') -> str:
@@ -20,6 +23,23 @@ def xml_in(path: Path, kind: str = 'robot description') -> str:
     text = read_text(path, kind)
     is_xacro = path.suffix.lower() == '.xacro' or '<xacro:' in _COMMENT.sub('', text)
     return _expanded(path) if is_xacro else text
+
+
+def parse_xml(text: str) -> Element:
+    """
+    Return the root element, parsed as leniently as by ROS and Gazebo; raises ParseError.
+
+    Their parser, TinyXML-2, allows `--` in comments and knows no namespaces: `gz:type` is a plain
+    name that needs no declaration.
+    """
+    builder, parser = TreeBuilder(), expat.ParserCreate()
+    parser.StartElementHandler, parser.EndElementHandler = builder.start, builder.end
+    parser.CharacterDataHandler = builder.data
+    try:  # line numbers stay those of the file
+        parser.Parse(_IGNORED.sub(lambda found: '\n' * found[0].count('\n'), text), True)
+    except expat.ExpatError as error:
+        raise ParseError(str(error)) from error
+    return builder.close()
 
 
 def find_package(name: str, near: Path) -> Optional[Path]:

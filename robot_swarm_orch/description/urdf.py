@@ -9,7 +9,7 @@ import xml.etree.ElementTree as ElementTree
 from xml.etree.ElementTree import Element
 
 import numpy as np
-from robot_swarm_orch.description.files import find_mesh
+from robot_swarm_orch.description.files import find_mesh, parse_xml
 from robot_swarm_orch.description.model import Description
 from robot_swarm_orch.description.parts import Color, Joint, Vector, Visual
 from robot_swarm_orch.description.poses import matrix_of, rpy_of, xyz_of
@@ -22,7 +22,7 @@ _GRAY: Color = (0.7, 0.7, 0.7, 1.0)
 def parse_urdf(text: str, source: str, folder: Path) -> Description:
     """Return the description; `source` names it in errors, and meshes are sought from `folder`."""
     try:
-        return _description(ElementTree.fromstring(text.lstrip()), source, folder)
+        return _description(parse_xml(text), source, folder)
     except ElementTree.ParseError as error:
         raise ConfigError(f'the robot description {source} is not valid XML: {error}') from error
     except ConfigError as error:

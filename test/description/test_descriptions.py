@@ -138,7 +138,7 @@ def test_collision_meshes_are_found_in_their_package(name, content, tmp_path):
 
 
 @pytest.mark.parametrize('text, words', (
-    ('<robot', 'not valid XML'), ('<sdf/>', 'give a URDF file'),
+    ('\n<!--\n--><robot', 'not valid XML.*line 3'), ('<sdf/>', 'give a URDF file'),
     (body('<box size="1,0 1 1"/>'), 'link base_link: size of <box>'),
     (body('<box size="1 1 1"/>', '<link name="x"/>'), 'have no parent'),
     (body('<mesh filename="package://no/a.stl"/>'), 'was not found.*`footprint`'),
@@ -147,6 +147,13 @@ def test_collision_meshes_are_found_in_their_package(name, content, tmp_path):
 def test_a_wrong_file_is_rejected_with_its_name_and_the_reason(text, words, tmp_path):
     with pytest.raises(ConfigError, match=f'r.urdf.*{words}'):
         load_description(written(tmp_path / 'r.urdf', text)).footprint
+
+
+def test_a_file_is_read_as_ros_reads_it(tmp_path):
+    text = body('<box size="1 0.8 1"/>', '<!-- ---- --><gazebo><sensor gz:type="x"/></gazebo>')
+    robot = load_description(written(
+        tmp_path / 'r.urdf', text.replace('<robot', '<robot xmlns="http://www.ros.org"')))
+    assert robot.footprint[0] == (0.5, 0.4) and '<sensor gz:type="x"' in robot.urdf
 
 
 def test_xacro_finds_a_package_that_is_not_installed(tmp_path, monkeypatch):

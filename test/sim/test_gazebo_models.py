@@ -44,8 +44,9 @@ def sdf_file(path, content):
     return str(path)
 
 
-def world_of(**options):
-    site = load_site(HALL)
+def world_of(east_m=0.0, **options):
+    site = load_site({**HALL, 'nodes': {name: [x + east_m, y]
+                                        for name, (x, y) in HALL['nodes'].items()}})
     return World(site, site.place_robots(2), RobotConfig(),
                  options=WorldOptions(physics='gazebo', model_lidar=False, **options))
 
@@ -69,6 +70,11 @@ def written(folder, old='', new=''):
     ('gpu_lidar', 'imu', 'no gpu_lidar'),
     ('<sphere>', '<mesh><uri>model://no/such.dae</uri></mesh><sphere>', 'was not found'),
     ('<radius>0.35', '<radius>2', 'radius of 2.000 m'),
+    ('</model>', '<frame name="f"><pose relative_to="arm::l"/></frame><link name="tip"><pose '
+     'relative_to="f"/><collision/></link><model name="arm"><pose>1 0 0 0 0 0</pose><link '
+     'name="l"><collision><geometry><sphere><radius>0.5</radius></sphere></geometry></collision>'
+     '</link></model></model>', 'radius of 1.500 m'),
+    ('<min_angle>-3.14', '<min_angle>1.5', 'lidar of .*, laser, does not scan ahead'),
     ('acceleration>1<', 'acceleration>0.5<', 'allows 0.5')])
 def test_unfit_model_is_refused(tmp_path, old, new, message):
     with pytest.raises(ConfigError, match=message):
@@ -94,6 +100,15 @@ def test_collision_meshes_and_polygon_footprints_count(tmp_path):
     model.check_site(site, ['r001'])
     with pytest.raises(ConfigError, match='does not fit into the footprint of r002'):
         model.check_site(site, ['r001', 'r002'])
+
+
+def test_a_world_is_read_as_gazebo_reads_it_and_its_walls_stay_solid(tmp_path):
+    world = read_world(sdf_file(tmp_path / 'world.sdf', (
+        '<!-- gz service --timeout 1 --><world name="w"><model name="ground_floor"><link name="l">'
+        '<sensor gz:type="odometer"/><collision name="wall"><geometry><box/></geometry>'
+        '</collision></link></model></world>')))
+    text = combined('<sdf><world/></sdf>', world, [], False)
+    assert 'gz:type="odometer"' in text and 'collide_bitmask' not in text
 
 
 def test_urdf_is_converted_by_gazebo(tmp_path):
@@ -165,9 +180,9 @@ def test_model_drives_beside_a_generated_robot_on_a_raised_floor(tmp_path, gazeb
 
 
 def test_model_and_generated_robot_cannot_drive_through_each_other(tmp_path, gazebo):
-    world = world_of(gazebo_model=written(tmp_path))
-    world.bodies.put(0, Pose(1.0, 2.0, 0.0))
-    world.bodies.put(1, Pose(2.4, 2.0, pi))
+    world = world_of(2000.0, gazebo_model=written(tmp_path))  # beyond a floor around the origin
+    world.bodies.put(0, Pose(2001.0, 2.0, 0.0))
+    world.bodies.put(1, Pose(2002.4, 2.0, pi))
     drive(world, 2.0)
     touching_m = 0.35 + RobotConfig.footprint_radius_m
     assert world.x[1] - world.x[0] == pytest.approx(touching_m, abs=0.03)

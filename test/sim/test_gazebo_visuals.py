@@ -3,6 +3,7 @@
 """The generated scenery, read back from its files and compared with the site."""
 
 from pathlib import Path
+import tempfile
 import xml.etree.ElementTree as ElementTree
 
 import numpy as np
@@ -10,7 +11,8 @@ import pytest
 from robot_swarm_orch.description import load_description
 from robot_swarm_orch.description.meshes import vertices_of
 from robot_swarm_orch.description.poses import matrix_of
-from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.gazebo.visuals.assets import Assets, temporary_assets
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Material, Mesh
 from robot_swarm_orch.sim.gazebo.visuals.racks import rack
 from robot_swarm_orch.sim.gazebo.visuals.window import FIELD_DEG
@@ -80,6 +82,28 @@ def test_a_rack_fills_its_rectangle_with_a_bounded_number_of_faces(length, depth
     faces = np.concatenate(list(rack(length, depth, 1).faces().values()))
     assert np.abs(faces[..., :2]).max(axis=(0, 1)) == pytest.approx([length / 2, depth / 2])
     assert len(faces) < 40_000
+
+
+def test_a_missing_mesh_of_a_description_is_named(tmp_path):
+    urdf = tmp_path / 'r.urdf'
+    urdf.write_text('<robot><link name="body"><visual><geometry><mesh filename="package://no/a.dae'
+                    '"/></geometry></visual></link></robot>')
+    site = load_site({'nodes': {'a': [0, 0], 'b': [8, 0]}, 'edges': [['a', 'b']],
+                      'places': {'p': ['parking', 'a']}, 'robots': {'cart': {
+                          'names': '*', 'footprint_radius_m': 0.5, 'description': str(urdf)}}})
+    with pytest.raises(ConfigError, match='package://no/a.dae of link body in .*r.urdf was not'):
+        generated(site, tmp_path, 1)
+
+
+def test_the_meshes_of_a_killed_process_are_removed_by_the_next(tmp_path, monkeypatch):
+    monkeypatch.setattr(tempfile, 'tempdir', str(tmp_path))
+    temporary_assets.__wrapped__().mesh('rack', rack(0.1, 0.1, 1))
+    in_use, = tmp_path.iterdir()
+    abandoned = tmp_path / f'{in_use.name}_unlocked'
+    abandoned.mkdir()
+    (abandoned / 'rack.obj').touch()
+    temporary_assets.__wrapped__()
+    assert any(in_use.iterdir()) and not abandoned.exists()
 
 
 def test_faces_of_solids_point_outward():

@@ -56,7 +56,7 @@ class Engine:
         """
         Load a world, an SDF text, whose robots are to be moved; raises NoGazebo.
 
-        drive: what moves them, forces or wheels.
+        drive: what moves them: forces, wheels, or models for a user's robot models among them.
         """
         self._events, writer = os.pipe()
         weakref.finalize(self, os.close, self._events)

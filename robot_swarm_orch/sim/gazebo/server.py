@@ -5,8 +5,8 @@ A Gazebo server that moves bodies on request: `python server.py DRIVE WORLD.sdf 
 
 `engine.py` starts it in a process of its own, with whichever Python has Gazebo's modules: theirs
 and those of ROS may want different versions of the same libraries, and Gazebo takes the signals of
-its process over. So this file, `loop.py` and `monitor.py` use the standard library and Gazebo
-alone.
+its process over. So this file, `loop.py`, `monitor.py` and `relay.py` use the standard library
+and Gazebo alone.
 
 It answers on what was its standard output, first with one line of JSON: `gazebo`, the generation
 that was found, or `error`. Then come requests: a letter, how many bytes follow, and these, float64

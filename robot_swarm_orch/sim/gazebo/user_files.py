@@ -16,10 +16,10 @@ import subprocess
 import tempfile
 from typing import List, Optional
 from urllib.parse import unquote
-from xml.etree.ElementTree import Element, fromstring, ParseError, SubElement, tostring
+from xml.etree.ElementTree import Element, ParseError, SubElement, tostring
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description.files import find_mesh, xml_in
+from robot_swarm_orch.description.files import find_mesh, parse_xml, xml_in
 from robot_swarm_orch.errors import ConfigError
 
 _INCLUDE_DEPTH_MAX = 16
@@ -118,7 +118,7 @@ def _search_path(folder: Path) -> List[Path]:
 def _xml(path: Path) -> Element:
     """Return the root element of a file, with xacro expanded."""
     try:
-        return fromstring(xml_in(path, 'Gazebo file').lstrip())
+        return parse_xml(xml_in(path, 'Gazebo file'))
     except ParseError as error:
         raise ConfigError(f'cannot read {path} as SDF, URDF or xacro: {error}') from error
 
@@ -141,7 +141,7 @@ def _from_urdf(robot: Element, path: Path) -> Element:
         said = re.sub(r'\x1b\[[\d;]*m', '', done.stderr or done.stdout)
         raise ConfigError(f'`gz sdf -p` cannot convert {path}; correct what it reports: '
                           f'{" ".join(said.split())[:600]}')
-    return fromstring(sdf[0])
+    return parse_xml(sdf[0])
 
 
 def _model_file(folder: Path) -> Path:

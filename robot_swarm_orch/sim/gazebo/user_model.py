@@ -8,9 +8,9 @@ model's frame. Each copy gets a link there (`AXLE`) and topics below /model/<rob
 """
 
 from copy import deepcopy
-from math import cos, inf, sin
+from math import atan2, cos, inf, sin, tau
 from pathlib import Path
-from typing import Dict, Optional, Sequence, Tuple
+from typing import Dict, Iterator, Optional, Sequence, Tuple
 from xml.etree.ElementTree import Element, fromstring
 
 import numpy as np
@@ -31,6 +31,7 @@ _LIMITS = {'speed_mps': 'max_linear_velocity', 'acceleration_mps2': 'max_linear_
            'yaw_acceleration_radps2': 'max_angular_acceleration'}
 _LIDAR_HZ_MIN, _LIDAR_HZ_DEFAULT, _ODOMETRY_HZ = 4.0, 10.0, 100
 _FRAME_DEPTH_MAX = 100
+_AHEAD_RAD = 0.05  # by so much the beams of a lidar may miss the forward direction
 _DROP_M = 0.05  # models start this high, since the floors of many worlds are a little above z = 0
 
 
@@ -57,7 +58,7 @@ class UserModel:
 
     def _measure(self, drive: Element) -> None:
         """Find the axle, the footprint radius and the limits of the drive."""
-        wheels = [[self._frame((joint.text or '').strip(), 'joint')[:3, 3]
+        wheels = [[self._frame(self._model, (joint.text or '').strip(), 'joint')[:3, 3]
                    for joint in drive.findall(side)] for side in ('left_joint', 'right_joint')]
         check(all(wheels), f'the DiffDrive of {self.path} needs a left_joint and a right_joint')
         left, right = (np.mean(side, axis=0) for side in wheels)
@@ -66,9 +67,7 @@ class UserModel:
         self._axle = np.eye(4)
         self._axle[:3, 3] = 0.5 * (left + right)
         self._axle[2, 3] -= float(drive.findtext('wheel_radius', '0.2'))  # on the floor
-        self._shapes = [_shape(self._on_link(link, part), part)
-                        for link in self._model.findall('link')
-                        for part in link.findall('collision')]
+        self._shapes = list(self._collisions(self._model, np.linalg.inv(self._axle)))
         try:
             self.radius_m = radius_of(self._shapes)
         except ConfigError as error:
@@ -82,14 +81,18 @@ class UserModel:
         """Find the pose and the period of the first lidar."""
         for link in self._model.findall('link'):
             for sensor in filter(_is_lidar, link.findall('sensor')):
-                self.lidar_pose = self._on_link(link, sensor)
+                self.lidar_pose = pose = np.linalg.inv(self._axle) @ self._pose(
+                    self._model, sensor, link.get('name', ''))
+                check(_covers(sensor, atan2(pose[0, 1], pose[0, 0])), f'the first lidar of '
+                      f'{self.path}, {sensor.get("name")}, does not scan ahead: put the front '
+                      'lidar first, or use model_lidar:=false for computed scans')
                 rate = float(sensor.findtext('update_rate', '0')) or _LIDAR_HZ_DEFAULT
                 check(rate >= _LIDAR_HZ_MIN, f'the lidar of {self.path} scans at {rate:g} Hz: '
                       f'set its update_rate to at least {_LIDAR_HZ_MIN:g}')
                 self.lidar_period_s = 1.0 / rate
                 return
-        raise ConfigError(f'{self.path} has no gpu_lidar sensor: add one, or use '
-                          'model_lidar:=false for computed scans')
+        raise ConfigError(f'{self.path} has no gpu_lidar sensor in its top-level model: add one, '
+                          'or use model_lidar:=false for computed scans')
 
     def robot_parameters(self) -> Dict[str, float]:
         """Return the limits of the drive that are below the defaults of `RobotConfig`."""
@@ -167,25 +170,34 @@ class UserModel:
             link = parents.pop(link)
         return link
 
-    def _on_link(self, link: Element, part: Element) -> np.ndarray:
-        """Return the pose of a collision or sensor relative to the axle, 4 x 4."""
-        return np.linalg.inv(self._axle) @ self._pose(part, link.get('name', ''))
+    def _collisions(self, model: Element, origin: np.ndarray) -> Iterator[Visual]:
+        """Yield the collision shapes of a model at `origin`, and of those nested in it."""
+        for link in model.findall('link'):
+            for part in link.findall('collision'):
+                yield _shape(origin @ self._pose(model, part, link.get('name', '')), part)
+        for nested in model.findall('model'):
+            yield from self._collisions(nested, origin @ self._pose(model, nested, ''))
 
-    def _frame(self, name: str, tag: str = '', depth: int = 0) -> np.ndarray:
-        """Return the pose of a link, joint or frame in the model, 4 x 4."""
+    def _frame(self, model: Element, name: str, tag: str = '', depth: int = 0) -> np.ndarray:
+        """Return the pose of a link, joint, frame or nested model in a model, 4 x 4."""
         if name in ('', '__model__'):
             return np.eye(4)
         check(depth < _FRAME_DEPTH_MAX, f'the pose of {name} in {self.path} depends on itself')
         for kind in (tag,) if tag else ('link', 'joint', 'frame'):
-            for element in self._model.findall(kind):
+            for element in model.findall(kind):
                 if element.get('name') == name:
                     parent = element.findtext('child', element.get('attached_to', '')).strip()
-                    return self._pose(element, parent, depth + 1)
-        raise ConfigError(f'{self.path} has no {tag or "frame"} {name!r} in its top-level model: '
-                          'correct the name')
+                    return self._pose(model, element, parent, depth + 1)
+        outer, _, inner = name.partition('::')
+        for nested in model.findall('model') if not tag else ():
+            if nested.get('name') == outer:
+                return (self._pose(model, nested, '', depth + 1)
+                        @ self._frame(nested, inner, depth=depth + 1))
+        raise ConfigError(f'{self.path} has no {tag or "frame"} {name!r} in the model '
+                          f'{model.get("name")}: correct the name')
 
-    def _pose(self, element: Element, parent: str, depth: int = 0) -> np.ndarray:
-        """Return the pose of an element in the model; by default it is relative to `parent`."""
+    def _pose(self, model: Element, element: Element, parent: str, depth: int = 0) -> np.ndarray:
+        """Return the pose of an element in a model; by default it is relative to `parent`."""
         pose, local = element.find('pose'), np.eye(4)
         if pose is not None:
             parent = pose.get('relative_to') or parent
@@ -194,7 +206,7 @@ class UserModel:
             local[:3, :3] = (Rotation.from_quat(values[3:]) if len(values) == 7 else
                              Rotation.from_euler('xyz', values[3:], pose.get('degrees') == 'true')
                              ).as_matrix()
-        return self._frame(parent, depth=depth) @ local
+        return self._frame(model, parent, depth=depth) @ local
 
 
 def _drive_of(model: Element) -> Optional[Element]:
@@ -206,6 +218,13 @@ def _drive_of(model: Element) -> Optional[Element]:
 def _is_lidar(sensor: Element) -> bool:
     """Return whether a sensor is a lidar that Gazebo can simulate."""
     return sensor.get('type') in ('gpu_lidar', 'gpu_ray')
+
+
+def _covers(lidar: Element, angle_rad: float) -> bool:
+    """Return whether a direction in a lidar's frame is within its horizontal field of view."""
+    first, last = (float(lidar.findtext(f'*/scan/horizontal/{end}_angle', '0'))
+                   for end in ('min', 'max'))
+    return (angle_rad - first + _AHEAD_RAD) % tau <= last - first + 2.0 * _AHEAD_RAD
 
 
 def _shape(pose: np.ndarray, collision: Element) -> Visual:

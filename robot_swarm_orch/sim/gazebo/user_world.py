@@ -16,11 +16,11 @@ from xml.etree.ElementTree import Element, fromstring, tostring
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
 from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
+from robot_swarm_orch.sim.gazebo.world import TOUCHES_FLOOR
 
 _OWN_SYSTEMS = ('Physics', 'UserCommands', 'SceneBroadcaster')
 SENSORS = ('<plugin filename="gz-sim-sensors-system" name="gz::sim::systems::Sensors">'
            '<render_engine>ogre2</render_engine></plugin>')
-_FLOOR_BITMASK = 0x0002  # as the generated floor: robots that forces move hover above it
 _CLEARANCE_M, _TIPPING_KGM2 = 0.06, 1e7  # of generated robots
 
 
@@ -31,10 +31,12 @@ def read_world(path: str) -> Element:
         name = model.get('name', '')
         check(not re.fullmatch(rf'{ROBOTS}|r\d{{3,}}', name), f'{path} has a model {name}, a '
               'name that the fleet uses: rename it, or pass a robot with model:=')
+        # Generated robots hover, so testing them against the floor would only cost time.
+        is_floor = re.search('ground|floor', name.lower()) is not None
         for collision in model.iter('collision'):
-            if (re.search('ground|floor', name.lower())
+            if (is_floor and collision.find('geometry/mesh') is not None
                     or collision.find('geometry/plane') is not None):
-                set_text(collision, 'surface/contact/collide_bitmask', _FLOOR_BITMASK)
+                set_text(collision, 'surface/contact/collide_bitmask', TOUCHES_FLOOR)
     for model in world.iter('model'):
         if model.findtext('static', '').strip() in ('1', 'true'):
             for link in model.findall('link'):  # unused, but in older worlds often invalid

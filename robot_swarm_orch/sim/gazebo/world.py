@@ -19,6 +19,7 @@ import xml.etree.ElementTree as ElementTree
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.description import description_of
+from robot_swarm_orch.description.files import parse_xml
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
@@ -37,7 +38,7 @@ from robot_swarm_orch.site import Site
 _RACK_VARIANTS = 5  # of each size, with different stock
 _BASE_Z_M = 0.15  # of the main link of a robot on wheels
 # Who touches whom: two bodies do if their numbers have a bit in common.
-_TOUCHES_ALL, _TOUCHES_SOLID, _TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFF, 0x0003, 0x0002, 0x0001
+_TOUCHES_ALL, _TOUCHES_SOLID, TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFF, 0x0003, 0x0002, 0x0001
 _SYSTEMS = (('physics', 'Physics'), ('user-commands', 'UserCommands'),
             ('scene-broadcaster', 'SceneBroadcaster'))
 
@@ -91,7 +92,7 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, ste
 def models_of(text: str) -> str:
     """Return the models and systems of an SDF file, as text; ConfigError if it has none."""
     try:
-        root = ElementTree.fromstring(text)
+        root = parse_xml(text)
     except ElementTree.ParseError as error:
         raise ConfigError(f'it is not an SDF file: {error}') from error
     parts = [*root.iterfind('./world/plugin'), *root.iterfind('./world/model'),
@@ -102,11 +103,11 @@ def models_of(text: str) -> str:
 
 def thing_sdf(name: str, x: float, y: float, radius: float, height: float, kind: str = 'box',
               yaw: float = 0.0) -> str:
-    """Return something that stands about, as a model of its own; robots of the site pass it."""
+    """Return an obstacle as a model of its own; only robots on wheels collide with it."""
     looks = temporary_assets().mesh(kind, props.obstacle(kind, radius, height))
     return sdf.document(sdf.static_model(name, [
         f'<collision name="body">{sdf.pose((0.0, 0.0, 0.5 * height))}<geometry>'
-        f'{sdf.cylinder(radius, height)}</geometry>{sdf.surface(_TOUCHES_FLOOR)}</collision>',
+        f'{sdf.cylinder(radius, height)}</geometry>{sdf.surface(TOUCHES_FLOOR)}</collision>',
         sdf.visual('thing', looks)], sdf.pose((x, y, 0.0), yaw)))
 
 
@@ -114,7 +115,7 @@ def oil_sdf(spots: Iterable[Sequence[float]], radius: float, grip: float) -> str
     """Return slippery patches as a model: discs that lie a millimetre high; '' without any."""
     return sdf.static_model('oil', [
         f'<collision name="oil{number}">{sdf.pose((x, y, 0.0))}<geometry>'
-        f'{sdf.cylinder(radius, 0.002)}</geometry>{sdf.surface(_TOUCHES_FLOOR, grip)}</collision>'
+        f'{sdf.cylinder(radius, 0.002)}</geometry>{sdf.surface(TOUCHES_FLOOR, grip)}</collision>'
         for number, (x, y) in enumerate(spots)])
 
 
@@ -126,9 +127,11 @@ def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: b
                        for name, mesh in meshes.items() if mesh)
 
     layout, plane = Layout(site), '<plane><normal>0 0 1</normal><size>1 1</size></plane>'
+    # Gazebo's physics makes a plane a square of about 2 km, so it must be centered on the site.
+    x0, y0, x1, y1 = site.bounds
     floor = sdf.static_model('floor', [
-        f'<collision name="floor_body"><geometry>{plane}</geometry>{sdf.surface(_TOUCHES_FLOOR)}'
-        '</collision>',
+        f'<collision name="floor_body">{sdf.pose((0.5 * (x0 + x1), 0.5 * (y0 + y1), 0.0))}'
+        f'<geometry>{plane}</geometry>{sdf.surface(TOUCHES_FLOOR)}</collision>',
         visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
     return floor + _racks(site, assets) + sdf.static_model('places', [
         visuals(False, marks=place_markings(layout)),

@@ -3,8 +3,11 @@
 """Writes the mesh and texture files of a world."""
 
 import atexit
+from contextlib import suppress
+import fcntl
 from functools import lru_cache
 import hashlib
+import os
 from pathlib import Path
 import shutil
 import tempfile
@@ -14,6 +17,8 @@ import numpy as np
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Mesh
 from robot_swarm_orch.sim.gazebo.visuals.textures import png_of
+
+_PREFIX = 'swarm_assets_'
 
 
 class Assets:
@@ -48,9 +53,25 @@ class Assets:
 @lru_cache(maxsize=None)
 def temporary_assets() -> Assets:
     """Return a folder that lasts as long as this process, so that a window can open any time."""
-    folder = tempfile.mkdtemp(prefix='swarm_meshes_')
+    _remove_abandoned()
+    folder = tempfile.mkdtemp(prefix=_PREFIX)
+    with suppress(OSError):  # some file systems have no locks
+        fcntl.flock(os.open(folder, os.O_RDONLY), fcntl.LOCK_EX)  # until this process ends
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
     return Assets(Path(folder))
+
+
+def _remove_abandoned() -> None:
+    """Remove the folders of processes that were killed. An empty one may not be locked yet."""
+    for folder in Path(tempfile.gettempdir()).glob(f'{_PREFIX}*'):
+        with suppress(OSError):
+            descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW)
+            try:
+                if os.fstat(descriptor).st_uid == os.getuid() and os.listdir(descriptor):
+                    fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                    shutil.rmtree(folder)
+            finally:
+                os.close(descriptor)
 
 
 def _obj(groups: List[np.ndarray]) -> str:

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The visuals of a robot, from its description."""
 
+import os
 from typing import Dict, List, Tuple
 
 import numpy as np
+from robot_swarm_orch.config import check
 from robot_swarm_orch.description import Description
 from robot_swarm_orch.description.parts import Visual
 from robot_swarm_orch.description.poses import matrix_of
@@ -57,6 +59,9 @@ class RobotVisuals:
         if body:
             parts.append(sdf.visual('hull', self._assets.mesh('robot', body), floor))
         for number, shape in enumerate(shape for shape in shapes if shape.shape == 'mesh'):
+            check(os.path.isfile(shape.mesh), f'the mesh {shape.mesh} of link {shape.link} in '
+                  f'{robot.source} was not found: correct the path, or source the workspace that '
+                  'has it')  # Gazebo would reject the whole world
             (x, y, z), (roll, pitch, yaw) = shape.xyz, shape.rpy
             parts.append(sdf.visual(
                 f'mesh{number}', sdf.mesh(shape.mesh, shape.size),
