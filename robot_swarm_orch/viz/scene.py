@@ -18,6 +18,7 @@ from math import isfinite
 from typing import Callable, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import FleetView, Mode, Nodes, Report
 from robot_swarm_orch.viz import fleet_shapes
 from robot_swarm_orch.viz.alarms import alarm_of
@@ -31,7 +32,6 @@ SILENT_S = 5.0  # as the coordinators' `robot_silent_s`
 HEARD_S = 1.0  # a robot heard within this time is not lost, whatever an older word says
 DISPUTE_S = 1.0  # how long two robots may name one node: several reports of each
 GRACE_S = 2.0  # after it begins to listen, a scene does not complain of silence for so long
-FAR_M = 1e5  # positions beyond this are no places on a site
 # A search for a route takes milliseconds; so many fit into one scene.
 SEARCHES_AT_ONCE = 8
 REMOVALS = 5  # how many drawings say that a shape is gone

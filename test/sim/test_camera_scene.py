@@ -32,6 +32,25 @@ def test_without_its_camera_the_robot_hits_the_person():
     assert 'r001 touches person 1' in first_robot_alone(camera=False).violations[0]
 
 
+@pytest.mark.parametrize('aside_m, gap_m', ((1.0, 0.35), (0.6, -0.05)))
+def test_the_gap_to_a_forklift_is_that_to_its_polygon_anywhere_on_the_map(aside_m, gap_m):
+    result = run_scenario(load_scenario({
+        'site': {'nodes': {'a': [5e5, 0], 'b': [5e5, 8]}, 'edges': [['a', 'b']],
+                 'places': {'p': ['parking', 'a']},
+                 'robots': {'truck': {'names': '*', 'description': 'forklift'}}},
+        'robots': 1, 'duration_s': 1, 'people': [{'at': [5e5 + aside_m, 0]}]}))
+    assert result.encounters.gap_min_m == pytest.approx(gap_m)
+    assert bool(result.violations) == (gap_m < 0.0)
+
+
+def test_the_path_of_a_detector_is_relative_to_the_scenario_file(tmp_path):
+    path = tmp_path / 'scene.yaml'
+    path.write_text(repr({**load_scenario(SCENE).to_dict(), 'camera_model': 'own.onnx'}))
+    scene = load_scenario(path)
+    for loaded in (scene, load_scenario(scene.to_dict())):
+        assert loaded.script.camera_model == str(tmp_path / 'own.onnx')
+
+
 def test_a_person_walks_out_when_a_robot_approaches_and_back_later():
     person = parse_obstacle('0 2.4 0.3 person walks 0 0 5 10').moved(1.0, [(6.0, 0.0)])
     person = person.moved(3.0, [(4.0, 0.0)])

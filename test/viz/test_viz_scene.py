@@ -191,6 +191,11 @@ def test_a_report_that_cannot_be_drawn_is_refused(scene, change):
     assert not of(scene.draw(0.0), 'robot')
 
 
+def test_a_robot_is_drawn_as_far_from_the_origin_as_a_site_may_be(scene):
+    assert scene.hear(0.0, replace(report('r001', 'a'), pose=Pose(5e5, -9e5, 0.0)))
+    assert of(scene.draw(0.0), 'robot')
+
+
 def test_an_older_report_that_comes_late_changes_nothing(scene):
     scene.hear(0.0, report('r001', 'b', count=5))
     assert scene.hear(0.1, report('r001', 'a', count=4))

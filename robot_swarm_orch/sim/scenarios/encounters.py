@@ -2,28 +2,32 @@
 # SPDX-License-Identifier: Apache-2.0
 """Follows people and robots in a run: how close they came, and what the robots did about them."""
 
+from cmath import rect
 from math import inf
 from typing import Dict, List, Optional, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.routing.obstacle_reports import PERSON
+from robot_swarm_orch.sim.checkers.polygon_checks import gap_m
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.result import Encounters, EventResult, Frame
 from robot_swarm_orch.types import Reason
 
 _LANE_M = 1.0  # a route leads past a person if it has a node this near, beside a footprint
+_EXACT_M = 6.0  # gaps to polygons are exact up to here
 
 
 class EncounterLog:
-    """Observes only. Gaps are between true positions, with each robot as its bounding circle."""
+    """Observes only. Gaps are between the true footprints and the circles around people."""
 
     def __init__(self, fleet: ScenarioFleet):
         """Begin before the first step."""
         self._fleet = fleet
         self._gap_m = inf
         self._events: List[EventResult] = []
-        self._told: Set[Tuple[str, str]] = set()
+        self._logged: Set[Tuple[str, str]] = set()
         self._frame: Optional[Frame] = None
         self._passing: Dict[str, int] = {}  # robot -> the goal of its route past a person
         self.violations: List[str] = []
@@ -33,21 +37,32 @@ class EncounterLog:
         world = self._fleet.world
         for number, person in enumerate(world.obstacles, 1):
             name = f'person {number}'
-            gaps_m = (np.hypot(world.x - person.x_m, world.y - person.y_m)
-                      - world.radii_m - person.radius_m)
+            gaps_m = self._gaps_m(person)
             self._gap_m = min(self._gap_m, float(gaps_m.min()))
             for index in np.flatnonzero(gaps_m <= 0.0):
-                if self._tell(world.robots[index], f'touches {name}'):
+                if self._log_once(world.robots[index], f'touches {name}'):
                     self.violations.append(
                         f'{world.time_s:.1f} s: {world.robots[index]} touches {name} at '
                         f'{abs(world.v[index]):.1f} m/s')
             if person.walk is not None and world.time_s >= person.walk.began_s:
-                self._tell(name, 'walks back' if world.time_s >= person.walk.leaves_s
-                           else 'steps out')
+                self._log_once(name, 'walks back' if world.time_s >= person.walk.leaves_s
+                               else 'steps out')
         if world.obstacles and self._fleet.steps % 10 == 0:
             for name in world.robots:
                 self._follow_camera(name)
                 self._follow_route(name)
+
+    def _gaps_m(self, person: Obstacle) -> np.ndarray:
+        """Return the gap between a person and each robot."""
+        world = self._fleet.world
+        offsets = complex(person.x_m, person.y_m) - (world.x + 1j * world.y)
+        gaps_m = np.abs(offsets) - world.radii_m
+        # The circle around a polygon gives a lower bound, so most robots need no exact test.
+        for index in np.flatnonzero(gaps_m - person.radius_m <= max(self._gap_m, _EXACT_M)):
+            if polygon := world.polygon(index):
+                gaps_m[index] = gap_m([complex(*corner) for corner in polygon],
+                                      [offsets[index] * rect(1.0, -world.yaw[index])])
+        return gaps_m - person.radius_m
 
     def _follow_camera(self, name: str) -> None:
         fleet, world = self._fleet, self._fleet.world
@@ -57,13 +72,12 @@ class EncounterLog:
             return
         seen = min((thing for thing in frame.things if thing.label == PERSON),
                    key=lambda thing: abs(thing.left_m + thing.right_m))
-        if self._tell(name, 'detects a person',
-                      f', {seen.ahead_m:.1f} m ahead (score {seen.sure:.2f})'):
+        if self._log_once(name, 'detects a person',
+                          f', {seen.ahead_m:.1f} m ahead (score {seen.sure:.2f})'):
             self._frame = self._frame or frame
         if agent.safety.reason == Reason.DETECTION and abs(world.v[index]) < STILL_MPS:
-            gap_m = min(np.hypot(world.x[index] - one.x_m, world.y[index] - one.y_m) - one.radius_m
-                        for one in world.obstacles) - world.radii_m[index]
-            self._tell(name, 'stops', f' {gap_m:.2f} m from the nearest person')
+            away_m = min(self._gaps_m(one)[index] for one in world.obstacles)
+            self._log_once(name, 'stops', f' {away_m:.2f} m from the nearest person')
 
     def _follow_route(self, name: str) -> None:
         """Note when a route that led past a person gives way to another one to the same goal."""
@@ -82,13 +96,13 @@ class EncounterLog:
         elif _distance_m(fleet.site.xy[nodes[1:]], spots) < reach_m:
             self._passing[name] = nodes[-1]
         elif self._passing.pop(name, None) == nodes[-1]:
-            self._tell(name, 'plans another route')
+            self._log_once(name, 'plans another route')
 
-    def _tell(self, who: str, what: str, detail: str = '') -> bool:
+    def _log_once(self, who: str, what: str, detail: str = '') -> bool:
         """Log something the first time that it happens; return whether this is that time."""
-        if (who, what) in self._told:
+        if (who, what) in self._logged:
             return False
-        self._told.add((who, what))
+        self._logged.add((who, what))
         self._events.append(EventResult(round(self._fleet.now_s, 2), f'{who} {what}{detail}'))
         return True
 

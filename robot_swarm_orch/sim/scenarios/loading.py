@@ -45,7 +45,7 @@ def load_scenario(source: Union[str, PathLike, Mapping[str, object]]) -> Scenari
     """
     Return the scenario in a YAML file or in a mapping; raise ConfigError if it is invalid.
 
-    The path of a site is relative to the file, or for a mapping to the working directory.
+    Paths in it are relative to the file, or for a mapping to the working directory.
     """
     if isinstance(source, Mapping):
         return _scenario(source, Path(), 'scenario')
@@ -74,9 +74,13 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     names = Names(site, robot_names, options.coordinator.voters,
                   {timed.order.order_id: timed.at_s for timed in orders})
     events = parse_events(top, names, duration_s)
+    camera_model = top.text('camera_model', CAMERA_MODEL)
+    if camera_model.lower().endswith('.onnx'):
+        camera_model = rest['camera_model'] = str(
+            (folder / camera_model.replace('\\', '/')).absolute())
     script = Script(options, robots, orders, events,
                     parse_expectations(top, names, events, duration_s), parse_people(top),
-                    top.text('camera_model', CAMERA_MODEL))
+                    camera_model)
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

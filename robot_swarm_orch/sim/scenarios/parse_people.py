@@ -7,10 +7,10 @@ from typing import Tuple
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.walking import Point, SPEED_MPS, Walk
 from robot_swarm_orch.sim.scenarios.section import Section
+from robot_swarm_orch.site.format import FAR_M
 
 _KEYS = ('at', 'walks_to', 'trigger_m', 'stay_s', 'speed_mps', 'radius_m', 'hidden_from_lidar')
 _PEOPLE_MAX = 50
-_FAR_M = 1e5
 
 
 def parse_people(top: Section) -> Tuple[Obstacle, ...]:
@@ -24,7 +24,7 @@ def parse_people(top: Section) -> Tuple[Obstacle, ...]:
 def _person(section: Section) -> Obstacle:
     start, walk = _point(section, 'at'), None
     if any(key in section for key in ('walks_to', 'trigger_m', 'stay_s', 'speed_mps')):
-        values = (_point(section, 'walks_to'), section.number('trigger_m', 6.0, 0.1, _FAR_M),
+        values = (_point(section, 'walks_to'), section.number('trigger_m', 6.0, 0.1, FAR_M),
                   section.number('stay_s', 10.0), section.number('speed_mps', SPEED_MPS, 0.1, 5.0))
         with section.locating():
             walk = Walk(start, *values)
@@ -35,6 +35,7 @@ def _person(section: Section) -> Obstacle:
 def _point(section: Section, key: str) -> Point:
     value = section.values.get(key)
     if not (isinstance(value, list) and len(value) == 2 and all(
-            type(one) in (int, float) and abs(one) < _FAR_M for one in value)):
-        raise section.error(f'{key} must be [x, y] in meters')
+            type(one) in (int, float) and abs(one) < FAR_M for one in value)):
+        raise section.error(f'{key} must be [x, y] in meters, within {FAR_M / 1000:.0f} km of the '
+                            'origin')
     return float(value[0]), float(value[1])
