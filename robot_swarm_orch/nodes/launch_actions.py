@@ -85,6 +85,7 @@ ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_s
                'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
                'join': 'join', 'cmd_vel_stamped': 'cmd_vel_stamped', 'driver': 'driver',
                'voters': 'voters', 'seed': 'seed',
+               'model_robots': 'model_robots', 'model_lidar': 'model_lidar',
                'shown_robot': 'rviz_robot', 'goal_robot': 'rviz_robot',
                'address': 'gateway_address', 'port': 'gateway_port',
                'keys_file': 'gateway_keys_file', 'vehicles_file': 'vehicles_file',

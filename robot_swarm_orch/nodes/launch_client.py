@@ -9,6 +9,7 @@ stores nothing, so a leader change, a reset or its own restart cannot make the b
 
 import argparse
 from contextlib import suppress
+import shlex
 import signal
 import socket
 import sys
@@ -82,7 +83,7 @@ def ready_line(view: FleetView, options: argparse.Namespace) -> str:
         parts.append('Orders are being generated.' if options.orders
                      else 'Robots are idle until they get orders; orders:=true generates some.')
     if order is not None:
-        command = f'order {order.drop}' + (f' --pick {order.pick}' if order.pick else '')
+        command = shlex.join(['order', order.drop] + ['--pick', order.pick] * bool(order.pick))
     if options.site_id != DEFAULT_SITE:
         command += f' --site {options.site_id}'
     domain = '' if options.domain is None else f'ROS_DOMAIN_ID={options.domain} '

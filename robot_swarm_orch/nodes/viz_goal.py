@@ -7,6 +7,7 @@ import time
 from typing import Any, Optional
 from uuid import uuid4
 
+from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter
 from robot_swarm_orch.types import Order, OrderKind
@@ -42,7 +43,7 @@ class GoalTool:
                 if status is not None:
                     self._repeat_until_s = None
                     self._show(f'{self._robot} to {self._order.drop}: {status.state.name.lower()}'
-                               + (f' ({status.reason})' if status.reason else ''))
+                               + (f' ({words_of(status.reason)})' if status.reason else ''))
         if self._order is None or self._repeat_until_s is None:
             return
         if time.monotonic() < self._repeat_until_s:

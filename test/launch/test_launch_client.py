@@ -3,6 +3,7 @@
 """The ready line and the generated orders; these tests need no `launch`."""
 
 import os
+import shlex
 import signal
 import subprocess
 import sys
@@ -61,6 +62,16 @@ def test_the_ready_line_has_the_port_of_a_parameter_file_and_an_order_to_try(tmp
     for part in ('leader c2, 2 of 2 robots online', 'http://127.0.0.1:9001/', 'orders:=true',
                  'swarm order station_', '--pick storage_', '--site north'):
         assert part in line
+
+
+def test_the_suggested_order_can_be_pasted_into_a_shell(tmp_path):
+    places = {'Dock 1': ['station', 'a'], "Bob's & co": ['station', 'b']}
+    site = tmp_path / 'site.yaml'
+    site.write_text(repr({'nodes': {'a': [0, 0], 'b': [8, 0]}, 'edges': [['a', 'b']],
+                          'places': places}))
+    line = launch_client.ready_line(SimpleNamespace(leader_id='c1'), launch_client._options(
+        ['--site', str(site), '--site-id', 'site', '--simulated', '--robots', 'r001']))
+    assert set(places) < set(shlex.split(line.partition('Try: ')[2]))
 
 
 def test_the_hint_for_a_robot_names_its_remapped_inputs():

@@ -120,6 +120,13 @@ def test_gazebo_moves_the_robots_of_the_warehouse(monkeypatch, tmp_path):
     assert [part[0].text for part in window.cmd] == ['gz', 'sim', '-g']
 
 
+def test_model_arguments_at_their_defaults_yield_to_a_parameter_file(monkeypatch):
+    plans = []
+    monkeypatch.setattr(launch_actions, 'actions', lambda found, _: plans.extend(found) or [])
+    entities('gazebo.launch.py', gui='false', model_lidar='false')
+    assert {'model_robots', 'model_lidar'} & plans[0].yielding == {'model_robots'}
+
+
 def test_shards_start_the_processes_of_each_site_on_its_own_domain(tmp_path):
     nodes = started('shards.launch.py', data_dir=str(tmp_path),
                     shards_file=str(FOLDER.parent / 'config' / 'shards.yaml'))
