@@ -84,6 +84,7 @@ def ready_line(view: FleetView, options: argparse.Namespace) -> str:
                      else 'Robots are idle until they get orders; orders:=true generates some.')
     if order is not None:
         command = shlex.join(['order', order.drop] + ['--pick', order.pick] * bool(order.pick))
+        command += ' --priority high' * options.orders  # ahead of the generated ones
     if options.site_id != DEFAULT_SITE:
         command += f' --site {options.site_id}'
     domain = '' if options.domain is None else f'ROS_DOMAIN_ID={options.domain} '

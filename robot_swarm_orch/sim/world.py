@@ -159,11 +159,11 @@ class World:
         self.radii_m = np.asarray([one.footprint_radius_m for one in own])
         if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
             raise SiteError(f'physics {options.physics} cannot simulate robots of different '
-                            'sizes: omit --physics')
+                            'sizes: use physics kinematic')
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
         if options.physics != 'kinematic' and any(self._footprints):
-            raise SiteError(f'physics {options.physics} cannot simulate polygon footprints: omit '
-                            '--physics')
+            raise SiteError(f'physics {options.physics} cannot simulate polygon footprints: use '
+                            'physics kinematic, or give each type a footprint_radius_m')
         self._initial = site, tuple(placement), seed, tuple(obstacles)
         self._start(PHYSICS[options.physics])
 

@@ -62,6 +62,9 @@ def test_the_ready_line_has_the_port_of_a_parameter_file_and_an_order_to_try(tmp
     for part in ('leader c2, 2 of 2 robots online', 'http://127.0.0.1:9001/', 'orders:=true',
                  'swarm order station_', '--pick storage_', '--site north'):
         assert part in line
+    assert '--priority' not in line
+    options.orders = True
+    assert '--priority high' in launch_client.ready_line(SimpleNamespace(leader_id='c2'), options)
 
 
 def test_the_suggested_order_can_be_pasted_into_a_shell(tmp_path):

@@ -100,10 +100,10 @@ def test_people_and_obstacles_are_seen_in_gazebo_while_they_are_there(made):
     made.obstacles = (parse_obstacle('5 5 0.4 person 0 2 walks 5 4.5 20 9'),
                       Obstacle(9.0, 5.0, 0.4))
     run(made, 1.5)
-    assert sorted(seen()) == ['floor', 'robots', 'thing1', 'thing2']
-    expect_at('thing1', [5.0, 4.5, 0.0])
+    assert sorted(seen()) == ['floor', 'robots', 'swarm_thing1', 'swarm_thing2']
+    expect_at('swarm_thing1', [5.0, 4.5, 0.0])
     run(made, 0.7)
-    assert sorted(seen()) == ['floor', 'robots', 'thing2']
+    assert sorted(seen()) == ['floor', 'robots', 'swarm_thing2']
 
 
 def test_a_robot_shows_that_it_drives_carries_and_hears_nobody(made, monkeypatch):
@@ -138,15 +138,15 @@ def test_loads_and_doors_move_only_once_a_window_looks_at_them(made):
     made.show_doors(doors)
     made.request_load(0, LoadRequest('drop', LoadAction.DROP, place='shelf'))
     run(made, 2.5)
-    x, y, z, *_ = made.bodies.display._placed['load1']
+    x, y, z, *_ = made.bodies.display._placed['swarm_load1']
     assert 0.3 < y < 1.1 and z > 0.45  # lifted, on its way
-    expect_at('load1', [x, y, z])
-    expect_at('door1', [4.0, 0.0, 1.2])
+    expect_at('swarm_load1', [x, y, z])
+    expect_at('swarm_door1', [4.0, 0.0, 1.2])
     doors.doors['gate'].opened = 1.0
     made.show_doors(doors)
     run(made, 3.0)
-    expect_at('door1', [4.0, 0.0, 2.4])
-    expect_at('load1', [0.0, 1.55, 0.36], 0.01)  # on the shelf
+    expect_at('swarm_door1', [4.0, 0.0, 2.4])
+    expect_at('swarm_load1', [0.0, 1.55, 0.36], 0.01)  # on the shelf
 
 
 def test_a_server_that_ends_stops_the_simulation_with_its_reason(made):

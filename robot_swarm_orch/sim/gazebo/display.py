@@ -79,7 +79,7 @@ class Display:
         self._moving: Dict[int, str] = {}  # the load that each robot is picking or dropping
         self._shelves: Dict[int, Sequence[float]] = {}  # where that load starts or ends
         self._dropped: Dict[str, float] = {}  # until when each stays
-        self._spare = [f'load{number}' for number in range(_LOADS_MAX, 0, -1)]
+        self._spare = [f'swarm_load{number}' for number in range(_LOADS_MAX, 0, -1)]
         self.next_frame_s = 0.0
 
     def show_lights(self, states: np.ndarray) -> None:
@@ -153,7 +153,7 @@ class Display:
         for key, thing in there.items():
             placement = thing.x, thing.y, 0.0, 0.0, thing.yaw
             if key not in self._things:
-                self._things[key] = name = f'thing{next(self._thing_numbers)}'
+                self._things[key] = name = f'swarm_thing{next(self._thing_numbers)}'
                 self._engine.bring(thing_sdf(name, *thing))
                 self._placed[name] = placement
             moves[self._things[key]] = placement
@@ -165,7 +165,8 @@ class Display:
             return
         moves = {}
         for number, way in enumerate(self._doorways):
-            name, pitch = f'door{number + 1}', 0.5 * pi * opened(way.device, way.level)
+            name = f'swarm_door{number + 1}'
+            pitch = 0.5 * pi * opened(way.device, way.level)
             moves[name] = (way.x, way.y, DOOR_HEIGHT_M * (1.0 - 0.5 * cos(pitch)), pitch, way.yaw)
             if name not in self._placed:
                 leaf = temporary_assets().mesh('door', door_leaf(way.width))

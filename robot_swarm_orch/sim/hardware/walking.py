@@ -29,7 +29,8 @@ class Walk:
 
     def __post_init__(self) -> None:
         """Check ranges."""
-        check(0.0 < dist(self.start, self.goal) < 1e5, 'a walk must end beside its start')
+        check(0.0 < dist(self.start, self.goal) < 1e5,
+              'a walk must end away from its start, by less than 100 km')
         check(self.trigger_m > 0.0 and self.stay_s >= 0.0 and self.speed_mps > 0.0,
               'a walk needs a trigger distance and a speed above 0, and a stay of at least 0')
 
