@@ -8,9 +8,11 @@ the same processes.
 """
 
 import asyncio
+import atexit
 from functools import partial
 import os
 from pathlib import Path
+import shutil
 import sys
 import tempfile
 import time
@@ -35,6 +37,7 @@ from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
 from robot_swarm_orch.site import load_site, robot_ids
+from robot_swarm_orch.telemetry import crashes
 
 COORDINATOR = 'coordinator_node'
 LOG_LEVELS = ('debug', 'info', 'warn', 'error', 'fatal')
@@ -341,8 +344,17 @@ def data_dir_of(given: Dict[str, str]) -> str:
 
 
 def fresh_dir() -> str:
-    """Return a new folder: a simulation that starts anew must not find an older one's log."""
-    return tempfile.mkdtemp(prefix=f'{PACKAGE}-')
+    """Return a new folder that is removed when the launch exits, unless a node has crashed."""
+    folder = tempfile.mkdtemp(prefix=f'{PACKAGE}-')
+    atexit.register(_remove_unless_crashed, Path(folder))
+    return folder
+
+
+def _remove_unless_crashed(folder: Path) -> None:
+    if any(folder.glob(f'**/{crashes.FOLDER}/*.json')):
+        print(f'Kept {folder}, which contains crash reports', file=sys.stderr)
+    else:
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 def truth_of(given: Dict[str, str], name: str) -> bool:

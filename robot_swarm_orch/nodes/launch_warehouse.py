@@ -31,8 +31,9 @@ ARGUMENTS: Dict[str, Tuple[str, str]] = {
                           'none'),
     'coordinator_params_file': ('', 'parameter file of the coordinators, see '
                                 'config/coordinator.yaml; empty: none'),
-    'data_dir': ('', 'directory for logs and journals; empty: a new temporary directory. A '
-                 'simulation starts from scratch and cannot reuse an old log'),
+    'data_dir': ('', 'directory for logs and journals; empty: a temporary directory, removed at '
+                 'exit unless it has crash reports. A simulation starts from scratch and cannot '
+                 'reuse an old log'),
     **GATEWAY_OPTION,
 }
 

@@ -127,6 +127,23 @@ def test_model_arguments_at_their_defaults_yield_to_a_parameter_file(monkeypatch
     assert {'model_robots', 'model_lidar'} & plans[0].yielding == {'model_robots'}
 
 
+@pytest.mark.parametrize('file, is_kept', [('segment-1.log', False), ('crashes/1.json', True)])
+def test_the_temporary_data_folder_is_removed_at_exit_unless_it_has_crash_reports(
+        monkeypatch, tmp_path, file, is_kept):
+    at_exit = []
+    monkeypatch.setattr('tempfile.tempdir', str(tmp_path))
+    monkeypatch.setattr(launch_actions, 'atexit',
+                        SimpleNamespace(register=lambda *call: at_exit.append(call)))
+    started('warehouse.launch.py', robots='1')
+    folder, = tmp_path.iterdir()
+    path = folder / 'coordinator_c1' / file
+    path.parent.mkdir(parents=True)
+    path.touch()
+    for function, *arguments in at_exit:
+        function(*arguments)
+    assert folder.exists() == path.exists() == is_kept
+
+
 def test_shards_start_the_processes_of_each_site_on_its_own_domain(tmp_path):
     nodes = started('shards.launch.py', data_dir=str(tmp_path),
                     shards_file=str(FOLDER.parent / 'config' / 'shards.yaml'))
