@@ -127,10 +127,12 @@ def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: b
                        for name, mesh in meshes.items() if mesh)
 
     layout, plane = Layout(site), '<plane><normal>0 0 1</normal><size>1 1</size></plane>'
-    # Gazebo's physics makes a plane a square of about 2 km, so it must be centered on the site.
+    # Gazebo's physics makes a plane a square of about 2 km, so it must lie below the site. Its
+    # offset adds noise to wheel contacts, so it stays at the origin for sites near there.
     x0, y0, x1, y1 = site.bounds
+    x, y = (500.0 * round(0.5 * both / 500.0) for both in (x0 + x1, y0 + y1))
     floor = sdf.static_model('floor', [
-        f'<collision name="floor_body">{sdf.pose((0.5 * (x0 + x1), 0.5 * (y0 + y1), 0.0))}'
+        f'<collision name="floor_body">{sdf.pose((x, y, 0.0))}'
         f'<geometry>{plane}</geometry>{sdf.surface(TOUCHES_FLOOR)}</collision>',
         visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
     return floor + _racks(site, assets) + sdf.static_model('places', [
