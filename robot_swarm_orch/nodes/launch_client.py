@@ -77,18 +77,22 @@ def ready_line(view: FleetView, options: argparse.Namespace) -> str:
              + (f', {count} of {count} robots online.' if count else '.')]
     if options.url:
         parts.append(f'Web UI: {options.url}')
-    command, order = 'doctor', None
+    command, order = ['doctor'], None
     if options.simulated:  # never suggest a random order for real robots
         order = Workload(load_site(options.site), options.robots, 0, 'example').next()
         parts.append('Orders are being generated.' if options.orders
                      else 'Robots are idle until they get orders; orders:=true generates some.')
     if order is not None:
-        command = shlex.join(['order', order.drop] + ['--pick', order.pick] * bool(order.pick))
-        command += ' --priority high' * options.orders  # ahead of the generated ones
+        command = ['order', order.drop]
+        if order.pick:
+            command += ['--pick', order.pick]
+        if options.orders:  # ahead of the generated ones
+            command += ['--priority', 'high']
     if options.site_id != DEFAULT_SITE:
-        command += f' --site {options.site_id}'
+        command += ['--site', options.site_id]
     domain = '' if options.domain is None else f'ROS_DOMAIN_ID={options.domain} '
-    return ' '.join([*parts, f'Try: {domain}ros2 run robot_swarm_orch swarm {command}'])
+    parts.append(f'Try: {domain}ros2 run robot_swarm_orch swarm {shlex.join(command)}')
+    return ' '.join(parts)
 
 
 def _is_serving(url: str) -> bool:
