@@ -36,25 +36,25 @@ class SystemPackage:
 
 
 SYSTEM_PACKAGES = (
-    SystemPackage('chromium', ('test/desk', 'test/docs/test_site.py'),
+    SystemPackage('chromium', ('test/desk', 'test/docs/test_built_manual.py'),
                   (os.environ.get('CHROMIUM') or 'chromium', 'google-chrome')),
     SystemPackage('chromium-headless-shell', ('test/desk',),  # faster than the whole browser
                   (os.environ.get('CHROMIUM') or 'chromium-headless-shell',)),
     SystemPackage('npm', ('test/desk', 'test/vda5050', 'test/gateway/test_generated_clients.py',
                           'test/gateway/test_examples.py', 'test/site/test_curves.py',
-                          'test/docs/test_site.py'), ('npm',)),
+                          'test/docs/test_built_manual.py'), ('npm',)),
     SystemPackage('libosmesa6', ('test/perception', 'test/nodes/test_camera',
                                  'test/sim/test_bodies.py'), library='OSMesa'),
     SystemPackage('libreoffice-calc', ('test/sheets',), ('localc',)),
     SystemPackage('rabbitmq-server', ('test/gateway/test_broker',), ('rabbitmq-server',)),
     SystemPackage('nats-server', ('test/gateway/test_broker',), ('nats-server',)),
-    SystemPackage('mosquitto', ('test/vda5050', 'test/doors', 'test/gateway/test_broker'),
+    SystemPackage('mosquitto', ('test/vda5050', 'test/devices', 'test/gateway/test_broker'),
                   ('mosquitto',)),
     SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('promtool',)),
     SystemPackage('etcd-server', ('test/bench/test_bench_etcd.py',), ('etcd',)),
-    SystemPackage('openssh-client', ('test/trust/test_keys.py',
+    SystemPackage('openssh-client', ('test/security/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),
-    SystemPackage('nginx', ('test/desk/test_login.py',), ('nginx',)),
+    SystemPackage('nginx', ('test/desk/test_login_page.py',), ('nginx',)),
     SystemPackage('curl', ('test/tutorials',), ('curl',)),
     SystemPackage('systemd', ('test/deploy',), ('systemd-analyze',)),
 )

@@ -44,7 +44,7 @@ class Tool:
 
 
 TOOLS = (
-    Tool('playwright', PIP, 150, ('test/desk', 'test/docs/test_site.py'),
+    Tool('playwright', PIP, 150, ('test/desk', 'test/docs/test_built_manual.py'),
          ('requirements/browser.txt',)),
     Tool('desk', NPM, 50, ('test/desk',), ('.ci/desk', 'test/desk/tools/*')),
     Tool('clients', NPM, 150,
@@ -52,13 +52,14 @@ TOOLS = (
          ('.ci/clients', 'test/gateway/clients/package*.json', 'test/gateway/clients/*.txt')),
     Tool('vda5050', NPM, 10, ('test/vda5050',),
          ('.ci/vda5050', 'test/vda5050/bought/package*.json')),
-    Tool('docs', SCRIPT, 120, ('test/docs/test_site.py',), ('.ci/docs', 'requirements/docs.txt')),
-    Tool('mermaid', NPM, 10, ('test/docs/test_site.py',),
+    Tool('docs', SCRIPT, 120, ('test/docs/test_built_manual.py',),
+         ('.ci/docs', 'requirements/docs.txt')),
+    Tool('mermaid', NPM, 10, ('test/docs/test_built_manual.py',),
          ('.ci/mermaid', 'docs/extensions/diagrams.py')),
     Tool('ray', PIP, 250,
-         ('test/core/test_cluster.py', 'test/nodes/test_offload_over_dds.py',
+         ('test/util/test_ray_pool.py', 'test/nodes/test_offload_over_dds.py',
           'test/sim/test_verify.py'), ('requirements/ray.txt',)),
-    Tool('mosquitto', CONDA, 50, ('test/vda5050', 'test/doors', 'test/gateway/test_broker')),
+    Tool('mosquitto', CONDA, 50, ('test/vda5050', 'test/devices', 'test/gateway/test_broker')),
     Tool('etcd', CONDA, 50, ('test/bench/test_bench_etcd.py',)),
     Tool('deploy', CONDA, 1000, ('test/deploy',), ('.ci/deploy',)),
     Tool('gazebo', CONDA, 1600, ('test/sim/test_gazebo', 'test/sim/test_bodies.py'),

@@ -5,6 +5,7 @@
 
 from functools import lru_cache
 import gc
+from importlib.util import find_spec
 import os
 from pathlib import Path
 import sys
@@ -16,7 +17,9 @@ import pytest
 # imported without a build. Last on the path is right for both.
 _CHECKOUT = str(Path(__file__).resolve().parent.parent)
 sys.path[:] = [entry for entry in sys.path if entry not in ('', _CHECKOUT)] + [_CHECKOUT]
-sys.path.append(str(Path(__file__).resolve().parent / 'suite'))
+# Helper modules have unique names, and any test may import any of them.
+sys.path += sorted(str(folder) for folder in Path(__file__).resolve().parent.iterdir()
+                   if any(folder.glob('*.py')))
 from suite_durations import Durations  # noqa: E402,I100
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
@@ -51,6 +54,11 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     """Name the marks, so that a misspelt one is noticed, and register the plugins."""
     gc.set_threshold(GC_THRESHOLD)
+    if find_spec('hypothesis'):
+        from hypothesis import settings
+        # A busy machine is no failure, and every run tries the same cases.
+        settings.register_profile('steady', deadline=None, derandomize=True)
+        settings.load_profile('steady')
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
     config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
     config.addinivalue_line('markers', 'dds: talks over DDS; runs in the DDS lane')

@@ -99,5 +99,5 @@ jobs:
         run: .ci/platforms ${{ matrix.platform }}
       - name: The tests that need no DDS
         run: >-
-          .ci/platforms ${{ matrix.platform }} -m 'not dds' test/core test/coordinator test/edge
-          test/planning test/raft test/sim test/site test/traffic
+          .ci/platforms ${{ matrix.platform }} -m 'not dds' test/util test/coordinator test/edge
+          test/routing test/raft test/sim test/site test/right_of_way

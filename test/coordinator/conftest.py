@@ -1,18 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Lets the tests of this folder import its rig, and gives each fleet state a restored twin."""
+"""Gives each fleet state of these tests a twin that is restored from a snapshot."""
 
-from pathlib import Path
-import sys
-
-from hypothesis import settings
 import pytest
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-
-sys.path.append(str(Path(__file__).resolve().parent))  # `--import-mode=importlib` adds no path
-# A busy machine is no failure, and every run tries the same cases.
-settings.register_profile('steady', deadline=None, derandomize=True)
-settings.load_profile('steady')
 
 
 @pytest.fixture(autouse=True)

@@ -10,8 +10,6 @@ import sys
 
 import pytest
 
-sys.path.append(str(Path(__file__).resolve().parent))
-
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
 TOOLS = ROOT / '.swarm' / 'deploy' / 'bin'

@@ -3,14 +3,10 @@
 """A browser for the tests of the page; without one they are skipped."""
 
 import os
-from pathlib import Path
 import shutil
-import sys
 
 import pytest
 
-_TESTS = Path(__file__).resolve().parent.parent
-sys.path += [str(_TESTS / folder) for folder in ('desk', 'gateway', 'insight')]
 for _name in ('fastapi', 'httptools', 'jwt', 'cryptography', 'uvicorn', 'websockets'):
     pytest.importorskip(_name, reason=f'{_name} is not installed; see requirements/python.txt')
 _playwright = pytest.importorskip(

@@ -12,7 +12,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 TESTS = Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / folder) for folder in ('bad_input', 'nodes')]
+sys.path += [str(TESTS / folder) for folder in ('nodes', 'nodes')]
 from bad_input_rig import planned_fleet  # noqa: E402,I100
 from fleet_rig import running  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402

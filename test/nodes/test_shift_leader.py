@@ -17,7 +17,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('fastapi', reason='fastapi is not installed; see requirements/python.txt')
 TESTS = Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / folder) for folder in ('bad_input', 'chronicle', 'gateway', 'nodes')]
+sys.path += [str(TESTS / folder) for folder in ('nodes', 'event_log', 'gateway', 'nodes')]
 from fleet_rig import Fleet, PATIENCE_S, running  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from webhook_rig import free_port  # noqa: E402
