@@ -17,7 +17,7 @@ import warnings
 
 PACKAGE = 'robot_swarm_orch'
 _PACKAGES = {
-    'bench': 'evaluation.bench',
+    'bench': 'benchmarks',
     'demo': 'evaluation.demo',
     'doors': 'devices',
     'edge.sight': 'perception.onboard',
@@ -28,6 +28,10 @@ _PACKAGES = {
     'studio': 'site_editor',
     'trust': 'security',
 }
+_FLEET_BENCHMARKS = (
+    'consensus_bench=consensus gateway_bench=gateway gateway_kill_bench=gateway_kill '
+    'gateway_moving_bench=gateway_moving gateway_rig=rig overload_bench=overload '
+    'perception_bench=perception shard_bench=shards swarm_group')
 # (old package, new package): the modules that moved, as `name` or `old_name=new_name`.
 _MODULES = {
     ('', 'bringup'): 'shards supervisor tether',
@@ -42,11 +46,11 @@ _MODULES = {
         'breaker clocks=clock_skew cluster=ray_pool codec compiled installing=missing_packages '
         'metrics plotting spelling text_files values=fast_dataclass workshop=background_jobs '
         'yaml_files',
-    ('bench', 'evaluation.bench'): 'figures group=subjects slowed text',
-    ('bench', 'evaluation.bench.driving'):
+    ('bench', 'benchmarks'): 'figures group=subjects slowed text',
+    ('bench', 'benchmarks.driving'):
         'allocation avoidance contacts free_zone ledger pibt_run route rvo_scene site_change '
         'tracks traffic traffic_peers traffic_plots traffic_report traffic_run',
-    ('bench', 'evaluation.bench.services'):
+    ('bench', 'benchmarks.services'):
         'audience bridge brokers consensus desk=web_ui etcd gateway gateway_kill gateway_moving '
         'letterbox=webhook_receivers listeners orders_memory overload recorded_fleet '
         'seals=authentication snapshot_pause vda5050 year=report_storage',
@@ -114,6 +118,7 @@ _MODULES = {
         'crop detector effort=cpu_budget frames=frozen_images ground=ground_projection '
         'heads=output_decoding labels ladder=model_fallback lane_guard letterbox offload_rules '
         'options second_look=offload_client successor=model_swap',
+    ('evaluation.trials', 'benchmarks.fleet'): 'gateway_rig=rig offload_rig',
     ('gateway', 'client'): 'desk port',
     ('gateway', 'gateway'):
         'drawing_board=editor_server film=frame_producer floor=site_map hand_in=order_submission '
@@ -138,9 +143,8 @@ _MODULES = {
     ('nodes', 'cli.verbs'):
         'coordinator_verbs fleet_verbs insight_verbs log_client mcap_export order_verbs '
         'way_verbs',
-    ('nodes', 'evaluation.trials'):
-        'consensus_bench demo_client gateway_bench gateway_kill_bench gateway_moving_bench '
-        'gateway_rig late_words overload_bench perception_bench shard_bench swarm_group',
+    ('nodes', 'benchmarks.fleet'): _FLEET_BENCHMARKS,
+    ('nodes', 'evaluation.trials'): 'demo_client late_words',
     ('nodes', 'nodes'): 'judging=launch_checks',
     ('nodes', 'nodes.client'): 'fleet_client gateway_radio=radio lookout',
     ('nodes', 'nodes.coordinator'): 'front_desk reading_desk scribe',
@@ -172,10 +176,10 @@ _MODULES = {
     ('nodes.robot', 'nodes.robot'):
         'drivers=plugin_loader fleet_ears=fleet_subscriptions model_keeper=model_manager '
         'rivals=competing_publishers wiring=connection_checks',
-    ('nodes.trials', 'evaluation.trials'):
-        'bridge_bench consensus_bench demo_client gateway_bench gateway_kill_bench '
-        'gateway_moving_bench gateway_rig late_words offload_bench offload_rig overload_bench '
-        'perception_bench shard_bench swarm_group vda5050_bench',
+    ('nodes.trials', 'benchmarks.fleet'):
+        f'{_FLEET_BENCHMARKS} bridge_bench=bridge offload_bench=offload offload_rig '
+        'vda5050_bench=vda5050',
+    ('nodes.trials', 'evaluation.trials'): 'demo_client late_words',
     ('nodes.vda5050', 'devices'): 'broker=mqtt_client',
     ('perception', 'perception'): 'loading=model_loading',
     ('perception', 'perception.offload'):
@@ -247,7 +251,7 @@ _CLASSES = {
     'edge.reservation.reserved_nodes': 'Holding=ReservedNodes',
     'edge.site_versions': 'Chart=SiteVersion Charts=VersionCache Atlas=SiteVersions',
     'edge.reservation.roadmap_position': 'Whereabouts=RoadmapPosition',
-    'evaluation.bench.services.webhook_receivers': 'Letterbox=WebhookReceivers',
+    'benchmarks.services.webhook_receivers': 'Letterbox=WebhookReceivers',
     'gateway.editor_server': 'DrawingBoard=EditorServer',
     'gateway.frame_producer': 'Film=FrameProducer',
     'gateway.site_workers': 'Studio=SiteWorkers',

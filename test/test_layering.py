@@ -27,7 +27,7 @@ ROS_PACKAGES = {
     'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv', f'{PACKAGE}.action', 'action_msgs',
     'unique_identifier_msgs'}
 
-ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/')
+ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'benchmarks/fleet/')
 
 # Anybody may import these, and each of them those before it.
 BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'description', 'site',
@@ -54,12 +54,16 @@ ALLOWED = {
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
-    'cli': {'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight', 'maps',
-            'nodes', 'perception', 'plugins', 'raft', 'security', 'sheets', 'sim', 'sizing',
-            'telemetry', 'vda5050'},
+    'benchmarks': {'bringup', 'client', 'coordinator', 'edge', 'evaluation', 'gateway', 'insight',
+                   'maps', 'nodes', 'perception', 'raft', 'routing', 'security', 'sheets', 'sim',
+                   'sizing'},
+    'cli': {'benchmarks', 'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight',
+            'maps', 'nodes', 'perception', 'plugins', 'raft', 'security', 'sheets', 'sim',
+            'sizing', 'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {
+    'benchmarks.fleet': {'driving', 'services'},
     'cli.administer': {'verbs'},
     'cli.monitor': {'verbs'},
     'cli.operate': {'verbs'},
@@ -73,7 +77,7 @@ SIBLINGS = {
     'edge.control': {'track'},
     'edge.reservation': {'control', 'track'},
     'edge.routes': {'track'},
-    'evaluation.trials': {'bench', 'demo'},
+    'evaluation.trials': {'demo'},
     'gateway.alerts': {'middleware', 'schemas'},
     'gateway.login': {'middleware'},
     'gateway.routes': {'alerts', 'audit', 'middleware', 'order_tools', 'schemas', 'webhooks'},
@@ -163,6 +167,15 @@ def test_each_unit_imports_only_what_lies_below_it():
              for line, module in imports(path) if not is_ros(module)
              and part_of(module) not in {'', unit, *allowed[unit]}]
     assert not wrong, '\n'.join(wrong)
+
+
+def test_only_swarm_bench_imports_the_benchmarks_and_they_import_no_test():
+    users = {name_of(path) for path in sources() for _, module in imports(path)
+             if part_of(module) == 'benchmarks' != part_of(name_of(path))}
+    assert users and all(name.startswith(f'{PACKAGE}.cli.simulate.bench') for name in users)
+    of_tests = {'test', *(path.stem for path in (ROOT / 'test').glob('*/*.py'))}
+    assert not of_tests & {module.split('.')[0] for path in sources('benchmarks')
+                           for _, module in imports(path)}
 
 
 def test_a_subpackage_imports_only_the_siblings_below_it():

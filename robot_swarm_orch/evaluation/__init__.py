@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The demo, fault injection and benchmarks. Only the command line imports this package."""
+"""The demo and fault injection. Only the command line and the benchmarks import this package."""

@@ -5,9 +5,9 @@
 import json
 
 import pytest
+from robot_swarm_orch.benchmarks.driving import allocation
+from robot_swarm_orch.benchmarks.driving.allocation import AllocationBenchOptions, run_bench
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.evaluation.bench.driving import allocation
-from robot_swarm_orch.evaluation.bench.driving.allocation import AllocationBenchOptions, run_bench
 
 
 @pytest.fixture

@@ -9,13 +9,13 @@ import sys
 
 import pytest
 
-from robot_swarm_orch.cli import main
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.driving.avoidance import (
+from robot_swarm_orch.benchmarks.driving.avoidance import (
     ask_peer, AvoidanceBenchOptions, broken_bounds, build_report, compare, report_lines,
     time_decisions)
-from robot_swarm_orch.evaluation.bench.driving.free_zone import circle_swap
-from robot_swarm_orch.evaluation.bench.driving.rvo_scene import run
+from robot_swarm_orch.benchmarks.driving.free_zone import circle_swap
+from robot_swarm_orch.benchmarks.driving.rvo_scene import run
+from robot_swarm_orch.cli import main
+from robot_swarm_orch.errors import ConfigError
 
 KEPT = {'contacts': 0, 'loss': 0.5, 'arrived': 19, 'wanted': 20, 'decision_s': {'p999': 0.0009}}
 
@@ -58,8 +58,8 @@ def test_decisions_are_timed_with_all_words_heard():
 def test_decisions_during_which_the_core_was_taken_are_not_held_to_the_bound(monkeypatch):
     """They are among all; if the core was taken every time, all there is counts."""
     taken = iter((0, 0, 0, 1, 1, 1, 1, 3))
-    monkeypatch.setattr('robot_swarm_orch.evaluation.bench.driving.avoidance._WARM_UP', 0)
-    monkeypatch.setattr('robot_swarm_orch.evaluation.bench.driving.avoidance._times_taken',
+    monkeypatch.setattr('robot_swarm_orch.benchmarks.driving.avoidance._WARM_UP', 0)
+    monkeypatch.setattr('robot_swarm_orch.benchmarks.driving.avoidance._times_taken',
                         lambda: next(taken))
     times = time_decisions(4, 1)
     assert times.alone_s == [times.wall_s[0], times.wall_s[2]]

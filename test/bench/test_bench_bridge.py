@@ -8,7 +8,7 @@ import json
 import re
 
 import pytest
-from robot_swarm_orch.evaluation.bench.services.bridge import (
+from robot_swarm_orch.benchmarks.services.bridge import (
     bridge_lines, bridge_report, Customers, Heard, judge, LIFE, once, WAVE)
 
 LIVES = ['a', 'b']

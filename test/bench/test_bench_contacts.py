@@ -6,12 +6,12 @@ from dataclasses import replace
 import json
 
 import pytest
+from robot_swarm_orch.benchmarks.driving.contacts import (
+    conditions, ContactsOptions, coordinator_for, run_bench, run_trial)
+from robot_swarm_orch.benchmarks.driving.ledger import (
+    add_line, ledger_lines, next_seed, read_ledger)
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.driving.contacts import (
-    conditions, ContactsOptions, coordinator_for, run_bench, run_trial)
-from robot_swarm_orch.evaluation.bench.driving.ledger import (
-    add_line, ledger_lines, next_seed, read_ledger)
 
 GRID = """type octile
 height 5

@@ -6,8 +6,8 @@ import httpx
 import pytest
 from robot_swarm_orch.site import load_site
 
-recorded_fleet = pytest.importorskip('robot_swarm_orch.evaluation.bench.services.recorded_fleet')
-desk = pytest.importorskip('robot_swarm_orch.evaluation.bench.services.web_ui')
+recorded_fleet = pytest.importorskip('robot_swarm_orch.benchmarks.services.recorded_fleet')
+desk = pytest.importorskip('robot_swarm_orch.benchmarks.services.web_ui')
 
 SITE = load_site({'name': 'hall', 'warehouse': {'columns': 4, 'blocks': 1, 'block_cells': 3}})
 

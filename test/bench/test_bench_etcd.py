@@ -7,9 +7,9 @@ import socket
 import threading
 
 import pytest
+from robot_swarm_orch.benchmarks.services.etcd import EtcdGroup, find_etcd, HOST, Line, PUT
+from robot_swarm_orch.benchmarks.subjects import Timers
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.services.etcd import EtcdGroup, find_etcd, HOST, Line, PUT
-from robot_swarm_orch.evaluation.bench.subjects import Timers
 
 
 @pytest.fixture

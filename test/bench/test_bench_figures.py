@@ -5,13 +5,13 @@
 from random import Random
 
 import pytest
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.figures import (
+from robot_swarm_orch.benchmarks.figures import (
     bins, compare, counts, group_report, quantile, summary)
-from robot_swarm_orch.evaluation.bench.services import consensus
-from robot_swarm_orch.evaluation.bench.services.consensus import BenchOptions, measure
-from robot_swarm_orch.evaluation.bench.subjects import BenchFailed, Failover
-from robot_swarm_orch.evaluation.bench.text import histogram, report_lines
+from robot_swarm_orch.benchmarks.services import consensus
+from robot_swarm_orch.benchmarks.services.consensus import BenchOptions, measure
+from robot_swarm_orch.benchmarks.subjects import BenchFailed, Failover
+from robot_swarm_orch.benchmarks.text import histogram, report_lines
+from robot_swarm_orch.errors import ConfigError
 
 
 def test_quantiles_are_values_that_were_measured():

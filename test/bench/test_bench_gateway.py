@@ -6,9 +6,9 @@ import asyncio
 from collections import Counter
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.evaluation.bench.services.gateway import (
+from robot_swarm_orch.benchmarks.services.gateway import (
     GatewayBenchOptions, hand_in, Load, report, report_lines)
-from robot_swarm_orch.evaluation.bench.services.webhook_receivers import WebhookReceivers
+from robot_swarm_orch.benchmarks.services.webhook_receivers import WebhookReceivers
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 
 OPTIONS = GatewayBenchOptions(rate_per_s=200.0, duration_s=0.5, connections=4, p99_max_s=0.1)

@@ -6,15 +6,15 @@ from collections import Counter
 from dataclasses import replace
 
 import pytest
-from robot_swarm_orch.bringup import default_site_file
-from robot_swarm_orch.evaluation.bench.services.audience import AudienceReport, Told
-from robot_swarm_orch.evaluation.bench.services.gateway import Load
-from robot_swarm_orch.evaluation.bench.services.gateway_kill import (
+from robot_swarm_orch.benchmarks.services.audience import AudienceReport, Told
+from robot_swarm_orch.benchmarks.services.gateway import Load
+from robot_swarm_orch.benchmarks.services.gateway_kill import (
     by_window, kill_lines, kill_report, KillBenchOptions)
-from robot_swarm_orch.evaluation.bench.services.gateway_moving import (
+from robot_swarm_orch.benchmarks.services.gateway_moving import (
     bustle, moving_lines, moving_report, MovingBenchOptions, Span, work)
-from robot_swarm_orch.evaluation.bench.services.listeners import Return
-from robot_swarm_orch.evaluation.bench.subjects import BenchFailed
+from robot_swarm_orch.benchmarks.services.listeners import Return
+from robot_swarm_orch.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
 

@@ -4,8 +4,8 @@
 
 import json
 
+from robot_swarm_orch.benchmarks.services import report_storage, snapshot_pause
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.evaluation.bench.services import report_storage, snapshot_pause
 
 
 def test_memory_tells_what_finished_orders_cost(capsys):

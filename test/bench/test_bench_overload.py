@@ -9,11 +9,11 @@ import sys
 import time
 
 import pytest
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.services.overload import (
+from robot_swarm_orch.benchmarks.services.overload import (
     overload_lines, overload_report, OverloadOptions, Span)
-from robot_swarm_orch.evaluation.bench.slowed import Slowed
-from robot_swarm_orch.evaluation.bench.subjects import BenchFailed
+from robot_swarm_orch.benchmarks.slowed import Slowed
+from robot_swarm_orch.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.metrics import Metrics
 
 OPTIONS = OverloadOptions(robots=10, rounds=3)

@@ -8,11 +8,11 @@ import random
 
 import numpy as np
 import pytest
-from robot_swarm_orch.cli import main
-from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.evaluation.bench.driving.route import (
+from robot_swarm_orch.benchmarks.driving.route import (
     broken_bounds, build_report, fewest_edges, made_grid, mapping_of, report_lines,
     RouteBenchOptions)
+from robot_swarm_orch.cli import main
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.planning import Planner, turn_costs_s
 from robot_swarm_orch.site import load_site
 from scipy.sparse import csr_matrix

@@ -5,7 +5,7 @@
 import json
 
 import pytest
-from robot_swarm_orch.evaluation.bench.services.authentication import run_bench, streams
+from robot_swarm_orch.benchmarks.services.authentication import run_bench, streams
 
 pytest.importorskip('cryptography', reason='cryptography is not installed')
 

@@ -5,8 +5,8 @@
 import pytest
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
-from robot_swarm_orch.evaluation.trials import shard_bench  # noqa: E402,I100
-from robot_swarm_orch.evaluation.trials.shard_bench import ShardBenchOptions  # noqa: E402
+from robot_swarm_orch.benchmarks.fleet import shards as shard_bench  # noqa: E402,I100
+from robot_swarm_orch.benchmarks.fleet.shards import ShardBenchOptions  # noqa: E402
 
 
 def report(flooded_p99_s):

@@ -5,8 +5,8 @@
 from dataclasses import replace
 import json
 
+from robot_swarm_orch.benchmarks.driving import site_change
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.evaluation.bench.driving import site_change
 
 
 def test_it_counts_orders_on_the_changed_site_beside_a_fleet_that_began_with_it(

@@ -5,13 +5,13 @@
 import json
 
 import pytest
+from robot_swarm_orch.benchmarks.driving.traffic import (
+    measure, placed_goals, scenario_file, TrafficBenchOptions)
+from robot_swarm_orch.benchmarks.driving.traffic_report import (
+    broken_bounds, over_seeds, report_lines)
+from robot_swarm_orch.benchmarks.driving.traffic_run import jobs_of
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import SwarmError
-from robot_swarm_orch.evaluation.bench.driving.traffic import (
-    measure, placed_goals, scenario_file, TrafficBenchOptions)
-from robot_swarm_orch.evaluation.bench.driving.traffic_report import (
-    broken_bounds, over_seeds, report_lines)
-from robot_swarm_orch.evaluation.bench.driving.traffic_run import jobs_of
 from robot_swarm_orch.maps.importer import ImportOptions, read_mapping
 from robot_swarm_orch.site import load_site
 

@@ -7,8 +7,8 @@ import json
 import random
 
 import pytest
-from robot_swarm_orch.evaluation.bench.services.audience import tell_all
-from robot_swarm_orch.evaluation.bench.services.listeners import (
+from robot_swarm_orch.benchmarks.services.audience import tell_all
+from robot_swarm_orch.benchmarks.services.listeners import (
     by_server_sent_events, by_websocket, Journal, listen, Word, word_of, word_of_block)
 
 

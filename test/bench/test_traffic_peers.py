@@ -11,13 +11,13 @@ import subprocess
 import sys
 
 import pytest
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.driving import pibt_run
-from robot_swarm_orch.evaluation.bench.driving.traffic import (
+from robot_swarm_orch.benchmarks.driving import pibt_run
+from robot_swarm_orch.benchmarks.driving.traffic import (
     map_mapping, robot_for, TrafficBenchOptions)
-from robot_swarm_orch.evaluation.bench.driving.traffic_peers import (
+from robot_swarm_orch.benchmarks.driving.traffic_peers import (
     check_peer, compare, grid_errands, Hops, question, read_answer, step_virtual_s, table_times)
-from robot_swarm_orch.evaluation.bench.driving.traffic_report import peer_lines
+from robot_swarm_orch.benchmarks.driving.traffic_report import peer_lines
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 
 SITE = Path(__file__).resolve().parents[2] / 'config' / 'site.yaml'

@@ -6,11 +6,11 @@ import json
 
 import numpy as np
 import pytest
+from robot_swarm_orch.benchmarks.driving.tracks import busiest_aisle, Tracks
+from robot_swarm_orch.benchmarks.driving.traffic_plots import (
+    comparable, read_reports, report_name, series_of)
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.driving.tracks import busiest_aisle, Tracks
-from robot_swarm_orch.evaluation.bench.driving.traffic_plots import (
-    comparable, read_reports, report_name, series_of)
 
 GRID = 'type octile\nheight 3\nwidth 5\nmap\n.....\n.T.T.\n.....\n'
 

@@ -12,7 +12,7 @@ import tempfile
 
 from drawing_hand import Hand, tutorial
 from playwright.sync_api import expect
-from robot_swarm_orch.evaluation.bench.services.web_ui import Browser
+from robot_swarm_orch.benchmarks.services.web_ui import Browser
 
 _SIZE = {'width': 1280, 'height': 800}
 

@@ -13,10 +13,10 @@ import random
 
 import numpy as np
 
+from robot_swarm_orch.benchmarks.driving.free_zone import Floor, Scene
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider
 from robot_swarm_orch.edge.free_zones.free_gate import Gate
 from robot_swarm_orch.edge.free_zones.neighbours import BORN, REST
-from robot_swarm_orch.evaluation.bench.driving.free_zone import Floor, Scene
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.types import Motion
 

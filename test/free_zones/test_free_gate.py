@@ -9,10 +9,10 @@ from hypothesis import given, settings, strategies as st
 import numpy as np
 import pytest
 
+from robot_swarm_orch.benchmarks.driving.free_zone import FREE_ROBOT
 from robot_swarm_orch.edge.free_zones.free_gate import Gate, may_be
 from robot_swarm_orch.edge.free_zones.neighbours import (
     BORN, COS, Neighbours, RADIUS, RATE, REST, SIN, SPEED, X, Y)
-from robot_swarm_orch.evaluation.bench.driving.free_zone import FREE_ROBOT
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 GAP_M, RADIUS_M, NOW_S = 0.42, 0.37, 100.0

@@ -8,12 +8,12 @@ from avoidance_rig import (
     run_blaming, StillGate, with_gate)
 import pytest
 
+from robot_swarm_orch.benchmarks.driving.free_zone import (
+    circle_swap, corridor, crossing_streams, Floor, FREE_ROBOT, head_on, random_swap, Scene)
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider
 from robot_swarm_orch.edge.free_zones.free_gate import Gate
 from robot_swarm_orch.edge.free_zones.neighbours import Neighbours
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.driving.free_zone import (
-    circle_swap, corridor, crossing_streams, Floor, FREE_ROBOT, head_on, random_swap, Scene)
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 
 BULLY = 'robot_001'

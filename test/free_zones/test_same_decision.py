@@ -15,11 +15,11 @@ import avoidance_reference as reference
 import numpy as np
 import pytest
 
+from robot_swarm_orch.benchmarks.driving.free_zone import FREE_ROBOT
 from robot_swarm_orch.edge.free_zones import free_ways, orca
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider
 from robot_swarm_orch.edge.free_zones.free_gate import Gate, may_be
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, Neighbours
-from robot_swarm_orch.evaluation.bench.driving.free_zone import FREE_ROBOT
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, STANDSTILL
 from robot_swarm_orch.util.compiled import IS_COMPILED
 

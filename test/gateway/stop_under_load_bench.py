@@ -38,8 +38,8 @@ import costly_inputs as costly
 import psutil
 import rclpy
 from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.benchmarks.fleet.rig import HOST, Rig
 from robot_swarm_orch.bringup import default_site_file, FleetPlan, one_host_environment
-from robot_swarm_orch.evaluation.trials.gateway_rig import HOST, Rig
 from robot_swarm_orch.site import load_site
 
 ANSWER_MAX_S, MEMORY_MAX_MB = 0.2, 500.0

@@ -16,7 +16,7 @@ pytest.importorskip('nats', reason='nats-py is not installed')
 pytest.importorskip('aio_pika', reason='aio-pika is not installed')
 pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
-from robot_swarm_orch.evaluation.bench.services.brokers import BROKERS  # noqa: E402
+from robot_swarm_orch.benchmarks.services.brokers import BROKERS  # noqa: E402
 
 WHOLE = ['order.accepted', 'order.assigned', 'order.done']
 

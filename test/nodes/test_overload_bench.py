@@ -5,8 +5,8 @@
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from robot_swarm_orch.benchmarks.fleet.overload import OverloadWatch  # noqa: E402
 from robot_swarm_orch.bringup import default_site_file  # noqa: E402,I100
-from robot_swarm_orch.evaluation.trials.overload_bench import OverloadWatch  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Report  # noqa: E402
 

@@ -41,7 +41,7 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     ('coordinator.replica', 'Parts', 'coordinator.context:Context'),
     ('coordinator.legs', 'order_asked', 'coordinator.state.order_forms:order_asked'),
     ('trust', 'ring', 'security.keyring:'), ('trust', 'keys', 'security.keys:'),
-    ('bench', 'route', 'evaluation.bench.driving.route:'), ('', 'codec', 'util.codec:')])
+    ('bench', 'route', 'benchmarks.driving.route:'), ('', 'codec', 'util.codec:')])
 def test_a_name_that_moved_is_imported_from_its_old_module(module, name, now):
     """In a new process, where nothing else has imported either module."""
     place, _, new = now.partition(':')

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The benchmark of VDA 5050 breaks its bounds where it must."""
 
-from robot_swarm_orch.evaluation.bench.services.vda5050 import vda_lines, vda_report, VdaOptions
+from robot_swarm_orch.benchmarks.services.vda5050 import vda_lines, vda_report, VdaOptions
 from robot_swarm_orch.util.metrics import Metrics
 
 

@@ -53,7 +53,7 @@ def _add_bench_perception(parts: Subcommands) -> None:
 
 
 def _bench_perception(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.trials.perception_bench import run_bench
+    from robot_swarm_orch.benchmarks.fleet.perception import run_bench
     return run_bench(options.frames, model_file=options.model,
                      params_file=options.params_file)
 
@@ -82,6 +82,6 @@ def _add_bench_offload(parts: Subcommands) -> None:
 def _bench_offload(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
-    from robot_swarm_orch.evaluation.trials.offload_bench import run_bench
+    from robot_swarm_orch.benchmarks.fleet.offload import run_bench
     with reserved_domain(domain):
         return run_bench(options.span, options.out, options.ray, options.workers, options.json)

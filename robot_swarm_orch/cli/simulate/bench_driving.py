@@ -41,7 +41,7 @@ def add_bench_avoidance(parts: Subcommands) -> None:
 
 
 def _bench_avoidance(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.bench.driving.avoidance import (
+    from robot_swarm_orch.benchmarks.driving.avoidance import (
         AvoidanceBenchOptions, run_bench)
     return run_bench(AvoidanceBenchOptions(
         options.robots, options.loss, options.delay, options.seed, options.decisions,
@@ -107,8 +107,8 @@ def some_seeds(text: str) -> tuple:
 
 
 def _bench_traffic(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.bench.driving.traffic import TrafficBenchOptions
-    from robot_swarm_orch.evaluation.bench.driving.traffic_run import run_bench
+    from robot_swarm_orch.benchmarks.driving.traffic import TrafficBenchOptions
+    from robot_swarm_orch.benchmarks.driving.traffic_run import run_bench
     return run_bench(TrafficBenchOptions(
         options.map, options.scen, options.robots, options.loss, options.delay, options.seed,
         options.duration, options.settle, options.coordinators, options.seeds, options.workers,
@@ -145,7 +145,7 @@ def add_bench_contacts(parts: Subcommands) -> None:
 
 
 def _bench_contacts(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.bench.driving.contacts import ContactsOptions, run_bench
+    from robot_swarm_orch.benchmarks.driving.contacts import ContactsOptions, run_bench
     return run_bench(ContactsOptions(
         options.map, options.robots, options.robot_seconds, options.seconds, options.first_seed,
         options.workers, options.ledger, options.ray))
@@ -173,7 +173,7 @@ def add_bench_route(parts: Subcommands) -> None:
 
 
 def _bench_route(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.bench.driving.route import RouteBenchOptions, run_bench
+    from robot_swarm_orch.benchmarks.driving.route import RouteBenchOptions, run_bench
     return run_bench(RouteBenchOptions(
         options.map, options.robots, options.seed, options.orders, options.racks), options.json)
 
@@ -200,7 +200,7 @@ def add_bench_site(parts: Subcommands) -> None:
 
 def _bench_site(options: argparse.Namespace) -> int:
     from robot_swarm_orch.about import default_site_file
-    from robot_swarm_orch.evaluation.bench.driving.site_change import run_bench, SiteBenchOptions
+    from robot_swarm_orch.benchmarks.driving.site_change import run_bench, SiteBenchOptions
     return run_bench(SiteBenchOptions(
         options.map or default_site_file(), options.robots, options.seed,
         count_s=options.duration), options.json)

@@ -4,14 +4,14 @@
 
 import argparse
 
+from robot_swarm_orch.benchmarks.services.bridge import BridgeOptions
+from robot_swarm_orch.benchmarks.services.consensus import BenchOptions
+from robot_swarm_orch.benchmarks.services.overload import OverloadOptions
 from robot_swarm_orch.cli.arguments import (
     a_count, a_domain, a_positive, a_whole, stay_on_this_machine)
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_domain, add_json
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.evaluation.bench.services.bridge import BridgeOptions
-from robot_swarm_orch.evaluation.bench.services.consensus import BenchOptions
-from robot_swarm_orch.evaluation.bench.services.overload import OverloadOptions
 from robot_swarm_orch.util.missing_packages import pip_install
 
 
@@ -50,7 +50,7 @@ def add_bench_consensus(parts: Subcommands) -> None:
 def _bench_consensus(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
-    from robot_swarm_orch.evaluation.trials.consensus_bench import run_bench
+    from robot_swarm_orch.benchmarks.fleet.consensus import run_bench
     with reserved_domain(domain):
         return run_bench(
             BenchOptions(trials=options.trials, block=options.block, writes=options.writes,
@@ -101,18 +101,18 @@ def _bench_gateway(options: argparse.Namespace) -> int:
 def _run_gateway_bench(options: argparse.Namespace) -> int:
     """Run the benchmark of gateways that was asked for; return the exit status."""
     if options.kill:
-        from robot_swarm_orch.evaluation.bench.services.gateway_kill import KillBenchOptions
-        from robot_swarm_orch.evaluation.trials.gateway_kill_bench import run_kill_bench
+        from robot_swarm_orch.benchmarks.services.gateway_kill import KillBenchOptions
+        from robot_swarm_orch.benchmarks.fleet.gateway_kill import run_kill_bench
         return run_kill_bench(KillBenchOptions(
             options.sockets, options.kill, options.rate or 50.0), options.out, options.json)
     if options.robots:
-        from robot_swarm_orch.evaluation.bench.services.gateway_moving import MovingBenchOptions
-        from robot_swarm_orch.evaluation.trials.gateway_moving_bench import run_moving_bench
+        from robot_swarm_orch.benchmarks.services.gateway_moving import MovingBenchOptions
+        from robot_swarm_orch.benchmarks.fleet.gateway_moving import run_moving_bench
         return run_moving_bench(MovingBenchOptions(
             options.robots, rate_per_s=options.rate or 120.0, duration_s=options.duration),
             options.out, options.json)
-    from robot_swarm_orch.evaluation.bench.services.gateway import GatewayBenchOptions
-    from robot_swarm_orch.evaluation.trials.gateway_bench import run_bench
+    from robot_swarm_orch.benchmarks.services.gateway import GatewayBenchOptions
+    from robot_swarm_orch.benchmarks.fleet.gateway import run_bench
     return run_bench(GatewayBenchOptions(
         options.rate or 300.0, options.duration, options.connections, options.p99,
         options.webhooks), options.out, options.json)
@@ -149,7 +149,7 @@ def _bench_bridge(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
     try:
-        from robot_swarm_orch.evaluation.trials.bridge_bench import run_bench
+        from robot_swarm_orch.benchmarks.fleet.bridge import run_bench
     except ImportError as error:
         raise ConfigError(f'swarm bench bridge needs the broker client libraries ({error}): '
                           + pip_install('aio-pika nats-py paho-mqtt')) from error
@@ -193,7 +193,7 @@ def add_bench_overload(parts: Subcommands) -> None:
 def _bench_overload(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
-    from robot_swarm_orch.evaluation.trials.overload_bench import run_bench
+    from robot_swarm_orch.benchmarks.fleet.overload import run_bench
     with reserved_domain(domain):
         return run_bench(OverloadOptions(
             options.robots, rounds=options.rounds, span_s=options.span, share=options.share,
@@ -226,7 +226,7 @@ def add_bench_shards(parts: Subcommands) -> None:
 
 def _bench_shards(options: argparse.Namespace) -> int:
     stay_on_this_machine(options.domains[0])
-    from robot_swarm_orch.evaluation.trials.shard_bench import run_bench, ShardBenchOptions
+    from robot_swarm_orch.benchmarks.fleet.shards import run_bench, ShardBenchOptions
     return run_bench(ShardBenchOptions(
         options.windows, options.window, options.rate, options.seed, tuple(options.domains)),
         options.out, options.json)
@@ -261,17 +261,17 @@ def add_bench_orders(parts: Subcommands) -> None:
 
 def _bench_orders(options: argparse.Namespace) -> int:
     if options.memory:
-        from robot_swarm_orch.evaluation.bench.services import orders_memory
+        from robot_swarm_orch.benchmarks.services import orders_memory
         return orders_memory.run_bench(
             orders_memory.MemoryBenchOptions(options.memory), options.json)
     if options.snapshots:
-        from robot_swarm_orch.evaluation.bench.services import snapshot_pause
+        from robot_swarm_orch.benchmarks.services import snapshot_pause
         return snapshot_pause.run_bench(snapshot_pause.SnapshotBenchOptions(), options.json)
     if options.days:
-        from robot_swarm_orch.evaluation.bench.services import report_storage
+        from robot_swarm_orch.benchmarks.services import report_storage
         return report_storage.run_bench(report_storage.YearBenchOptions(options.days),
                                         options.json)
-    from robot_swarm_orch.evaluation.bench.driving.allocation import (
+    from robot_swarm_orch.benchmarks.driving.allocation import (
         AllocationBenchOptions, run_bench)
     return run_bench(AllocationBenchOptions(
         options.runs, options.seed, options.burst_robots), options.json)
@@ -301,7 +301,7 @@ def _bench_desk(options: argparse.Namespace) -> int:
     import json
     from pathlib import Path
 
-    from robot_swarm_orch.evaluation.bench.services import web_ui
+    from robot_swarm_orch.benchmarks.services import web_ui
     from robot_swarm_orch.site import load_site
     if options.url:
         print(f'{web_ui.pictures_of(options.url, options.repeats):.3g} frames per second')
@@ -339,8 +339,8 @@ def add_bench_vda5050(parts: Subcommands) -> None:
 def _bench_vda5050(options: argparse.Namespace) -> int:
     from robot_swarm_orch.evaluation.demo.main import reserved_domain
     domain = stay_on_this_machine(options.domain)
-    from robot_swarm_orch.evaluation.bench.services.vda5050 import VdaOptions
-    from robot_swarm_orch.evaluation.trials.vda5050_bench import run_bench
+    from robot_swarm_orch.benchmarks.services.vda5050 import VdaOptions
+    from robot_swarm_orch.benchmarks.fleet.vda5050 import run_bench
     with reserved_domain(domain):
         return run_bench(VdaOptions(options.vehicles, options.span, options.seed), options.out,
                          options.json)
@@ -360,5 +360,5 @@ def add_bench_seals(parts: Subcommands) -> None:
 
 
 def _bench_seals(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.bench.services.authentication import run_bench
+    from robot_swarm_orch.benchmarks.services.authentication import run_bench
     return run_bench(options.robots, options.rounds, options.json)

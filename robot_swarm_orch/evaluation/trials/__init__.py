@@ -1,3 +1,3 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Benchmarks and trials with real processes over DDS."""
+"""The ROS side of `swarm demo` and `swarm chaos`."""

@@ -1,0 +1,291 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Our side of `swarm bench consensus`: three coordinator processes over DDS, and a client of theirs.
+
+A write is an order: from handing it in on the order topic to the status that says ACCEPTED, which
+leaves once the order is on disk on a majority. The client is told of the leader by its leases.
+Both are heard the moment they come (`WaitSet`), with no executor between.
+"""
+
+from contextlib import suppress
+import os
+from pathlib import Path
+import shutil
+import time
+from typing import Optional, Set
+import uuid
+
+import rclpy
+from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.benchmarks.subjects import (
+    BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
+from robot_swarm_orch.bringup import default_site_file, FleetPlan, processes, simulated_fleet
+from robot_swarm_orch.bringup.supervisor import Supervisor
+from robot_swarm_orch.client.current_leader import CurrentLeader
+from robot_swarm_orch.client.retries import Unanswered
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.evaluation.demo.keys import with_keys
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
+from robot_swarm_orch.security.key_files import KEYS
+from robot_swarm_orch.sim.orders import OrderStream
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Order, OrderState
+from robot_swarm_orch.util.metrics import Metrics
+
+_START_S = 120.0   # for a fleet of 100 robots to be under way
+RESEND_S = 0.5     # as the command line's client
+_IDS = tuple(f'c{number + 1}' for number in range(MEMBERS))
+_QUEUE = 1_000_000  # the benchmark's orders must wait, not be refused
+
+
+class SwarmGroup:
+    """
+    The group of three coordinators; see `bench.group.Group`. `robots` run beside them.
+
+    site_id, domain: as a shard of its own; else the demo's site on the domain of the environment.
+    signed: all of them have keys, and sign what they say.
+    """
+
+    def __init__(self, folder: Path, timers: Timers, robots: int = 0, seed: int = 1,
+                 site_id: str = '', domain: Optional[int] = None, signed: bool = False):
+        """Start nothing yet."""
+        self.name = 'signed' if signed else 'swarm'
+        self._folder, self._signed = Path(folder), signed
+        self.stays_open = robots > 0
+        site_file = default_site_file()
+        self._site = load_site(site_file, site_id)
+        options = {
+            'coordinators': _IDS, 'data_dir': str(self._folder / 'data'), 'cluster_id': 'bench',
+            'seed': seed, 'site_id': site_id or self._site.name, 'domain': domain,
+            'coordinator_parameters': {
+                'heartbeat_s': timers.heartbeat_s, 'election_min_s': timers.election_s,
+                'election_max_s': 2.0 * timers.election_s, 'queue_bound': _QUEUE}}
+        self.plan = simulated_fleet(site_file, robots, **options) if robots else FleetPlan(
+            site_file=site_file, **options)
+        self._stream = OrderStream(self._site, seed, robots)
+        self._boot = uuid.uuid4().hex[:8]
+        self._supervisor = self._client = None
+        self._killed = ''
+
+    # -- processes ------------------------------------------------------------------------------
+
+    def open(self) -> None:
+        """Start a fresh group, and wait until one leads and all are in step."""
+        if self._supervisor is not None:
+            return
+        shutil.rmtree(self._folder, ignore_errors=True)
+        self._folder.mkdir(parents=True)
+        if self._signed:
+            self.plan = with_keys(self.plan, self._folder / 'keys')
+        self._client = self.client()
+        self._supervisor = Supervisor(processes(self.plan), self._folder, dict(os.environ))
+        self._supervisor.start()
+        self._wait_in_step(_IDS, 0)
+        self._await(lambda: self._client.robots >= len(self.plan.robots), _START_S,
+                    f'not all of {len(self.plan.robots)} robots were enrolled')
+
+    def client(self) -> 'Client':
+        """Return a new client of this group."""
+        return Client(self.plan.site_id, self._site.node_count, self.plan.domain)
+
+    def order(self):
+        """Return the next order, with an id that no earlier run has used."""
+        order = self._stream.next()
+        name = f'{self._boot}-{order.order_id}'
+        return type(order)(name, name, order.kind, order.pick, order.drop)
+
+    def close(self) -> None:
+        """Stop the processes and leave ROS."""
+        if self._supervisor is not None:
+            self._supervisor.stop()
+            self._supervisor = None
+        if self._client is not None:
+            self._client.close()
+            self._client = None
+        if self._signed:  # the next group's client has none
+            os.environ.pop(KEYS, None)
+
+    def restore(self) -> None:
+        """Start the killed coordinator again, and wait until it has committed what others had."""
+        client = self._client
+        target = max(client.commits.get(self._pid(node), 0) for node in _IDS)
+        self._supervisor.start(f'coordinator_{self._killed}')
+        self._wait_in_step(_IDS, target)
+
+    def _pid(self, node_id) -> int:
+        return self._supervisor.pid(f'coordinator_{node_id}')
+
+    def _wait_in_step(self, ids, index):
+        """Wait until one leads and all processes say that they have committed entry `index`."""
+        self._await(lambda: self._client.leader and all(
+            self._client.commits.get(self._pid(node), -1) >= index for node in ids),
+            _START_S, 'the coordinators were not in sync')
+
+    def _await(self, holds, for_s, otherwise):
+        """Hear the group until something holds; raises BenchFailed."""
+        end_s = time.monotonic() + for_s
+        while not holds():
+            if time.monotonic() > end_s:
+                raise BenchFailed(f'{otherwise} within {for_s:g} s; the logs are in '
+                                  f'{self._folder / "logs"}')
+            self._client.hear(RETRY_S)
+            self._supervisor.check()
+
+    # -- the client -----------------------------------------------------------------------------
+
+    def write(self) -> None:
+        """Hand one order in, and wait until it is accepted."""
+        self.write_many(1, 1)
+
+    def write_many(self, count: int, at_once: int) -> None:
+        """Have `count` orders accepted, up to `at_once` of them under way."""
+        client, begun = self._client, 0
+        end_s = time.monotonic() + PATIENCE_S + 0.05 * count
+        while begun < count or client.unanswered:
+            while begun < count and client.unanswered < at_once:
+                client.hand_in(self.order())
+                begun += 1
+            client.accepted(RESEND_S)
+            if time.monotonic() > end_s:
+                raise BenchFailed(f'{client.unanswered} orders were not accepted; the logs are in '
+                                  f'{self._folder / "logs"}')
+
+    def fail_over(self) -> Failover:
+        """Kill the leader, and hand one new order in again and again until it is accepted."""
+        client, order = self._client, self.order()
+        client.hear(0.0)
+        self._killed, term = client.leader, client.term
+        killed_s = self._supervisor.kill(f'coordinator_{self._killed}')
+        write_s = lead_s = None
+        words: Unanswered = Unanswered(RETRY_S)
+        words.add(order.order_id, order)
+        while write_s is None or lead_s is None:
+            now_s = time.monotonic()
+            if now_s - killed_s > PATIENCE_S:
+                raise BenchFailed(f'no new leader accepted an order within {PATIENCE_S:g} s; the '
+                                  f'logs are in {self._folder / "logs"}')
+            for word in words.due(now_s):
+                client.send(word)
+            if order.order_id in client.accepted(RETRY_S):
+                write_s = write_s or time.monotonic()
+                words.answered(order.order_id)
+            if client.term > term and lead_s is None:
+                lead_s = time.monotonic()
+        return Failover(write_s - killed_s, lead_s - killed_s)
+
+
+class Client:
+    """Hands orders in, and hears what becomes of them, who leads, and how the processes do."""
+
+    def __init__(self, site_id: str, node_count: int, domain: Optional[int] = None):
+        """Join ROS, on the domain of the environment if None; signals stay with the caller."""
+        self.commits = {}  # process id -> the commit index that it told last
+        self._wire = Wire(site_id, node_count)
+        self._context = rclpy.Context()
+        rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO,
+                   domain_id=domain)
+        self._node = rclpy.create_node('swarm_bench', context=self._context,
+                                       start_parameter_services=False, enable_rosout=False)
+        self._endpoints = Endpoints(self._node, site_id, Traffic(),
+                                    guard_of_user(self._wire))
+        self._orders = self._endpoints.outlet(self._node, topics.ORDER)
+        self._statuses, self._leases, self._views, self._health = (
+            self._endpoints.inbox(self._node, topic) for topic in (
+                topics.TASK_STATUS, topics.LEASE, topics.FLEET_STATUS, topics.DIAGNOSTICS))
+        self._ears = WaitSet(self._context, (self._statuses, self._leases))
+        self._reign = CurrentLeader()
+        self._accepted: Set[str] = set()
+        self._unanswered: Unanswered[Order] = Unanswered(RESEND_S)
+        self._slow_due_s = 0.0
+
+    @property
+    def leader(self) -> str:
+        """Return who leads, '' while nobody was heard."""
+        return '' if self._reign.lease is None else self._reign.lease.leader_id
+
+    @property
+    def term(self) -> int:
+        """Return the term of who leads."""
+        return 0 if self._reign.lease is None else self._reign.lease.term
+
+    @property
+    def robots(self) -> int:
+        """Return how many robots drive, as the leader tells."""
+        view = self._reign.view
+        return 0 if view is None else sum(mode.name == 'AUTOMATIC' for mode in view.modes)
+
+    @property
+    def unanswered(self) -> int:
+        """Return how many orders that were handed in are not accepted yet."""
+        return len(self._unanswered)
+
+    def send(self, order) -> None:
+        """Say an order once."""
+        self._orders.send(self._wire.order_to_send(order))
+
+    def hand_in(self, order) -> None:
+        """Say an order now, and again until it is accepted."""
+        self._unanswered.add(order.order_id, order)
+        self._say_due()
+
+    def _say_due(self) -> None:
+        for order in self._unanswered.due(time.monotonic()):
+            self.send(order)
+
+    def accepted(self, for_s: float) -> set:
+        """Return the ids of orders that were accepted, waiting for a word up to `for_s`."""
+        self.hear(for_s)
+        result, self._accepted = self._accepted, set()
+        return result
+
+    def hear(self, for_s: float) -> None:
+        """Take in what has come, or comes first within a time."""
+        self._ears.wait(for_s)
+        for data in self._statuses.all_raw():
+            status = self._wire.hear(self._wire.read_status_bytes, data)
+            if status is not None and OrderState.ACCEPTED <= status.state <= OrderState.DONE:
+                self._accepted.add(status.order_id)
+                self._unanswered.answered(status.order_id)
+        self._say_due()
+        for msg in self._leases.all():
+            lease = self._wire.hear(self._wire.read_lease, msg)
+            if lease is not None:
+                self._reign.hear_lease(lease)
+        now_s = time.monotonic()
+        if now_s >= self._slow_due_s:
+            self._slow_due_s = now_s + 0.05
+            self._hear_slow()
+
+    def _hear_slow(self):
+        """Take in what comes once a second, and is not timed."""
+        for msg in self._views.all():
+            view = self._wire.hear(self._wire.read_view, msg)
+            if view is not None:
+                self._reign.hear_view(view)
+        for msg in self._health.all():
+            for status in msg.status:
+                values = {pair.key: pair.value for pair in status.values}
+                commit = _commit_index(values.get('metrics'))
+                if commit is not None:
+                    self.commits[int(values['pid'])] = commit
+
+    def close(self) -> None:
+        """Leave ROS."""
+        self._endpoints.close()
+        self._node.destroy_node()
+        rclpy.try_shutdown(context=self._context)
+
+
+def _commit_index(text: Optional[str]) -> Optional[int]:
+    """Return the commit index among a process's metrics; None for what is no coordinator."""
+    if text is None:
+        return None
+    with suppress(WireError):
+        return Metrics.from_json(text).counters.get('consensus_commit_index')
+    return None
