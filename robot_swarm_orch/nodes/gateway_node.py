@@ -13,7 +13,7 @@ import sys
 import time
 
 from rclpy.node import Node
-from robot_swarm_orch.client.desk import Desk, NEWS_S
+from robot_swarm_orch.client.desk import NEWS_S
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
@@ -68,14 +68,10 @@ class GatewayNode(Host):
         watch = self._site_watch = SiteWatch(self.endpoints, self._node, self.wire, self.site)
 
         def make(loop):
-            self._desk = Desk(self._radio, self._config, clock.now_s,
-                              fleet_clock=lambda: clock.ros_ns() * 1e-9, news_s=NEWS_S,
-                              timeout_clock=clock.timeout_s, simulation=lambda: clock.simulation)
-            gateway = Gateway(self._desk, self.site, self._config, count=self._count,
-                              site_word=lambda: watch.word)
-            self._radio.attach(self._desk, loop)
-            self._gateway = gateway
-            return gateway
+            self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)
+            self._gateway = Gateway(self._desk, self.site, self._config, count=self._count,
+                                    site_word=lambda: watch.word)
+            return self._gateway
         self._server = WebServer(make, self._config)
         self._restart_s = None
         self._server.start()
@@ -106,9 +102,7 @@ class GatewayNode(Host):
             self.change_site(site)
             return
         self._exchange()
-        now_s = self.clock.timeout_s()
-        self._radio.turn_reports(now_s)
-        self._radio.turn_questions(now_s)
+        self._radio.turn_on_demand(self.clock.timeout_s())
         if self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
 

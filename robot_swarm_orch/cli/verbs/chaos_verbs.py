@@ -23,6 +23,7 @@ from robot_swarm_orch.evaluation.demo.timeline import Fault, FREEZE, MAJORITY
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
+from robot_swarm_orch.nodes.client.lookout import site_statuses
 from robot_swarm_orch.types import Reason
 
 _HEAR_S, _LED_S, _BACK_S = 2.5, 30.0, 120.0
@@ -83,10 +84,8 @@ class _Watch:
             self.leader, self.term = lease.leader_id, lease.term
 
     def _on_health(self, msg: Any) -> None:
-        for status in msg.status:
-            values = {pair.key: pair.value for pair in status.values}
-            word = read_word(values.get('group', ''))
-            if word is not None and status.hardware_id == self._client.site_id:
+        for status, values in site_statuses(msg, self._client.site_id):
+            if (word := read_word(values.get('group', ''))) is not None:
                 self.pids[word['node_id']] = int(values['pid'])
                 self.nodes[word['node_id']] = status.name.rpartition('/')[2]
 

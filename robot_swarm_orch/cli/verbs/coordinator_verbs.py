@@ -18,6 +18,7 @@ from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.client.fleet_site import known_site, site_with
+from robot_swarm_orch.nodes.client.lookout import site_statuses
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_called, node_label
@@ -50,10 +51,8 @@ def hear_group(client: FleetClient, timeout_s: float) -> dict:
     words = {}
 
     def on_health(msg):
-        for status in msg.status:
-            text = next((pair.value for pair in status.values if pair.key == 'group'), None)
-            word = read_word(text) if text and status.hardware_id == client.site_id else None
-            if word is not None:
+        for _, values in site_statuses(msg, client.site_id):
+            if (word := read_word(values.get('group', ''))) is not None:
                 words[word['node_id']] = word
     client.subscribe(topics.DIAGNOSTICS, on_health)
     if not client.wait(timeout_s, lambda: bool(words)):

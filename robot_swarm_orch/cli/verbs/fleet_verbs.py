@@ -73,13 +73,10 @@ def show_robots(client: FleetClient, options) -> int:
 
 def _awaiting_confirmation(client: FleetClient) -> dict:
     """Return the statuses of such orders by robot; a robot reports no order while it waits."""
-    found, after = {}, ''
+    found = {}
     with suppress(NoAnswer, NoConsensus):  # the robots are still worth listing
-        while not client.is_paused:
-            page = client.call(client.port.ask(ListOrders(_MAY_WAIT, after=after, limit=_PAGE)))
+        for page in () if client.is_paused else client.pages(ListOrders(_MAY_WAIT, limit=_PAGE)):
             found.update((one.robot, one) for one in page.orders if wait_in(one.reason))
-            if not (after := page.next):
-                break
     return found
 
 

@@ -18,7 +18,7 @@ def show_group(client: FleetClient, options: argparse.Namespace) -> int:
     """Print how many orders of a group are in which state; 1 if none is known or one failed."""
     told: Dict[str, int] = {}
     while True:
-        page = client.call(client.port.ask(GetGroup(options.group)))
+        page = client.ask(GetGroup(options.group))
         counts = {state.name.lower(): count for state, count in zip(OrderState, page.counts)
                   if count}
         if counts != told or not counts:

@@ -13,17 +13,15 @@ import sys
 import time
 from typing import Tuple
 
-import rclpy
-from rclpy.node import Node
 from rclpy.parameter_client import AsyncParameterClient
-from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import stranded_load
 from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
 from robot_swarm_orch.insight.why import Answer, explain, explain_fleet
-from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, sites_on
+from robot_swarm_orch.nodes.client.connection import client_node, sites_on
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.messages.wire_checks import is_id
@@ -40,8 +38,7 @@ _SETTINGS = ('queue_bound', 'data_dir')
 
 def explain_subject(client: FleetClient, options) -> int:
     """Print why a robot, an order or the fleet does not get on; 1 for one that nobody knows."""
-    lookout = Lookout(client.node, client.site_id, known_site(options.site_file),
-                      guard=client.guard, clock=client.clock)
+    lookout = _lookout(client, options)
     _listen(lookout, options.timeout, _TWINS_S)
     picture = lookout.picture()
     _check_heard(client, picture, options)
@@ -54,6 +51,11 @@ def explain_subject(client: FleetClient, options) -> int:
         answer = _explained(lookout, answer)
     print(json.dumps(answer.to_plain(), indent=2) if options.json else answer.text)
     return 1 if answer.causes and answer.causes[0].kind == 'unknown' else 0
+
+
+def _lookout(client, options, presence=True) -> Lookout:
+    return Lookout(client.node, client.site_id, known_site(options.site_file), presence,
+                   client.guard, client.clock)
 
 
 def _check_heard(client, picture, options) -> None:
@@ -117,8 +119,7 @@ def _explained(lookout, answer) -> Answer:
 
 def examine(client: FleetClient, options) -> int:
     """Print what is wrong with this machine, domain and fleet; 1 when anything is."""
-    lookout = Lookout(client.node, client.site_id, known_site(options.site_file),
-                      guard=client.guard, clock=client.clock)
+    lookout = _lookout(client, options)
     lookout.listen(options.timeout)
     picture = lookout.picture()
     settings = _settings(client, picture)
@@ -174,24 +175,11 @@ def elsewhere(domain: int, participants) -> dict:
               *(int(text) for text in named if text.isdigit())}
     chosen = sorted(number for number in wanted if 0 <= number <= DOMAINS and number != domain)
     with contextlib.ExitStack() as stack:
-        nodes = {number: stack.enter_context(_guest(number)) for number in chosen}
+        nodes = {number: stack.enter_context(client_node('swarm_doctor', number))
+                 for number in chosen}
         time.sleep(_ELSEWHERE_S)
         found = {number: tuple(sites_on(node)) for number, node in nodes.items()}
     return {number: sites for number, sites in found.items() if sites}
-
-
-@contextlib.contextmanager
-def _guest(domain):
-    """Give a node on another domain for a moment."""
-    context = rclpy.Context()
-    rclpy.init(context=context, domain_id=domain, signal_handler_options=SignalHandlerOptions.NO)
-    node = Node('swarm_doctor', context=context, enable_rosout=False,
-                start_parameter_services=False)
-    try:
-        yield node
-    finally:
-        node.destroy_node()
-        rclpy.try_shutdown(context=context)
 
 
 # -- top -----------------------------------------------------------------------------------------
@@ -203,8 +191,7 @@ _ALTERNATE, _BACK, _HOME, _CLEAR_LINE, _CLEAR_BELOW, _BOLD, _PLAIN = (
 
 def show_top(client: FleetClient, options) -> int:
     """Print the table once, or keep it on the screen until q or Ctrl-C."""
-    lookout = Lookout(client.node, client.site_id, known_site(options.site_file), presence=False,
-                      guard=client.guard, clock=client.clock)
+    lookout = _lookout(client, options, presence=False)
     _listen(lookout, max(_HEALTH_S, options.timeout), _HEALTH_S)
     if options.json or options.once:
         lookout.follow(top.worth_a_word(lookout.picture()))

@@ -30,7 +30,7 @@ def show_load(client: FleetClient, options: argparse.Namespace) -> int:
     client.view(options.timeout)  # whoever answers is to know as much of the log as its leader
     if not options.load:
         return _show_all(client, options)
-    page = client.call(client.port.ask(LoadSearch(options.load)))
+    page = client.ask(LoadSearch(options.load))
     if not page.loads:
         print(f'swarm: unknown load {options.load!r}' + did_you_mean(options.load, page.near),
               file=sys.stderr)
@@ -61,14 +61,7 @@ def _kind_in_words(kind: Optional[LoadKind]) -> List[str]:
 
 
 def _show_all(client: FleetClient, options: argparse.Namespace) -> int:
-    loads: List[LoadPlace] = []
-    after = ''
-    while after or not loads:
-        page = client.call(client.port.ask(LoadSearch(after=after, limit=_PAGE)))
-        loads += page.loads
-        after = page.next
-        if not after:
-            break
+    loads = [load for page in client.pages(LoadSearch(limit=_PAGE)) for load in page.loads]
     if options.out:
         _write(options.out, loads)
     elif options.json:

@@ -22,7 +22,7 @@ class FleetLog:
 
     def page(self, after: int, order_id: str = '', robot: str = '', limit: int = LINES_MAX):
         """Return (lines, next `after`)."""
-        page = self._client.call(self._client.port.ask(GetLog(after, limit, order_id, robot)))
+        page = self._client.ask(GetLog(after, limit, order_id, robot))
         return list(page.lines), page.next
 
     def robots(self):

@@ -15,8 +15,6 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, next_plan, Plan, read_plan, Rollout, to_text, way_back)
 from robot_swarm_orch.perception.onnx_runtime import check_whole
@@ -30,20 +28,19 @@ _HEARING_S, _AGAIN_S = 2.0, 1.0
 class _Listener:
     """Hears how things stand; believes what robots believe, since they check signatures."""
 
-    def __init__(self, client: FleetClient):
+    def __init__(self, client: FleetClient, timeout_s: float):
+        """Hear who is there; raises NoAnswer if no robot takes part."""
         self.rollout: Optional[Rollout] = None
         self.does: Dict[str, str] = {}   # robot -> what its camera goes by
         self.plans: Dict[str, int] = {}  # robot -> the plan that it knows
         self._client = client
-        self._endpoints = Endpoints(client.node, client.site_id, Traffic(), client.guard)
-        self._in = self._endpoints.inbox(client.node, topics.MODELS)
-        self.out = self._endpoints.outlet(client.node, topics.MODELS)
-
-    def __enter__(self) -> '_Listener':
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self._endpoints.close()
+        self._in = client.endpoints.inbox(client.node, topics.MODELS)
+        self.out = client.endpoints.outlet(client.node, topics.MODELS)
+        if not self.wait(timeout_s, lambda: bool(self.does)):
+            raise NoAnswer(
+                'found no robot that accepts models: robots need `camera`, `camera_signers` and '
+                f'`data_dir`. {client.what_to_check()}')
+        self.wait(_HEARING_S)
 
     def wait(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
         """Hear what is said until something holds; False when the time is over before."""
@@ -67,20 +64,10 @@ class _Listener:
             told = Rollout(plan).joined(Rollout(plan, word.said))
             self.rollout = told if self.rollout is None else self.rollout.joined(told)
 
-    def listen(self, timeout_s: float) -> None:
-        """Hear who is there; raises NoAnswer if no robot takes part."""
-        if self.wait(timeout_s, lambda: bool(self.does)):
-            self.wait(_HEARING_S)
-        else:
-            raise NoAnswer(
-                'found no robot that accepts models: robots need `camera`, `camera_signers` and '
-                f'`data_dir`. {self._client.what_to_check()}')
-
 
 def status(client: FleetClient, options: argparse.Namespace) -> int:
     """Print how far the roll-out is, and what each robot's camera goes by."""
-    with _Listener(client) as heard:
-        heard.listen(options.timeout)
+    heard = _Listener(client, options.timeout)
     known = heard.rollout
     if options.json:
         print(json.dumps({'stage': known and known.stage.value, 'robots': heard.does,
@@ -96,20 +83,17 @@ def status(client: FleetClient, options: argparse.Namespace) -> int:
 def push(client: FleetClient, options: argparse.Namespace) -> int:
     """Let a few robots try a new model, and all have it if it is good."""
     model = _model(options.model, options.place)
-    with _Listener(client) as heard:
-        heard.listen(options.timeout)
-        first = _first(heard.does, options.first, options.share)
-        return _say(options, heard, next_plan(
-            heard.rollout, client.machine_ns() // 1_000_000, client.site_id, model, first=first,
-            images=options.images, may_differ=options.may_differ,
-            may_be_late=options.may_be_late))
+    heard = _Listener(client, options.timeout)
+    return _say(options, heard, next_plan(
+        heard.rollout, client.machine_ns() // 1_000_000, client.site_id, model,
+        first=_first(heard.does, options.first, options.share), images=options.images,
+        may_differ=options.may_differ, may_be_late=options.may_be_late))
 
 
 def rollback(client: FleetClient, options: argparse.Namespace) -> int:
     """Let all robots go back to the last good model."""
-    with _Listener(client) as heard:
-        heard.listen(options.timeout)
-        return _say(options, heard, way_back(heard.rollout, client.machine_ns() // 1_000_000))
+    heard = _Listener(client, options.timeout)
+    return _say(options, heard, way_back(heard.rollout, client.machine_ns() // 1_000_000))
 
 
 def _model(path: str, place: str) -> Model:

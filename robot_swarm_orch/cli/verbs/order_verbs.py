@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm order` and `swarm orders`: hand one in and follow it; a table of all."""
 
-import asyncio
 from dataclasses import replace
 import getpass
 import json
@@ -10,7 +9,7 @@ from typing import List, Optional, Sequence, Tuple
 import uuid
 
 from robot_swarm_orch.client.desk import answers
-from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus, OrderPage
+from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import OrderFacts, OrderKind, OrderSearch, OrderState
@@ -25,7 +24,6 @@ from robot_swarm_orch.util.spelling import composed, did_you_mean
 ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 OPEN = tuple(state for state in OrderState if state not in (OrderState.UNKNOWN, *ENDED))
 _PAGE = 500
-_AT_ONCE = 100
 
 
 class _Follower(Listener):
@@ -201,41 +199,30 @@ def states_of(words, everything: bool) -> tuple:
 
 def orders(client: FleetClient, options, states) -> list:
     """Return the newest word on up to `options.limit` orders, by id; raises NoAnswer."""
-    found, after = [], ''
-    search = OrderSearch(
-        states, options.robot, options.client, options.load, composed(options.place),
-        composed(options.group), options.since, options.until, options.newest)
-    while len(found) < options.limit:
-        page = client.call(client.port.ask(replace(
-            search, after=after, limit=min(_PAGE, options.limit - len(found)))))
+    found = []
+    for page in client.pages(OrderSearch(
+            states, options.robot, options.client, options.load, composed(options.place),
+            composed(options.group), options.since, options.until, options.newest,
+            limit=min(_PAGE, options.limit))):
         found += page.orders
-        after = page.next
-        if not after:
+        if len(found) >= options.limit:
             break
-    return found
+    return found[:options.limit]
 
 
 def orders_naming(client: FleetClient, places: Sequence[str]) -> List[str]:
     """Return the ids of orders that have not ended and name one of these places."""
-    async def pages(some: Sequence[str]) -> List[OrderPage]:
-        return await asyncio.gather(*(
-            client.port.ask(OrderSearch(OPEN, place=place, limit=_PAGE)) for place in some))
-    return sorted({status.order_id for start in range(0, len(places), _AT_ONCE)
-                   for page in client.run(pages(places[start:start + _AT_ONCE]))
-                   for status in page.orders})
+    pages = client.ask_all([OrderSearch(OPEN, place=place, limit=_PAGE) for place in places])
+    return sorted({status.order_id for page in pages for status in page.orders})
 
 
 def write_orders(client: FleetClient, path: str, found: Sequence[OrderStatus]) -> None:
     """Write orders to a file, with what was ordered, from which `swarm import` reads them."""
-    async def pages(some: Sequence[OrderStatus]) -> List[OrderPage]:
-        return await asyncio.gather(*(client.port.ask(GetOrder(one.order_id)) for one in some))
     rows: List[List[Cell]] = []
-    for start in range(0, len(found), _AT_ONCE):
-        part = found[start:start + _AT_ONCE]
-        for status, page in zip(part, client.run(pages(part))):
-            ordered = rows_of([page.order])[0] if page.order else [status.order_id]
-            rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
-                         status.state.name.lower(), status.robot, words_of(status.reason)])
+    for status, page in zip(found, client.ask_all([GetOrder(one.order_id) for one in found])):
+        ordered = rows_of([page.order])[0] if page.order else [status.order_id]
+        rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
+                     status.state.name.lower(), status.robot, words_of(status.reason)])
     write_table(path, (*COLUMNS, 'state', 'done by', 'why'), rows)
 
 

@@ -18,4 +18,4 @@ class FleetHours:
 
     def report(self, bounds: Sequence[int], group: str = '') -> Report:
         """Return the sums of the hours that begin between each two times [s]."""
-        return self._client.call(self._client.port.ask(GetReport(tuple(bounds), group)))
+        return self._client.ask(GetReport(tuple(bounds), group))

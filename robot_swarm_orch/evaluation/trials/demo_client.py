@@ -11,21 +11,17 @@ from math import inf
 import time
 from typing import Sequence
 
-import rclpy
-from rclpy.signals import SignalHandlerOptions
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.evaluation.demo.observation import Observation
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders
 from robot_swarm_orch.evaluation.trials.late_words import LateWords
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.frames import Frames
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
-from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
 from robot_swarm_orch.types import Order
 from robot_swarm_orch.util.metrics import Metrics
 
@@ -52,18 +48,14 @@ class DemoClient:
         The other two are as the nodes' parameters.
         """
         self._observation, self._desk = observation, desk
-        self._wire = Wire(site_id, node_count)
-        self._context = rclpy.Context()
-        rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO)
-        self._node = rclpy.create_node('swarm_demo', context=self._context,
-                                       start_parameter_services=False, enable_rosout=False)
-        guard = guard_of_user(self._wire)
-        self._endpoints = Endpoints(self._node, site_id, Traffic(), guard)
+        self._fleet = fleet = Connection(
+            Wire(site_id, node_count), 'swarm_demo', make_clock=lambda *parts: (
+                FollowerClock(*parts, '/swarm_demo') if simulation_time else SteadyClock()))
+        self._wire, self._node, self._endpoints = fleet.wire, fleet.node, fleet.endpoints
+        self.clock = fleet.clock
         is_storm = desk is not None and desk.workflows is not None
         # Action goals cannot be signed.
-        self._goals = ActionOrders(self._node, site_id) if is_storm and not guard else None
-        self.clock = (FollowerClock(self._node, self._endpoints, self._wire, '/swarm_demo')
-                      if simulation_time else SteadyClock())
+        self._goals = ActionOrders(self._node, site_id) if is_storm and not fleet.guard else None
         self._has_time = not simulation_time
         if frame_groups:
             self._endpoints.frames = Frames(self._endpoints, self._node, self._wire, frame_groups)
@@ -123,9 +115,7 @@ class DemoClient:
         self.clock.acknowledge(inf)
         if self._goals is not None:
             self._goals.close()
-        self._endpoints.close()
-        self._node.destroy_node()
-        rclpy.try_shutdown(context=self._context)
+        self._fleet.close()
 
     def hear_sent(self, sent_s: float, status) -> None:
         """Take an order's state in with when the leader sent it; a subclass may want to."""
@@ -161,10 +151,8 @@ class DemoClient:
             for status in self._goals.take():
                 self._desk.hear(now_s, status)
             self._desk.workflows.action_results = len(self._goals.results)
-        for msg in self._sites.all():
-            word = wire.hear(wire.read_site, msg)
-            if word is not None:
-                observation.hear_site(word)
+        for word in wire.hear_all(wire.read_site, self._sites.all()):
+            observation.hear_site(word)
         for data in self._reports.all_raw():
             try:
                 stamp_s, report = glance(data)

@@ -8,34 +8,32 @@ status of the command.
 """
 
 import asyncio
+from dataclasses import replace
+from functools import partial
 import getpass
 from math import inf
-import re
 import sys
-from typing import Any, Callable, Coroutine, List, Optional
+from typing import Any, Callable, Coroutine, Iterator, List, Optional, Sequence
 import uuid
 
-import rclpy
-from rclpy.signals import SignalHandlerOptions
+from rclpy.executors import SingleThreadedExecutor
 from robot_swarm_orch.client.desk import Desk, Patience
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.client.simulation import age_scale, is_paused, PAUSED
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import (  # noqa: F401: released names
+    Connection, on_domain, sites_on, where_else)
 from robot_swarm_orch.nodes.client.probing import key_problem
-from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.clock import ObserverClock
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
 from robot_swarm_orch.types import FleetView
 
 _LOOK_EVERY_S = 0.02
-_SITE_TOPIC = re.compile(r'/fleet/([A-Za-z0-9_]+)/(?:lease|robot_report)').fullmatch
+_AT_ONCE = 100
 GONE_S = 15.0
 """Who follows something gives up when nobody has led for so long; an election takes less."""
 
@@ -44,29 +42,8 @@ class NoAnswer(SwarmError):
     """Nobody answered in time; the message says whom was asked and what to check."""
 
 
-def on_domain(node) -> str:
-    """Return in words which ROS domain a node is on, and what chooses another."""
-    return (f'on ROS domain {node.context.get_domain_id()} (ROS_DOMAIN_ID; with ./swarm: '
-            'SWARM_DOMAIN_ID)')
-
-
-def sites_on(node) -> List[str]:
-    """Return the ids of the sites that have topics on a node's domain."""
-    found = (_SITE_TOPIC(name) for name, _ in node.get_topic_names_and_types()
-             if node.count_publishers(name))
-    return sorted({match[1] for match in found if match})
-
-
-def where_else(node, site_id: str) -> str:
-    """Return what to check when a site is not heard: its name, if there is another, or ROS."""
-    others = [other for other in sites_on(node) if other != site_id]
-    if others:
-        return f'Found site {" and ".join(others)} instead: select it with --site {others[0]}'
-    return f'Is the fleet running with this site id, {on_domain(node)}?'
-
-
-class FleetClient:
-    """A short-lived node of one site, as a context manager."""
+class FleetClient(Connection):
+    """A connection whose calls block; the caller's thread serves it while they wait."""
 
     def __init__(self, site_id: str, timeout_s: float = 5.0):
         """
@@ -77,33 +54,14 @@ class FleetClient:
         if not is_robot_id(site_id):
             raise ConfigError(f'--site {site_id!r} is not a valid site id: use letters, digits, '
                               'underscores')
-        self.site_id = site_id
-        self.wire = Wire(site_id)
-        self.guard = guard_of_user(self.wire)
+        super().__init__(Wire(site_id), f'swarm_cli_{uuid.uuid4().hex[:8]}',
+                         make_clock=partial(ObserverClock, ros_ns=self.machine_ns))
         self._timeout_s = timeout_s
         self._desk: Optional[Desk] = None
-        self._context = rclpy.Context()
-        rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO)
-        self.node = rclpy.create_node(f'swarm_cli_{uuid.uuid4().hex[:8]}', context=self._context,
-                                      start_parameter_services=False, enable_rosout=False)
-        self._executor = rclpy.executors.SingleThreadedExecutor(context=self._context)
+        self._executor = SingleThreadedExecutor(context=self.node.context)
         self._executor.add_node(self.node)
-        self._clock_endpoints = Endpoints(self.node, site_id, Traffic(), self.guard)
-        self.clock = ObserverClock(self.node, self._clock_endpoints, self.wire, self.machine_ns)
+        self._resources.callback(self._executor.shutdown, timeout_sec=1.0)
         self._has_clock: Optional[bool] = None
-
-    def __enter__(self):
-        """Return the client."""
-        return self
-
-    def __exit__(self, *_):
-        """Leave ROS."""
-        if self._desk is not None:
-            self._close_port()
-        self._clock_endpoints.close()
-        self._executor.shutdown(timeout_sec=1.0)
-        self.node.destroy_node()
-        rclpy.try_shutdown(context=self._context)
 
     def publisher(self, topic, **parts):
         """Return a publisher on a topic of the table."""
@@ -126,26 +84,17 @@ class FleetClient:
         """Return the fleet as a `client.port.FleetPort`; its coroutines go to `run` or `call`."""
         if self._desk is None:
             self._loop = asyncio.new_event_loop()
-            self._endpoints = Endpoints(self.node, self.site_id, Traffic(), self.guard)
-            clock = self.clock
-            self.radio = Radio(self.node, self._context, self._endpoints, self.wire, clock.ros_ns,
-                               clock=clock)
             # Somebody waits at a terminal: every act is called again until it is answered.
-            self._desk = Desk(self.radio, Patience(self._timeout_s), clock.now_s, once=(),
-                              fleet_clock=lambda: 1e-9 * clock.ros_ns(),
-                              timeout_clock=clock.timeout_s, simulation=lambda: clock.simulation)
-            self.radio.attach(self._desk, self._loop)
-            self.radio.active = True
+            self._desk = self.open_port(self._loop, Patience(self._timeout_s), once=())
+            self._resources.callback(self._close_port)
         return self._desk
 
     def _close_port(self) -> None:
-        """End what waits at the port, and close its topics."""
+        """End what waits at the port."""
         for task in asyncio.all_tasks(self._loop):
             task.cancel()
         self._step()
         self._loop.close()
-        self.radio.close()
-        self._endpoints.close()
 
     def run(self, asked: Coroutine[Any, Any, Any]) -> Any:
         """Return what a coroutine of the port returns, hearing the fleet meanwhile."""
@@ -169,6 +118,23 @@ class FleetClient:
                     raise
         asked.close()
         raise self._unanswered()
+
+    def ask(self, question: Any) -> Any:
+        """Return the leader's answer to a question such as GetOrder; raises NoAnswer."""
+        return self.call(self.port.ask(question))
+
+    def pages(self, question: Any) -> Iterator[Any]:
+        """Yield the pages that answer a question, up to the last one; raises NoAnswer."""
+        yield (page := self.ask(question))
+        while page.next:
+            yield (page := self.ask(replace(question, after=page.next)))
+
+    def ask_all(self, questions: Sequence[Any]) -> List[Any]:
+        """Return the answers to many questions, some asked at a time; raises NoConsensus."""
+        async def answers(some: Sequence[Any]) -> List[Any]:
+            return await asyncio.gather(*map(self.port.ask, some))
+        return [answer for start in range(0, len(questions), _AT_ONCE)
+                for answer in self.run(answers(questions[start:start + _AT_ONCE]))]
 
     def _unanswered(self) -> NoAnswer:
         return NoAnswer(f'no leader of site {self.site_id} answered within {self._timeout_s:g} s. '
@@ -195,18 +161,11 @@ class FleetClient:
                 self._executor.spin_once(timeout_sec=min(left_s, _LOOK_EVERY_S))
                 self.clock.poll()
             else:
-                self.radio.ears.wait(min(left_s, _LOOK_EVERY_S))
+                self.poll(min(left_s, _LOOK_EVERY_S))
+                self.radio.turn_on_demand(self.clock.timeout_s())
+                self._step()
                 self._executor.spin_once(timeout_sec=0.0)
-                self.clock.poll()
-                self._turn(self.clock.timeout_s())
         return True
-
-    def _turn(self, now_s: float) -> None:
-        """Carry words between the port and the fleet."""
-        self.radio.turn(now_s)
-        self.radio.turn_reports(now_s)
-        self.radio.turn_questions(now_s)
-        self._step()
 
     def _step(self) -> None:
         """Let the port's coroutines go on as far as they can."""

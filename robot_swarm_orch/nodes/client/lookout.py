@@ -9,11 +9,11 @@ read when a picture is made: a hundred robots cost a few percent of a core.
 """
 
 from contextlib import suppress
+from functools import partial
 import time
 from types import SimpleNamespace
-from typing import Callable, Iterable, Optional
+from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Tuple
 
-from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.errors import WireError
@@ -27,8 +27,8 @@ from robot_swarm_orch.nodes.messages.robot_wire import read_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id, seconds_of
 from robot_swarm_orch.nodes.process.clock import SteadyClock
-from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traffic
-from robot_swarm_orch.nodes.process.qos import profile
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.stop_topics import received_states
 from robot_swarm_orch.security.rejections import why_robot_is_rejected
 from robot_swarm_orch.site.versions import site_of
@@ -44,6 +44,13 @@ _CHANGES_MAX = 16
 _PROCESS_GONE_S = 5.0
 # What the leader's process says of waiting and silent robots on /diagnostics.
 WAITS, SILENT = 'waits', 'silent'
+
+
+def site_statuses(msg: Any, site_id: str) -> Iterator[Tuple[Any, Dict[str, str]]]:
+    """Yield the status of each process of a site in a DiagnosticArray, with its values."""
+    for status in msg.status:
+        if status.hardware_id == site_id:
+            yield status, {pair.key: pair.value for pair in status.values}
 
 
 class Lookout:
@@ -62,7 +69,8 @@ class Lookout:
         self.site_id = site_id
         self.wire = Wire(site_id)
         self._node, self._site = node, site
-        self._traffic = Traffic()
+        self._endpoints = Endpoints(node, site_id, Traffic(), guard)
+        self._inbox = partial(self._endpoints.tap, node)
         self._began_s = self._clock.timeout_s()
         fleet = {key: self._inbox(topic) for key, topic in (
             ('reports', topics.ROBOT_REPORT), ('leases', topics.LEASE),
@@ -81,18 +89,7 @@ class Lookout:
         self._reign, self._stops = CurrentLeader(), StopOverview()
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
-        self._orders_out, self._guard = None, guard
-
-    def _inbox(self, topic, **parts):
-        """Open a polled subscription that asks for no more than it needs."""
-        qos = profile(topic, 'subscription')
-        if qos.durability != DurabilityPolicy.TRANSIENT_LOCAL:
-            qos = QoSProfile(depth=max(qos.depth, 64),
-                             reliability=ReliabilityPolicy.BEST_EFFORT)
-        name = topic.name(site=self.site_id, **parts)
-        if not name.startswith('/'):
-            name = f'/{parts["robot"]}/{name}'
-        return Inbox(self._node, topic.message, name, qos, self._traffic)
+        self._orders_out = None
 
     def follow(self, robots: Iterable[str]) -> bool:
         """Listen to the limiters of some robots, too; return whether any of them is new."""
@@ -130,24 +127,15 @@ class Lookout:
         if not is_id(order_id):
             return
         if self._orders_out is None:
-            kind = Outlet if self._guard is None else self._guard.outlet(topics.ORDER, {})
-            self._orders_out = kind(
-                self._node, topics.ORDER.message, topics.ORDER.name(site=self.site_id),
-                profile(topics.ORDER), self._traffic)
-        self.wire.set_time(self._now_ns())
+            self._orders_out = self._endpoints.outlet(self._node, topics.ORDER)
+        self.wire.set_time(self._clock.ros_ns())
         # An order without a place is a question: see coordinator/leader.py.
         self._orders_out.send(self.wire.write_order(
             Order(order_id, '', OrderKind.GO, '', '')))
 
     def close(self) -> None:
         """Close all that it opened, on a node that goes on."""
-        inboxes = [*vars(self._in).values(), *self._safety_in.values(), *self._grants_in.values()]
-        if self._presence_in is not None:
-            inboxes.append(self._presence_in)
-        for inbox in inboxes:
-            inbox.close(self._node)
-        if self._orders_out is not None:
-            self._orders_out.close(self._node)
+        self._endpoints.close()
 
     def listen(self, for_s: float, until: Callable[[], bool] = lambda: False) -> bool:
         """Hear what comes until something holds; False when the time is over before."""
@@ -172,34 +160,27 @@ class Lookout:
         """Return for how long it has listened [s]."""
         return self._clock.timeout_s() - self._began_s
 
-    def _now_ns(self) -> int:
-        return self._clock.ros_ns()
-
     # -- hearing -----------------------------------------------------------------------------
 
     def look(self) -> None:
         """Take in all that has come."""
         self._clock.poll()
-        now_s, ros_s = self._clock.now_s(), 1e-9 * self._now_ns()
+        now_s, ros_s = self._clock.now_s(), 1e-9 * self._clock.ros_ns()
         for data in self._in.reports.all_raw():
             self._hear_report(data, now_s, ros_s)
         for data in self._in.leases.all_raw():
             with suppress(RuntimeError):  # no such message
                 self._hear_lease(message_of(data, topics.LEASE.message), now_s, ros_s)
                 self._lease_bytes = data
-        for msg in self._in.views.all():
-            view = self.wire.hear(self.wire.read_view, msg)
-            if view is not None:
-                self._reign.hear_view(view)
+        for view in self.wire.hear_all(self.wire.read_view, self._in.views.all()):
+            self._reign.hear_view(view)
         if is_paused(self._clock.simulation):
             self._reign.presume()
         self._view = self._reign.view
-        for msg in self._in.statuses.all():
-            status = self.wire.hear(self.wire.read_status, msg)
-            if status is not None:
-                known = self._statuses.get(status.order_id)
-                if known is None or status.seq >= known.seq:
-                    self._statuses[status.order_id] = status
+        for status in self.wire.hear_all(self.wire.read_status, self._in.statuses.all()):
+            known = self._statuses.get(status.order_id)
+            if known is None or status.seq >= known.seq:
+                self._statuses[status.order_id] = status
         for state in received_states(self._in.robot_stops, self._in.fleet_stops, self.wire):
             self._stops.receive(state, now_s)
         for msg in self._in.health.all():
@@ -271,9 +252,8 @@ class Lookout:
                 if safety is not None:
                     self._safeties[robot] = (safety, seconds_of(msg.header.stamp))
         for robot, inbox in self._grants_in.items():
-            for msg in inbox.all():
-                grant = self.wire.hear(self.wire.read_grant, msg)
-                if grant is not None and grant.robot == robot:
+            for grant in self.wire.hear_all(self.wire.read_grant, inbox.all()):
+                if grant.robot == robot:
                     self._grants[robot] = grant
 
     # -- telling -----------------------------------------------------------------------------
@@ -283,7 +263,7 @@ class Lookout:
         simulation = self._clock.simulation
         delay_s = _DELAY_S * (age_scale(simulation) - 1.0)
         now_s, fleet_s = time.monotonic(), self._clock.now_s() - delay_s
-        ros_s = 1e-9 * self._now_ns() - delay_s
+        ros_s = 1e-9 * self._clock.ros_ns() - delay_s
         reports, ages = {}, {}
         for robot, (data, heard_s) in self._reports.items():
             report = self.wire.hear(self.wire.read_report_bytes, data)

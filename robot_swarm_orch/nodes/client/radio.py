@@ -12,20 +12,15 @@ between all other work, and leaves the serialization of large batches to a threa
 import asyncio
 from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
+from functools import partial
 from typing import Callable, Optional
 
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.client.desk import Desk
-from robot_swarm_orch.client.port import (
-    GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
-    OrdersPage)
 from robot_swarm_orch.client.simulation import is_paused
-from robot_swarm_orch.domain.loads import LoadSearch
-from robot_swarm_orch.domain.orders import OrderSearch
-from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
-from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import Lookout
+from robot_swarm_orch.nodes.client.queries import COMMAND, QUERIES, read_report  # noqa: F401
 from robot_swarm_orch.nodes.client.report_feed import ReportFeed
 from robot_swarm_orch.nodes.client.stall_listener import StallListener
 from robot_swarm_orch.nodes.client.wait_reasons import Explainer, StallExplainer
@@ -44,16 +39,6 @@ CALLS_KEPT = 10_000
 # The ROS thread converts this many orders, legs and places, or news of this many orders, before it
 # looks for stops again. Either takes a few milliseconds.
 _PARTS_AT_ONCE, _NEWS_AT_ONCE = 100, 20
-
-
-def read_report(response) -> Report:
-    """Return the answer to a GetReport; sums that a leader of another release lacks are 0."""
-    places, width = {name: at for at, name in enumerate(response.figures)}, len(response.figures)
-    return Report(tuple(
-        Row(span, name, [int(response.sums[number * width + places[figure]])
-                         if figure in places else 0 for figure in FIGURES])
-        for number, (span, name) in enumerate(zip(response.spans, response.names))),
-        response.oldest, response.newest, response.reason)
 
 
 class Radio:
@@ -78,20 +63,10 @@ class Radio:
         self._news_in = endpoints.inbox(node, topics.ORDER_NEWS) if wants_news else None
         self._views_in = endpoints.inbox(node, topics.FLEET_STATUS)
         self._leases_in = endpoints.inbox(node, topics.LEASE)
-        (self._operate, self._get_order, self._list_orders, self._get_log) = released = tuple(
-            endpoints.caller(node, topic) for topic in (
-                topics.OPERATE, topics.GET_ORDER, topics.LIST_ORDERS, topics.GET_LOG))
-        self._get_group, self._get_report, self._find_orders, self._find_loads = added = tuple(
-            endpoints.caller(node, topic) for topic in (
-                topics.GET_GROUP, topics.GET_REPORT, topics.FIND_ORDERS, topics.FIND_LOADS))
-        self._released = released  # which coordinators of whatever release serve
-        callers = released + added
-        self._readers = {self._operate: self._read_act, self._get_order: self._read_order,
-                         self._list_orders: self._read_orders, self._get_log: self._read_log,
-                         self._get_group: self._read_group, self._find_orders: self._read_found,
-                         self._find_loads: self._read_loads,
-                         self._get_report: read_report}
-        self._calls = {caller: {} for caller in callers}  # rcl's number -> the desk's
+        # For each service its client, and the desk's number of each call by rcl's.
+        self._services = {query: (endpoints.caller(node, query.topic), {})
+                          for query in (COMMAND, *QUERIES.values())}
+        callers = [caller for caller, _ in self._services.values()]
         self._reports = ReportFeed(node, endpoints, wire, self._clock, standby)
         self._control_out = None
         self._lease_from = self._view_from = None  # (group, term, leader) of the newest of each
@@ -113,6 +88,15 @@ class Radio:
     def attach(self, desk: Desk, loop) -> None:
         """Hand what is heard to a desk in an event loop, from now on."""
         self._desk, self._loop = desk, loop
+
+    def open_port(self, loop, config, **options) -> Desk:
+        """Return an attached desk that follows the fleet's clock; `options` are a desk's."""
+        clock = self._clock
+        desk = Desk(self, config, clock.now_s, **{
+            'fleet_clock': lambda: 1e-9 * clock.ros_ns(), 'timeout_clock': clock.timeout_s,
+            'simulation': lambda: clock.simulation, **options})
+        self.attach(desk, loop)
+        return desk
 
     def send_order(self, order) -> None:
         """Say an order once."""
@@ -147,10 +131,8 @@ class Radio:
 
     def explain(self, number, robot, order_id) -> None:
         """Find out why something does not get on."""
-        if robot or order_id:
-            self._put(self._explainer.ask, number, robot, order_id, self._clock.timeout_s())
-        else:
-            self._put(self._stalls.ask, number, self._clock.timeout_s())
+        explainer = self._explainer if robot or order_id else self._stalls
+        self._put(explainer.ask, number, robot, order_id, self._clock.timeout_s())
 
     def _put(self, say, *what):
         if len(self._queue) < QUEUE_MAX:
@@ -170,17 +152,17 @@ class Radio:
             self._exchange_stops()
             if self.active:
                 say(*what)
-        hear = self._wire.hear
+        wire = self._wire
         self._exchange_stops()
-        self._hand('hear_statuses', self._read_all(self._wire.read_status_bytes,
-                                                   self._statuses_in.all_raw()))
+        self._hand('hear_statuses',
+                   wire.hear_all(wire.read_status_bytes, self._statuses_in.all_raw()))
         for news in self._news_in.all() if self._news_in else ():
             self._receive_news(news)
         self._receive_leader()
-        for caller, read in self._readers.items():
+        for query, (caller, calls) in self._services.items():
             for number, response in caller.answers():
-                asked = self._calls[caller].pop(number, None)
-                answer = None if asked is None else hear(read, response)
+                asked = calls.pop(number, None)
+                answer = None if asked is None else wire.hear(partial(query.read, wire), response)
                 if answer is not None:
                     self._hand('hear_answer', asked, answer)
 
@@ -193,13 +175,13 @@ class Radio:
 
     def _receive_leader(self) -> None:
         """Pass views on, and decode leases only until one confirms the sender of the views."""
-        views = self._read_all(self._wire.read_view, self._views_in.all())
+        views = self._wire.hear_all(self._wire.read_view, self._views_in.all())
         senders = [(view.group_id, view.term, view.leader_id) for view in views]
         self._view_from = senders[-1] if senders else self._view_from
         if self._lease_from and {self._view_from, *senders} == {self._lease_from}:
             self._leases_in.discard()
         else:
-            for lease in self._read_all(self._wire.read_lease, self._leases_in.all()):
+            for lease in self._wire.hear_all(self._wire.read_lease, self._leases_in.all()):
                 self._lease_from = lease.group_id, lease.term, lease.leader_id
                 self._hand('hear_lease', lease)
         for view in views:
@@ -207,12 +189,9 @@ class Radio:
         if self._lease_from is None and is_paused(self._clock.simulation):
             self._hand('hear_pause')
 
-    def turn_reports(self, now_s: float) -> None:
-        """Hear robots' reports while somebody wants them."""
+    def turn_on_demand(self, now_s: float) -> None:
+        """Hear robots' reports, and find answers to questions why, while somebody wants them."""
         self._hand('hear_reports', self._reports.take(now_s))
-
-    def turn_questions(self, now_s: float) -> None:
-        """Find answers to questions why."""
         for number, answer in self._explainer.turn(now_s) + self._stalls.turn(now_s):
             self._hand('hear_answer', number, answer.to_plain())
 
@@ -224,7 +203,8 @@ class Radio:
     @property
     def is_met(self) -> bool:
         """Return whether a coordinator was found that answers calls, of whatever release."""
-        return all(caller.is_met for caller in self._released)
+        return all(caller.is_met for query, (caller, _) in self._services.items()
+                   if query.is_released)
 
     def listeners(self, robot: str) -> int:
         """Return how many hear an act on the emergency stop of a robot, or of all ('')."""
@@ -239,7 +219,7 @@ class Radio:
 
     def _hand(self, name, *what):
         """Hand something to the desk, in its own thread; nobody is there to take it at the end."""
-        if self._desk is None or what == ([],):
+        if self._desk is None or what in (([],), ((),)):
             return
         try:
             self._loop.call_soon_threadsafe(getattr(self._desk, name), *what)
@@ -278,75 +258,8 @@ class Radio:
         self._control_out.send(write_control(control))
 
     def _say_call(self, number, question):
-        if isinstance(question, GetOrder):
-            caller, request = self._get_order, topics.GET_ORDER.message.Request(
-                order_id=question.order_id)
-        elif isinstance(question, ListOrders):
-            caller, request = self._list_orders, topics.LIST_ORDERS.message.Request(
-                states=[int(state) for state in question.states], robot_id=question.robot,
-                client=question.client, after=question.after, limit=question.limit)
-        elif isinstance(question, GetGroup):
-            caller, request = self._get_group, topics.GET_GROUP.message.Request(
-                group=question.group, order_id=question.order_id, limit=1)
-        elif isinstance(question, OrderSearch):
-            caller, request = self._find_orders, self._wire.write_order_search(question)
-        elif isinstance(question, LoadSearch):
-            caller, request = self._find_loads, self._wire.write_load_search(question)
-        elif isinstance(question, GetLog):
-            caller, request = self._get_log, topics.GET_LOG.message.Request(
-                after=question.after, limit=question.limit, order_id=question.order_id,
-                robot_id=question.robot)
-        elif isinstance(question, GetReport):
-            caller, request = self._get_report, topics.GET_REPORT.message.Request(
-                bounds=question.bounds, by=question.group)
-        else:
-            caller, request = self._operate, self._wire.write_operation(question)
-        calls = self._calls[caller]
+        query = QUERIES.get(type(question), COMMAND)
+        caller, calls = self._services[query]
         if len(calls) >= CALLS_KEPT:
             calls.pop(next(iter(calls)))
-        calls[caller.call(request)] = number
-
-    # -- answers --------------------------------------------------------------------------------
-
-    def _read_all(self, read, messages) -> list:
-        """Return what messages say, without those that are refused."""
-        said = (self._wire.hear(read, msg) for msg in messages)
-        return [one for one in said if one is not None]
-
-    @staticmethod
-    def _read_act(response):
-        return response.done, response.reason
-
-    def _read_order(self, response):
-        if not response.found:
-            return OrderPage()
-        try:
-            order = self._wire.read_order(response.order)
-        except WireError:
-            order = None  # it ended long ago, and only its status is known
-        return OrderPage(order, self._wire.read_status(response.status), tuple(
-            self._wire.read_order_event(event) for event in response.history))
-
-    def _read_orders(self, response):
-        return OrdersPage(tuple(self._read_all(self._wire.read_status, response.orders)),
-                          response.next, response.live)
-
-    def _read_group(self, response):
-        if not response.found:
-            return GroupPage()
-        terms = self._wire.read_terms(response.terms)
-        return GroupPage(terms['group'], tuple(response.counts), terms)
-
-    def _read_found(self, response):
-        return OrdersPage(self._wire.read_told(response.orders, response.facts), response.next,
-                          response.live)
-
-    def _read_loads(self, response):
-        loads, history = (tuple(self._read_all(self._wire.read_load, found))
-                          for found in (response.loads, response.history))
-        return LoadsPage(loads, response.next, history, tuple(response.near),
-                         self._wire.read_held(response))
-
-    def _read_log(self, response):
-        return LogPage(tuple(self._read_all(self._wire.read_log_line, response.lines)),
-                       response.next, response.oldest)
+        calls[caller.call(query.write(self._wire, question))] = number

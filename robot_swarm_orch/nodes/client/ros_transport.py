@@ -1,20 +1,19 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The Python client's transport over DDS: a `Desk` in the caller's loop, a `Radio` in a thread."""
+"""The Python client's transport over DDS: a connection that a thread of its own serves."""
 
 import asyncio
 import atexit
-from contextlib import contextmanager, ExitStack, suppress
+from contextlib import suppress
 from dataclasses import replace
 import threading
 import time
-from typing import Iterator, List, Optional
+from typing import Any, Callable, Coroutine, List, Optional
 import uuid
 
 from rclpy.context import Context
-from rclpy.node import Node
 from rclpy.serialization import deserialize_message, serialize_message
-from robot_swarm_orch.client.desk import Desk, Patience
+from robot_swarm_orch.client.desk import Patience
 from robot_swarm_orch.client.errors import not_found, NotAuthorized, rejection
 from robot_swarm_orch.client.log_pages import missing_in
 from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage, NoConsensus
@@ -24,13 +23,10 @@ from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_o
 from robot_swarm_orch.domain.operator_commands import Cancellation, Confirmation
 from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError, WireError
-from robot_swarm_orch.nodes.client.fleet_client import operator, where_else
-from robot_swarm_orch.nodes.client.radio import Radio
+from robot_swarm_orch.nodes.client.connection import Connection, where_else
+from robot_swarm_orch.nodes.client.fleet_client import operator
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
-from robot_swarm_orch.nodes.process.clock import ObserverClock
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user, NO_KEYS
 from robot_swarm_orch.security.key_files import KeyFiles
 from robot_swarm_orch.types import FleetView, Report
@@ -40,6 +36,8 @@ _KEYS_PERIOD_S = 1.0
 _QUEUE_FULL_S = 2.0
 _DISCOVERY_S, _POLL_S = 2.0, 0.02
 _LOG_LINES = 200
+_ADVICE = ('Check the fleet with `swarm doctor`. With message authentication, it ignores orders '
+           'without a valid key')
 
 
 class RosTransport:
@@ -59,36 +57,27 @@ class RosTransport:
         if not is_robot_id(site_id):
             raise ConfigError(f'{site_id!r} is not a valid site id: use letters, digits and '
                               'underscores, as in ros://warehouse')
-        self._site_id, self._who = site_id, who or operator()
-        wire, self._checker = Wire(site_id), Wire(site_id)  # one for each thread
-        self._own_guard = None
-        if context is None:
-            guard = self._own_guard = (Guard(KeyFiles(keys, site_id, usual=self._who), wire)
-                                       if keys else guard_of_user(wire))
+        self._who, self._checker = who or operator(), Wire(site_id)  # the other thread has its own
+        self._owns_guard = context is None
+
+        def make_guard(wire: Wire) -> Optional[Guard]:
+            if context is not None:
+                return guard
+            return (Guard(KeyFiles(keys, site_id, usual=self._who), wire) if keys
+                    else guard_of_user(wire))
         self._subscribers: List[Subscriber] = []
         self._leader: Optional[tuple] = None
         self._is_closing = False
-        with ExitStack() as stack:
-            if context is None:
-                context = Context()
-                context.init(args=[], domain_id=domain_id)
-                stack.callback(context.try_shutdown)
-            self._node = node = Node(
-                f'_swarm_client_{uuid.uuid4().hex[:8]}', context=context, enable_rosout=False,
-                use_global_arguments=False, start_parameter_services=False)
-            stack.callback(node.destroy_node)
-            endpoints = Endpoints(node, site_id, Traffic(), guard)
-            stack.callback(endpoints.close)
-            self._clock = clock = ObserverClock(node, endpoints, wire)
-            self._radio = Radio(node, context, endpoints, wire, clock.ros_ns, clock=clock)
-            stack.callback(self._radio.close)
-            self._desk = Desk(self._radio, Patience(), clock.now_s, timeout_clock=time.monotonic,
-                              fleet_clock=lambda: 1e-9 * clock.ros_ns(),
-                              simulation=lambda: clock.simulation)
-            self._desk.listen(self)
-            self._radio.attach(self._desk, asyncio.get_running_loop())
-            self._radio.active = True
-            self._resources = stack.pop_all()
+        self._fleet = Connection(Wire(site_id), f'_swarm_client_{uuid.uuid4().hex[:8]}',
+                                 make_guard, domain_id=domain_id, context=context,
+                                 use_ros_args=False)
+        try:
+            self._desk = self._fleet.open_port(asyncio.get_running_loop(), Patience(),
+                                               timeout_clock=time.monotonic)
+        except BaseException:
+            self._fleet.close()
+            raise
+        self._desk.listen(self)
         self._thread = threading.Thread(target=self._exchange, name='swarm-ros', daemon=True)
         self._thread.start()
         atexit.register(self._release)  # a thread that waits in rcl would crash the exit
@@ -98,9 +87,7 @@ class RosTransport:
         # The trace id tells a rejection of this submission from that of another client's.
         order = replace(order, trace_id=order.trace_id or uuid.uuid4().hex)
         content = self._content_of(order)
-        await self._discover()
-        with self._asking():
-            status = await self._desk.submit(order)
+        status = await self._request(self._desk.submit, order)
         if status.state == OrderState.REFUSED:
             if code_of(status.reason) in (Refusal.QUEUE_FULL, Refusal.UNDECIDED):
                 raise TryAgain(words_of(status.reason), _QUEUE_FULL_S,
@@ -114,9 +101,7 @@ class RosTransport:
 
     async def status(self, order_id: str) -> OrderStatus:
         """Return the current status of an order."""
-        await self._discover()
-        with self._asking():
-            page = await self._desk.ask(GetOrder(order_id))
+        page = await self._request(self._desk.ask, GetOrder(order_id))
         if page.status is None:
             raise not_found(order_id)
         return page.status
@@ -131,12 +116,10 @@ class RosTransport:
 
     async def log_page(self, after: int) -> LogPage:
         """Return the next page of the event log, from a follower if the leader lacks it."""
-        await self._discover()
         question = GetLog(after, _LOG_LINES)
-        with self._asking():
-            page = await self._desk.ask(question)
-            if after and any(first == after + 1 for first, _ in missing_in(page, after)):
-                page = await self._desk.ask(from_any_replica(question))
+        page: LogPage = await self._request(self._desk.ask, question)
+        if after and any(first == after + 1 for first, _ in missing_in(page, after)):
+            page = await self._request(self._desk.ask, from_any_replica(question))
         return page
 
     async def commit_index(self) -> int:
@@ -144,7 +127,7 @@ class RosTransport:
         until_s = time.monotonic() + _DISCOVERY_S
         while (view := self._desk.view()) is None:
             if time.monotonic() > until_s:
-                raise TryAgain(f'there is no leader. {self._advice()}')
+                raise TryAgain(f'there is no leader. {_ADVICE}')
             await asyncio.sleep(_POLL_S)
         return view.commit_index
 
@@ -173,9 +156,7 @@ class RosTransport:
 
     async def _operate(self, command: object, order_id: str) -> None:
         """Carry out an idempotent command on an order."""
-        await self._discover()
-        with self._asking():
-            done, reason = await self._desk.operate(command)
+        done, reason = await self._request(self._desk.operate, command)
         if reason == NO_KEYS:
             raise NotAuthorized('this fleet accepts commands only with a key of the role '
                                 'operator: pass `keys` or set SWARM_KEYS')
@@ -195,43 +176,32 @@ class RosTransport:
                 ValueError) as error:
             raise rejection(coded(Refusal.MALFORMED, f'malformed order: {error}')) from error
 
-    async def _discover(self) -> None:
-        """Wait briefly for a coordinator: a request that is sent before it is found is lost."""
-        until_s = time.monotonic() + _DISCOVERY_S
-        while not self._radio.is_met:
+    async def _request(self, send: Callable[[Any], Coroutine[Any, Any, Any]], what: Any) -> Any:
+        """Return the answer to a request, or raise TryAgain. One sent before discovery is lost."""
+        fleet, until_s = self._fleet, time.monotonic() + _DISCOVERY_S
+        while not fleet.radio.is_met:
             if time.monotonic() > until_s:
-                raise TryAgain(f'no coordinator of site {self._site_id} was found. '
-                               + where_else(self._node, self._site_id).replace(
-                                   '--site ', 'ros://'))
+                raise TryAgain(f'no coordinator of site {fleet.site_id} was found. '
+                               + where_else(fleet.node, fleet.site_id, 'ros://'))
             await asyncio.sleep(_POLL_S)
-
-    @contextmanager
-    def _asking(self) -> Iterator[None]:
-        """Turn a missing answer into TryAgain."""
         try:
-            yield
+            return await send(what)
         except NoConsensus as error:
-            raise TryAgain(f'{error}. {self._advice()}') from error
-
-    def _advice(self) -> str:
-        return ('Check the fleet with `swarm doctor`. With message authentication, it ignores '
-                'orders without a valid key')
+            raise TryAgain(f'{error}. {_ADVICE}') from error
 
     def _exchange(self) -> None:
         """Carry messages between the desk and DDS, until closed."""
-        keys_due_s = 0.0
+        guard, keys_due_s = self._fleet.guard if self._owns_guard else None, 0.0
         while not self._is_closing:
-            self._radio.ears.wait(_IDLE_S)
-            self._clock.poll()
-            self._radio.turn(time.monotonic())
-            if self._own_guard is not None and time.monotonic() >= keys_due_s:
+            self._fleet.poll(_IDLE_S)
+            if guard is not None and time.monotonic() >= keys_due_s:
                 keys_due_s = time.monotonic() + _KEYS_PERIOD_S
-                self._own_guard.files.look(time.time())
+                guard.files.look(time.time())
 
     def _release(self) -> None:
         atexit.unregister(self._release)
         self._is_closing = True
         with suppress(RuntimeError):
-            self._radio.want_reports(False)  # wakes the thread
+            self._fleet.radio.want_reports(False)  # wakes the thread
         self._thread.join()
-        self._resources.close()
+        self._fleet.close()

@@ -13,13 +13,13 @@ import time
 from typing import Mapping, Optional, Tuple
 
 from rclpy.node import Node
-from rclpy.qos import QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.insight.group import offline_voters, read_word
 from robot_swarm_orch.insight.picture import Wait, waits_from_json
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.lookout import WAITS
+from robot_swarm_orch.nodes.client.lookout import site_statuses, WAITS
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
-from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
+from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 
 _FRESH_S = 3.0
 _KEY = WAITS.encode() + b'\0'  # only the leader's messages have it, so others are not decoded
@@ -31,9 +31,7 @@ class StallListener:
     def __init__(self, node: Node, site_id: str):
         """Subscribe, best effort, so that nobody in the fleet waits for this listener."""
         self._node, self._site_id = node, site_id
-        self._inbox = Inbox(node, topics.DIAGNOSTICS.message, topics.DIAGNOSTICS.name(),
-                            QoSProfile(depth=64, reliability=ReliabilityPolicy.BEST_EFFORT),
-                            Traffic())
+        self._inbox = Endpoints(node, site_id, Traffic()).tap(node, topics.DIAGNOSTICS)
         self._text, self._group, self._received_s = '', '', -inf
 
     def look(self) -> None:
@@ -44,9 +42,9 @@ class StallListener:
                     self._receive(data)
 
     def _receive(self, data: bytes) -> None:
-        for status in message_of(data, topics.DIAGNOSTICS.message).status:
-            values = {pair.key: pair.value for pair in status.values}
-            if status.hardware_id == self._site_id and WAITS in values:
+        for _, values in site_statuses(message_of(data, topics.DIAGNOSTICS.message),
+                                       self._site_id):
+            if WAITS in values:
                 self._text, self._group = values[WAITS], values.get('group', '')
                 self._received_s = time.monotonic()  # diagnostics come in real time
 

@@ -7,7 +7,7 @@ Explains why a robot or an order is waiting, without blocking the caller.
 and questions are answered a step at a time, as soon as enough was heard.
 """
 
-from typing import Callable, Dict, List, NamedTuple, Optional, Tuple
+from typing import Any, Callable, Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.picture import Picture
@@ -29,58 +29,15 @@ class Question(NamedTuple):
     asked_s: float
 
 
-class StallExplainer:
-    """Answers questions about the whole fleet; `make` returns a new listener."""
+class OnDemand:
+    """Answers questions in the thread that turns it, with a listener that lingers after them."""
 
-    def __init__(self, make: Callable[[], StallListener]):
-        """Listen to nobody yet."""
+    def __init__(self, make: Callable[[], Any]):
+        """Listen to nobody yet; `make` returns a new listener."""
         self._make = make
-        self._listener: Optional[StallListener] = None
-        self._numbers: List[int] = []
-        self._opened_s = self._wanted_s = 0.0
-
-    def ask(self, number: int, now_s: float) -> None:
-        """Take a question in; `turn` gives its number back with the answer."""
-        self._numbers.append(number)
-        self._wanted_s = now_s
-        if self._listener is None:
-            self._listener, self._opened_s = self._make(), now_s
-
-    @property
-    def is_idle(self) -> bool:
-        """Return whether it is subscribed to nothing."""
-        return self._listener is None
-
-    def turn(self, now_s: float) -> List[Tuple[int, Answer]]:
-        """Listen; return the number and the answer of each question that can be answered."""
-        if not self._numbers and now_s > self._wanted_s + LINGER_S:
-            self.close()
-        if self._listener is None:
-            return []
-        self._listener.look()
-        waits = self._listener.waits() if self._numbers else None
-        if not self._numbers or waits is None and now_s <= self._opened_s + LISTEN_S:
-            return []
-        answer = explain_stalls(waits, self._listener.offline_coordinators())
-        numbers, self._numbers = self._numbers, []
-        return [(number, answer) for number in numbers]
-
-    def close(self) -> None:
-        """Listen no more."""
-        if self._listener is not None:
-            self._listener.close()
-            self._listener = None
-
-
-class Explainer:
-    """Answers questions in the thread that turns it; `make` returns a new lookout."""
-
-    def __init__(self, make: Callable[[], Lookout]):
-        """Listen to nobody yet."""
-        self._make = make
-        self._lookout: Optional[Lookout] = None
+        self._listener: Any = None
         self._questions: Dict[int, Question] = {}
-        self._wanted_s = self._said_s = 0.0
+        self._opened_s = self._wanted_s = self._said_s = 0.0
 
     def ask(self, number: int, robot: str, order_id: str, now_s: float) -> None:
         """Take a question in; `turn` gives its number back with the answer."""
@@ -89,30 +46,54 @@ class Explainer:
     @property
     def is_idle(self) -> bool:
         """Return whether it is subscribed to nothing and has no question to answer."""
-        return self._lookout is None and not self._questions
+        return self._listener is None and not self._questions
 
     def turn(self, now_s: float) -> List[Tuple[int, Answer]]:
         """Listen; return the number and the answer of each question that can be answered."""
         if self._questions:
             self._wanted_s = now_s
-            if self._lookout is None:
-                self._lookout = self._make()
-        elif self._lookout is not None and now_s > self._wanted_s + LINGER_S:
+            if self._listener is None:
+                self._listener, self._opened_s = self._make(), now_s
+        elif now_s > self._wanted_s + LINGER_S:
             self.close()
-        if self._lookout is None:
-            return []
-        self._lookout.look()
-        if not self._questions or not (
-                self._lookout.is_complete() or self._lookout.listens_s() > LISTEN_S):
-            return []
-        self._ask_leader(self._lookout, now_s)
-        picture = self._lookout.picture()
-        answers = [(number, self._answer(self._lookout, picture, question, now_s))
-                   for number, question in self._questions.items()]
-        told = [(number, answer) for number, answer in answers if answer is not None]
-        for number, _ in told:
+        if self._listener is not None:
+            self._listener.look()
+        answers = self._answers(self._listener, now_s) if self._questions else []
+        for number, _ in answers:
             del self._questions[number]
-        return told
+        return answers
+
+    def close(self) -> None:
+        """Listen no more."""
+        if self._listener is not None:
+            self._listener.close()
+            self._listener = None
+
+    def _answers(self, listener: Any, now_s: float) -> List[Tuple[int, Answer]]:
+        raise NotImplementedError
+
+
+class StallExplainer(OnDemand):
+    """Answers questions about the whole fleet."""
+
+    def _answers(self, listener: StallListener, now_s: float) -> List[Tuple[int, Answer]]:
+        waits = listener.waits()
+        if waits is None and now_s <= self._opened_s + LISTEN_S:
+            return []
+        answer = explain_stalls(waits, listener.offline_coordinators())
+        return [(number, answer) for number in self._questions]
+
+
+class Explainer(OnDemand):
+    """Answers questions about a robot or an order."""
+
+    def _answers(self, listener: Lookout, now_s: float) -> List[Tuple[int, Answer]]:
+        if not (listener.is_complete() or listener.listens_s() > LISTEN_S):
+            return []
+        self._ask_leader(listener, now_s)
+        picture = listener.picture()
+        return [(number, answer) for number, question in self._questions.items()
+                if (answer := self._answer(listener, picture, question, now_s)) is not None]
 
     def _ask_leader(self, lookout: Lookout, now_s: float) -> None:
         """Ask the leader about orders, now and then."""
@@ -134,9 +115,3 @@ class Explainer:
             answer = explain(picture, question.robot)
         lookout.follow(answer.unheard)
         return None if answer.unheard and waits else answer
-
-    def close(self) -> None:
-        """Listen no more."""
-        if self._lookout is not None:
-            self._lookout.close()
-            self._lookout = None

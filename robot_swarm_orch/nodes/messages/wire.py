@@ -100,6 +100,11 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
             self.refusals[kind] = self.refused = text
             return None
 
+    def hear_all(self, read, messages) -> tuple:
+        """Return what `hear` makes of each message, without those that are refused."""
+        values = [self.hear(read, msg) for msg in messages]
+        return tuple([value for value in values if value is not None])
+
     def _site(self, msg):
         if msg.site_id != self.site_id:
             refuse(msg, 'site_id', f'{msg.site_id[:80]!r} is not this site, {self.site_id!r}')
@@ -253,10 +258,9 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         """Return a lease for a publisher."""
         return lease_bytes(self._header, self.site_id, self.group_id, value)
 
-    def lease_messages(self, inbox) -> list:
+    def lease_messages(self, inbox) -> tuple:
         """Return the new messages of a subscription to leases, for `read_lease`."""
-        return list(filter(None, [self.hear(self._lease_reader.fields, data)
-                                  for data in inbox.all_raw()]))
+        return self.hear_all(self._lease_reader.fields, inbox.all_raw())
 
     def read_lease(self, msg: FleetLease) -> Lease:
         """Return a lease with all pairs of robot and newest report heard."""

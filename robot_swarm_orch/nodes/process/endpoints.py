@@ -13,7 +13,7 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Mapping, Optional, Protocol, Tuple, TYPE_CHECKING
 
 from rclpy.node import Node
-from rclpy.qos import QoSProfile
+from rclpy.qos import QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.nodes.process.latched_inbox import heard_from_all
 from robot_swarm_orch.nodes.process.polled_endpoints import (  # noqa: F401: SAMPLE_MASK, released
     Inbox, Outlet, SAMPLE_MASK, Traffic)
@@ -107,17 +107,32 @@ class Endpoints:
             kind = partial(heard_from_all, kind)
         return self._make(kind, 'subscription', node, topic, message, parts)
 
+    def tap(self, node: Node, topic: Topic, **parts: str) -> Inbox:
+        """
+        Return a polled subscription of an observer, for which no publisher waits.
+
+        It is best effort unless the topic is latched. It checks no signatures, and ignores frames
+        and QoS parameters.
+        """
+        qos = profile(topic, 'subscription')
+        if not (topic.heard or topic.qos).latched:
+            qos = QoSProfile(depth=max(qos.depth, 64), reliability=ReliabilityPolicy.BEST_EFFORT)
+        name = topic.name(site=self._site, **parts)
+        return self._open(Inbox, node, topic, qos,
+                          name if name.startswith('/') else f'/{parts["robot"]}/{name}')
+
     def desk(self, node: Node, topic: Topic) -> CallInbox:
         """Return a polled service."""
         kind: Callable = CallInbox if self.guard is None else self.guard.desk(topic)
-        made = kind(node, topic.message, topic.name(site=self._site), profile(topic), self.traffic)
-        self._made.append((node, made))
-        return made
+        return self._open(kind, node, topic, profile(topic), topic.name(site=self._site))
 
     def caller(self, node: Node, topic: Topic) -> Caller:
         """Return a client of a service, polled."""
         kind: Callable = Caller if self.guard is None else self.guard.caller(topic)
-        made = kind(node, topic.message, topic.name(site=self._site), profile(topic), self.traffic)
+        return self._open(kind, node, topic, profile(topic), topic.name(site=self._site))
+
+    def _open(self, kind: Callable, node: Node, topic: Topic, qos: QoSProfile, name: str) -> Any:
+        made = kind(node, topic.message, name, qos, self.traffic)
         self._made.append((node, made))
         return made
 
