@@ -37,3 +37,6 @@ uint8[] street_loads                # congestion, sent every few seconds, else e
 uint32[] way_nodes                  # planned routes, concatenated: each has the node passed last and those ahead, with the final one twice if the robot stays there
 uint8[] way_counts                  # for each of `robots`, its number of entries in way_nodes; empty: no routes are published
 float32[] way_starts                # for each of `robots`, when it would have passed its first node at full speed [s from now]
+string[] alarm_texts                # for each active alarm, what was raised
+string[] alarm_sources              # for each of alarm_texts, who or what raised it
+bool no_escape_routes               # during an alarm: true if the site defines no escape routes

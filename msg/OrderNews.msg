@@ -3,3 +3,4 @@
 
 TaskStatus[] orders                 # status updates
 OrderFacts[] facts                  # details of each entry of `orders`
+string[] reason_codes               # for each of `orders`, the code of its `reason`, such as no_place; empty: an earlier release

@@ -27,3 +27,4 @@ uint8 reason                        # the most restrictive reason, one of REASON
 float32 speed_limit                 # [m/s] maximum speed that the limiter allows; 0: stop
 bool stopped                        # true while the limiter requires a stop
 string detail                       # human-readable detail, such as the node, the other robot or the age of the data
+string code                         # reason code, finer than `reason`, such as scan_blind; empty: none, or an earlier release

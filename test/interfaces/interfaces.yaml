@@ -1483,6 +1483,9 @@ types:
   - uint32[] way_nodes
   - uint8[] way_counts
   - float32[] way_starts
+  - string[] alarm_texts
+  - string[] alarm_sources
+  - bool no_escape_routes
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id
@@ -1614,6 +1617,7 @@ types:
   robot_swarm_orch/msg/OrderNews:
   - TaskStatus[] orders
   - OrderFacts[] facts
+  - string[] reason_codes
   robot_swarm_orch/msg/OrderTerms:
   - string group
   - string[] after
@@ -1722,6 +1726,7 @@ types:
   - float32 speed_limit
   - bool stopped
   - string detail
+  - string code
   robot_swarm_orch/msg/SimulationAck:
   - string site_id
   - string process
