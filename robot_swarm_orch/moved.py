@@ -84,7 +84,7 @@ _MODULES = {
         'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
     ('coordinator.right_of_way', 'coordinator.right_of_way'):
         'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
-        'rings=deadlock_prevention street_loads=congestion survey=next_units '
+        'rings=wait_graph street_loads=congestion survey=next_units '
         'ways=planned_routes wish=reservation_request',
     ('coordinator.right_of_way', 'routing'): 'reach=reachability',
     ('coordinator.state', 'coordinator.state'):
@@ -219,7 +219,6 @@ _CLASSES = {
     'coordinator.fire_panels': 'Panels=FirePanels',
     'coordinator.order_group_commands': 'GroupActs=GroupCommands',
     'coordinator.right_of_way.congestion': 'StreetLoads=Congestion',
-    'coordinator.right_of_way.deadlock_prevention': 'Rings=WaitCycles',
     'coordinator.right_of_way.grant_rule': 'Hindrances=GrantRule',
     'coordinator.right_of_way.manual_mode': 'ByHand=ManualMode',
     'coordinator.right_of_way.next_holders': 'Heirs=NextHolders',
@@ -228,6 +227,7 @@ _CLASSES = {
     'routing.reachability': 'Reach=Reachability',
     'coordinator.right_of_way.reservation_request': 'Wish=ReservationRequest',
     'coordinator.right_of_way.restrictions': 'Limits=Restrictions',
+    'coordinator.right_of_way.wait_graph': 'Rings=WaitGraph',
     'coordinator.robot_commands': 'Commanding=RobotCommands',
     'coordinator.site_changes': 'Changing=SiteChanges',
     'coordinator.state.id_retention': 'OrderMemory=IdRetention',

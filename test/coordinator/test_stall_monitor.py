@@ -32,7 +32,8 @@ class Ring:
         self.keeper = SimpleNamespace(names=[], enrolled=[], owner={})
         self.state = SimpleNamespace(robots={}, live={})
         self.reports = SimpleNamespace(report_of=self._report)
-        self.traffic = SimpleNamespace(is_paused=lambda _: False, obstacle=self.obstacles.get)
+        self.traffic = SimpleNamespace(is_paused=lambda _: False, obstacle=self.obstacles.get,
+                                       waits=SimpleNamespace(waits_for=self._waits_for))
         self.planner = Planner(self.site, RobotConfig())
         self.monitor = StallMonitor(self, self.planner)
 
@@ -43,6 +44,9 @@ class Ring:
         self.keeper.enrolled.append(True)
         self.state.robots[name] = SimpleNamespace(lost=False, order_id='')
         self.scripts.append(([node % COUNT for node in route], goal, speed_mps))
+
+    def _waits_for(self, number):
+        return [self.obstacles[number].holder] if number in self.obstacles else []
 
     def _report(self, number):
         route, goal, speed_mps = self.scripts[number]

@@ -99,3 +99,9 @@ class Claims:
             if wish is not None and wish.end == node:
                 result.append(wish.number)
         return result
+
+    def has_unheard_owner(self, nodes: Iterable[int]) -> bool:
+        """Return whether one of these nodes belongs to a robot that has not reported yet."""
+        return any(
+            owner is not None and owner not in self._wishes and owner not in self._by_hand.nodes
+            for owner in map(self._keeper.owner.get, nodes))

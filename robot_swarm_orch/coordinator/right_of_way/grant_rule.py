@@ -11,13 +11,13 @@ from typing import FrozenSet, Optional
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
-from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
 from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import Site
 
@@ -26,12 +26,11 @@ class GrantRule:
     """Judges wishes in the midst of a decision; `open_doors` is set at the beginning of each."""
 
     def __init__(self, site: Site, keeper: Keeper, survey: NextUnits, claims: Claims,
-                 rings: WaitCycles,
-                 areas: Areas, limits: Restrictions, advisor: Advisor,
+                 waits: WaitGraph, areas: Areas, limits: Restrictions, advisor: Advisor,
                  resolution: DeadlockResolution, oncoming: Oncoming):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._survey, self._claims = site, keeper, survey, claims
-        self._rings, self._areas, self._limits, self._advisor = rings, areas, limits, advisor
+        self._waits, self._areas, self._limits, self._advisor = waits, areas, limits, advisor
         self._resolution, self._oncoming = resolution, oncoming
         self.open_doors: FrozenSet[int] = frozenset()
 
@@ -106,7 +105,7 @@ class GrantRule:
 
     def would_ring(self, wish: ReservationRequest) -> bool:
         """Return whether standing at the end of its next unit would close a ring."""
-        return self._rings.would_close(wish.number, wish.unit[1], self._survey.after_next(wish))
+        return self._waits.would_close(wish.number, wish.unit[1], self._survey.after_next(wish))
 
     def _passes_cabin(self, wish: ReservationRequest, node: int) -> bool:
         """Return whether a node of a cabin is only locked beside a robot's next unit."""

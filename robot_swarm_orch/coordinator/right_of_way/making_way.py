@@ -11,15 +11,15 @@ robot that makes no progress (`progress_watch.py`).
 from typing import Callable, Dict, Iterable, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
-from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
-from robot_swarm_orch.coordinator.right_of_way.pushing import deadlocked, Stander
+from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import deadlocked, WaitGraph
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.types import Nodes, Reason
 
@@ -37,14 +37,14 @@ class MakingWay:
     """The deadlock handling of one leader on one version of the site."""
 
     def __init__(self, graph: MoveGraph, requests: Mapping[int, ReservationRequest],
-                 situation: Situation, units: NextUnits, claims: Claims, areas: Areas,
+                 situation: Situation, units: NextUnits, claims: Claims, waits: WaitGraph,
                  restrictions: Restrictions, cost_s: Callable[[int, int], float],
                  admit: Optional[Callable[[Iterable[int]], object]]):
         """Look at what the traffic policy knows; `cost_s` and `admit` are those of an Advisor."""
         self._graph, self._requests, self._units = graph, requests, units
-        self._claims, self._areas, self._restrictions = claims, areas, restrictions
+        self._claims, self._waits, self._restrictions = claims, waits, restrictions
         self._situation = situation
-        self._watch = ProgressWatch(requests, situation.waits_for_device)
+        self._watch = ProgressWatch(requests, waits, situation.waits_for_device)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to,
                                searches=bool(graph.site.free_zones),
                                closed_to=restrictions.closed_to)
@@ -100,7 +100,8 @@ class MakingWay:
         standers = {robot: Stander(robot, request.end, request.goal, request.goal_s,
                                    request.needs, request.report.wanted)
                     for robot, request in self._requests.items() if self._stands(now_s, request)}
-        waits_for = {robot: self._waits_for(robot, standers)
+        waits_for = {robot: [] if self._awaits_plan(robot)
+                     else self._waits.waits_for(robot, standers)
                      for robot, stander in standers.items() if stander.needs}
         self.resolution.resolve(now_s, self._to_solve(now_s, standers, waits_for))
         if self.resolution.is_active:
@@ -110,6 +111,11 @@ class MakingWay:
                 waits_for.pop(robot, None)
         self.advisor.advise(now_s, standers, waits_for, self._claims.holder)
         self._advice = sorted(self.advisor.to.items())
+
+    def _awaits_plan(self, robot: int) -> bool:
+        """Return whether a robot needs a node that a plan keeps, and will release by itself."""
+        request = self._requests[robot]
+        return request.waits_at == 'plan' and any(map(self.resolution.reserves, request.needs))
 
     def _release_partial_lanes(self, now_s: float) -> None:
         """Tell robots with nodes that they cannot use to stay put, so that they release those."""
@@ -121,9 +127,9 @@ class MakingWay:
     def _to_solve(self, now_s: float, standers: Mapping[int, Stander],
                   waits_for: Mapping[int, List[int]]) -> List[int]:
         """Return who is in a deadlock at a bridge, makes no progress, or cannot wait to charge."""
-        robots = {robot for robot in deadlocked(standers, waits_for)
+        robots = {robot for robot in deadlocked(waits_for, standers.keys() - waits_for.keys())
                   if self.advisor.is_near_a_bridge(standers[robot], waits_for, standers)}
-        robots.update(self._watch.stalled(now_s, self._waits_for, self._move_s))
+        robots.update(self._watch.stalled(now_s, self._move_s))
         robots.update(
             robot for robot, request in self._requests.items() if self._situation.is_urgent(robot)
             and (self.resolution.involves(robot)
@@ -158,27 +164,3 @@ class MakingWay:
         """Return whether a robot holds nothing but where it stands, which may be a cabin."""
         guards = self._graph.site.guards
         return held == (end,) or end in guards and guards[end].cabin.issuperset(held)
-
-    def _waits_for(self, robot: int,
-                   standers: Optional[Mapping[int, Stander]] = None) -> List[int]:
-        """
-        Return the robots whose nodes a robot needs, or whose wait cycle it would close.
-
-        Before a full area it waits for any of those inside. So with `standers` it waits for nobody
-        in particular while one of them is on its way.
-        """
-        request, claims = self._requests[robot], self._claims
-        needs, obstacle = request.needs, request.obstacle
-        if request.waits_at == 'plan' and any(map(self.resolution.reserves, needs)):
-            return []
-        if obstacle is not None and obstacle.kind == 'oncoming' and obstacle.holder is not None:
-            return [obstacle.holder]
-        others = {other for node in needs for other in (claims.holder(node),
-                                                        claims.promised.get(node))
-                  if other is not None and other != robot}
-        if not others:
-            inside = self._areas.robots_in(self._areas.closed_to(robot, needs))
-            others = inside if standers is None or standers.keys() >= inside else others
-        if not others and request.unit is not None:
-            others = set(claims.in_the_way(self._units.after_next(request))) - {robot}
-        return sorted(others)

@@ -10,9 +10,10 @@ waits, and in the end nobody that it waits for moves (deadlock), or others alway
 """
 
 from math import inf
-from typing import Callable, Collection, Dict, List, Mapping, Set
+from typing import Callable, Dict, Mapping, Set
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.types import Reason
 
 _VISITS = 3
@@ -37,10 +38,10 @@ class _Journey:
 class ProgressWatch:
     """Follows every robot's journey."""
 
-    def __init__(self, requests: Mapping[int, ReservationRequest],
+    def __init__(self, requests: Mapping[int, ReservationRequest], waits: WaitGraph,
                  waits_for_device: Callable[[int], bool]):
         """Watch the requests of the traffic policy as they change."""
-        self._requests, self._waits_for_device = requests, waits_for_device
+        self._requests, self._waits, self._waits_for_device = requests, waits, waits_for_device
         self._journeys: Dict[int, _Journey] = {}
         self._circling: Set[int] = set()
 
@@ -74,41 +75,15 @@ class ProgressWatch:
         journey.visits.clear()
         self._circling.discard(robot)
 
-    def stalled(self, now_s: float, waits_for: Callable[[int], Collection[int]],
-                move_s: Callable[[int], float]) -> List[int]:
-        """
-        Return the robots without progress.
-
-        waits_for(robot): the robots that keep it waiting. move_s(robot): about how long a move
-        takes where it is [s].
-        """
-        found = [robot for robot in self._circling if robot in self._requests]
-        gets_on: Dict[int, bool] = {}
-        for robot, request in self._requests.items():
-            waited_s = now_s - max(request.active_s, request.goal_s)
-            if waited_s < _QUIET_S or request.goal < 0 or robot in self._circling or (
-                    not request.report.wanted or not request.report.held):
-                continue
-            if not self._gets_on(now_s, robot, waits_for, gets_on) or (
-                    waited_s > _STARVED_S
-                    and waited_s > _STARVED_S + _STARVED_MOVES * move_s(robot)):
-                found.append(robot)
-        return found
-
-    def _gets_on(self, now_s: float, robot: int, waits_for: Callable[[int], Collection[int]],
-                 known: Dict[int, bool]) -> bool:
-        """Return whether something happens among a robot and all that it waits for."""
-        group, seen = [robot], {robot}
-        for member in group:  # grows while it is traversed
-            if known.get(member) or member not in known and self._is_active(now_s, member):
-                known[robot] = True
-                return True
-            if member not in known and member in self._requests:
-                others = [other for other in waits_for(member) if other not in seen]
-                seen.update(others)
-                group += others
-        known.update(dict.fromkeys(group, False))
-        return False
+    def stalled(self, now_s: float, move_s: Callable[[int], float]) -> Set[int]:
+        """Return the robots without progress; move_s(robot): about how long its moves take [s]."""
+        waited_s = {robot: for_s for robot, request in self._requests.items()
+                    if (for_s := now_s - max(request.active_s, request.goal_s)) >= _QUIET_S
+                    and request.goal >= 0 and request.report.wanted and request.report.held}
+        starved = {robot for robot, for_s in waited_s.items()
+                   if for_s > _STARVED_S and for_s > _STARVED_S + _STARVED_MOVES * move_s(robot)}
+        deadlocked = self._waits.stuck(waited_s, lambda robot: self._is_active(now_s, robot))
+        return self._circling.intersection(self._requests) | deadlocked | starved
 
     def _is_active(self, now_s: float, robot: int) -> bool:
         """Return whether a robot moves, is about to, works, or waits for a plan or device."""

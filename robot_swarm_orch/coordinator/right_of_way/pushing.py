@@ -24,6 +24,8 @@ What comes out is advice: the node that a robot should want next. To follow it o
 never safety: nodes are given by the keeper alone.
 """
 
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import waiting_for_ever
+
 # What it costs to make way into the way of who pushes [s].
 _AHEAD_S = 30.0
 
@@ -57,29 +59,7 @@ def hopeless(standers, waits_for):
     standers: {number: Stander}. waits_for: {number: numbers of those whose nodes it needs}, for
     those of them that want something. A robot that is no stander moves on by itself.
     """
-    idle = {number for number, stander in standers.items() if not stander.needs}
-    # Whoever waits for nobody but robots that move on will move on: take those away until all that
-    # is left waits for others that are left, or for one who is idle.
-    left = set(waits_for) - idle
-    while True:
-        freed = {number for number in left
-                 if not any(other in left or other in idle for other in waits_for[number])}
-        if not freed:
-            return sorted(left)
-        left -= freed
-
-
-def deadlocked(standers, waits_for):
-    """Return those of `hopeless` that are not merely queued behind the others."""
-    left = set(hopeless(standers, waits_for))
-    before_idle = {number for number in left if any(
-        other in standers and not standers[other].needs for other in waits_for[number])}
-    while True:
-        core = before_idle | left.intersection(
-            other for number in left for other in waits_for[number])
-        if core == left:
-            return sorted(left)
-        left = core
+    return sorted(waiting_for_ever(waits_for, standers.keys() - waits_for.keys()))
 
 
 class Pusher:

@@ -16,6 +16,7 @@ from math import inf
 from typing import Dict, List, Mapping
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.types import Nodes, Reason
 
 _TELL_S = 1.0
@@ -41,9 +42,9 @@ _ORDERED = ('oncoming', 'plan')
 class Queues:
     """Follows who waits for whom."""
 
-    def __init__(self, wishes: Dict[int, ReservationRequest]):
+    def __init__(self, wishes: Dict[int, ReservationRequest], waits: WaitGraph):
         """Look at what the traffic policy knows, as it changes."""
-        self._wishes, self._told_s = wishes, -inf
+        self._wishes, self._waits, self._told_s = wishes, waits, -inf
 
     def lent_s(self, now_s: float, owner: Mapping[int, int]) -> Dict[int, float]:
         """Return the oldest turn, as a `since_s`, of each robot that lends one or is lent one."""
@@ -72,15 +73,12 @@ class Queues:
 
     def _moves(self, now_s: float, wish: ReservationRequest) -> bool:
         """Return whether the head of a robot's queue gets on; a ring has no head."""
-        seen = set()
-        while wish.obstacle is not None:
-            if wish.number in seen or wish.obstacle.holder not in self._wishes:
-                return False
-            seen.add(wish.number)
-            wish = self._wishes[wish.obstacle.holder]
-        works = wish.report.safety == Reason.PAYLOAD
-        return (now_s - wish.moved_s <= (_WORKS_S if works else _MOVES_S)
-                or now_s - wish.active_s <= _TELL_S)  # a slow robot is still turning
+        head = self._waits.head(wish.number)
+        if head is None:
+            return False
+        works = head.report.safety == Reason.PAYLOAD
+        return (now_s - head.moved_s <= (_WORKS_S if works else _MOVES_S)
+                or now_s - head.active_s <= _TELL_S)  # a slow robot is still turning
 
 
 def _gap_for(wish: ReservationRequest) -> Nodes:

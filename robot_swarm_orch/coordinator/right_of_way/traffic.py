@@ -52,7 +52,6 @@ from math import hypot
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
-from robot_swarm_orch.coordinator.right_of_way.deadlock_prevention import WaitCycles
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
 from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
@@ -66,6 +65,7 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import Reserv
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
@@ -112,20 +112,21 @@ class Traffic:
         self._junction = self._units.junction
         self._wishes = {}
         self._claims = Claims(keeper, self._by_hand, self._wishes)
-        self._rings = WaitCycles(keeper, self._by_hand, self._wishes, self._claims)
+        self.waits = WaitGraph(self._wishes, self._claims, self._areas, self._survey)
         graph = MoveGraph(site, robot.speed_mps)
         situation = Situation(graph, keeper, self._wishes, self._survey, limits, self._devices,
                               self._by_hand, obstacles or ObstacleBoard(), coordinator)
         self._making_way = MakingWay(graph, self._wishes, situation, self._survey, self._claims,
-                                     self._areas, limits, cost_s, admit)
+                                     self.waits, limits, cost_s, admit)
         self._resolution = self._making_way.resolution
         self._hindrances = GrantRule(
-            site, keeper, self._survey, self._claims, self._rings, self._areas, limits,
+            site, keeper, self._survey, self._claims, self.waits, self._areas, limits,
             self._making_way.advisor, self._resolution,
             Oncoming(graph, self._units.single_lanes, self._wishes, self._claims, cost_s))
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
-        self.queues, self.loads = Queues(self._wishes), Congestion(self._units, self.ways.edges)
+        self.queues = Queues(self._wishes, self.waits)
+        self.loads = Congestion(self._units, self.ways.edges)
         self._since_s = None
 
     def take_over(self, other):
@@ -135,7 +136,7 @@ class Traffic:
         self._wishes.update(other._wishes)
         for wish in self._wishes.values():
             self._making_way.observe(wish.heard_s, wish)
-        self._rings.is_new, self._since_s = other._rings.is_new, other._since_s
+        self.waits.is_new, self._since_s = other.waits.is_new, other._since_s
         self._by_hand.take_over(other._by_hand)
 
     def hear(self, now_s, number, report, priority=0, awaits_work=False):
@@ -160,9 +161,9 @@ class Traffic:
 
     def decide(self, now_s):
         """Return the rows that are due, those of the longest waiting robots first."""
-        if self._rings.is_new:
+        if self.waits.is_new:
             self._since_s = now_s if self._since_s is None else self._since_s
-            self._rings.is_new = now_s - self._since_s < _HEARING_S
+            self.waits.is_new = now_s - self._since_s < _HEARING_S
         self._forget()
         self._resolution.advance(now_s)
         promised = {
@@ -193,7 +194,7 @@ class Traffic:
                 keep = tuple(sorted({*report.held, *report.wanted}))
                 rows.append((wish.number, report.seq, keep, grant or ()))
         self._devices.need(now_s, self.keeper.owner, self._wishes.values())
-        self._making_way.step(now_s, not self._rings.is_new)
+        self._making_way.step(now_s, not self.waits.is_new)
         return tuple(rows)
 
     def _forget(self):
@@ -316,7 +317,7 @@ class Traffic:
 
     def rings(self):
         """Return the rings of robots each waiting for the next, as tuples of numbers."""
-        return self._rings.closed()
+        return self.waits.cycles()
 
     def obstacle(self, number):
         """Return what the last decision kept from a robot, and why (Obstacle); None: nothing."""

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds what keeps one robot from advancing: another robot, a device, an operator or a fault."""
 
-from typing import List, NamedTuple, Optional, Protocol, Tuple
+from typing import NamedTuple, Optional, Protocol, Tuple
 
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices, patience_s
@@ -73,8 +73,8 @@ def blocker_of(now_s: float, fleet: Fleet, site: Site, number: int) -> Blocker:
     if 'no_way' in report.errors:
         return Blocker(('closed', node_name(site, report.goal)))
     if report.safety in (Reason.SCAN, Reason.DETECTION):
-        ahead = _owners(fleet, number, report.wanted[:1])
-        return Blocker(robots=ahead) if ahead else Blocker(('obstacle', name))
+        ahead = fleet.keeper.owner.get(report.wanted[0], number) if report.wanted else number
+        return Blocker(robots=(ahead,)) if ahead != number else Blocker(('obstacle', name))
     if report.safety not in _NO_FAULT:
         return Blocker(('fault', name))
     return _on_route(fleet, site, number, report, fleet.traffic.obstacle(number))
@@ -93,16 +93,5 @@ def _on_route(fleet: Fleet, site: Site, number: int, report: Report,
             return Blocker(device_s=max(map(patience_s, devices)))
     elif obstacle.kind in ('shut', 'paused', 'barred'):
         return Blocker(('closed', node_name(site, obstacle.node)))
-    elif obstacle.holder is not None:
-        return Blocker(robots=(obstacle.holder,))
-    elif obstacle.kind == 'area':
-        return Blocker(robots=_owners(fleet, number, tuple(
-            node for area in site.areas if area.robots_max and obstacle.node in area.nodes
-            for node in area.nodes)))
-    return Blocker(robots=_owners(fleet, number, report.wanted)[:1])
-
-
-def _owners(fleet: Fleet, number: int, nodes: Tuple[int, ...]) -> Tuple[int, ...]:
-    """Return the other robots that own some nodes, in the order of the nodes."""
-    owners: List[int] = [fleet.keeper.owner.get(node, number) for node in nodes]
-    return tuple(other for other in dict.fromkeys(owners) if other != number)
+    robots = fleet.traffic.waits.waits_for(number)
+    return Blocker(robots=tuple(robots if obstacle and obstacle.kind == 'area' else robots[:1]))

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Combines stalled robots that wait for each other, or are close together, into one report."""
 
-from collections import defaultdict
-from typing import Dict, Hashable, Iterator, List, Mapping, Sequence, Set, Tuple
+from typing import Hashable, Iterator, List, Mapping, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.stalls.trips import Trip
 from robot_swarm_orch.domain.stalls import CAUSES, Stall
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 _RANK = {cause: rank for rank, cause in enumerate(CAUSES)}
 
@@ -20,28 +20,21 @@ def stalls_of(now_s: float, site: Site, names: Sequence[str], trips: Mapping[int
 
     trips: of the robots to report, by number. since_s: when each of those last made progress.
     """
-    links: Dict[Hashable, Set[Hashable]] = defaultdict(set)
-    for one, other in _links(site, trips):
-        links[one].add(other)
-        links[other].add(one)
+    links = adjacency(_links(site, trips), both_ways=True)
     stalls: List[Stall] = []
     seen: Set[int] = set()
     for first in sorted(trips, key=lambda number: (since_s[number], number)):
         if first in seen:
             continue
-        group: List[Hashable] = [first]
-        found: Set[Hashable] = {first}
-        for member in group:  # it grows
-            group += links[member] - found
-            found |= links[member]
-        numbers = [one for one in group if isinstance(one, int) and one in trips]
+        numbers = [one for one in breadth_first([first], links.__getitem__)
+                   if isinstance(one, int) and one in trips]
         seen.update(numbers)
         stalls.append(_stall(site, {names[one]: trips[one] for one in numbers},
                              now_s - since_s[first]))
     return tuple(stalls)
 
 
-def _links(site: Site, trips: Mapping[int, Trip]) -> Iterator[Tuple[int, Hashable]]:
+def _links(site: Site, trips: Mapping[int, Trip]) -> Iterator[Tuple[Hashable, Hashable]]:
     """Yield each robot with its blockers, its cause, and the nodes at and next to it."""
     for number, trip in trips.items():
         yield from ((number, other) for other in trip.blockers)

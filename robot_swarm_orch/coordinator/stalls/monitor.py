@@ -18,9 +18,8 @@ It stays stalled until its cost reaches a new minimum, it is on a detour, or its
 Each step samples a tenth of the fleet and searches at most one route table.
 """
 
-from collections import defaultdict
 from math import hypot, inf
-from typing import Dict, List, NamedTuple, Optional, Set, Tuple, Union
+from typing import Dict, List, NamedTuple, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
@@ -28,6 +27,7 @@ from robot_swarm_orch.coordinator.stalls.trips import Trip
 from robot_swarm_orch.domain.stalls import Stall
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import Report
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 FLOOR_S = 30.0
 """No robot is stalled sooner than this after its last progress [s]."""
@@ -177,30 +177,21 @@ class StallMonitor:
         trip.blockers.add(ahead)
         return ahead
 
-    def _linked(self, now_s: float) -> Dict[int, Set[int]]:
-        """Return for each robot that does not advance those like it that it blocks or awaits."""
-        quiet = {number: trip for number, trip in self._trips.items()
-                 if now_s - trip.advanced_s >= QUIET_S}
-        linked: Dict[int, Set[int]] = defaultdict(set)
-        for number, trip in quiet.items():
-            for other in trip.blockers:
-                if other in quiet:
-                    linked[number].add(other)
-                    linked[other].add(number)
-        return linked
-
     def _reports(self, now_s: float) -> Tuple[Stall, ...]:
         """Return the reports of the stalled robots, and of the suspects in a queue with them."""
         since_s = {number: stalled.since_s for number, stalled in self._stalled.items()}
-        numbers, linked = list(since_s), self._linked(now_s)
-        for number in numbers:  # it grows
-            for other in [one for one in linked[number] if one not in since_s]:
-                since_s[other] = max(since_s[number], self._trips[other].advanced_s)
-                numbers.append(other)
+        quiet = {number: trip for number, trip in self._trips.items()
+                 if now_s - trip.advanced_s >= QUIET_S}
+        linked = adjacency(((number, other) for number, trip in quiet.items()
+                            for other in trip.blockers if other in quiet), both_ways=True)
+        through: Dict[int, int] = {}
+        for number in breadth_first(self._stalled, linked.__getitem__, through):
+            if number in through:
+                since_s[number] = max(since_s[through[number]], quiet[number].advanced_s)
         for number, trip in self._trips.items():
             if number not in since_s:
                 trip.stalled_at = -1
             elif trip.stalled_at < 0:
                 trip.stalled_at = trip.node
         return stalls_of(now_s, self._site, self._fleet.keeper.names,
-                         {number: self._trips[number] for number in numbers}, since_s)
+                         {number: self._trips[number] for number in since_s}, since_s)
