@@ -8,10 +8,11 @@ from robot_swarm_orch.client.port import (
     GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
     OrdersPage)
 from robot_swarm_orch.domain.loads import LoadSearch
-from robot_swarm_orch.domain.orders import OrderSearch
+from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 
 
@@ -68,20 +69,15 @@ COMMAND = Query(topics.OPERATE, lambda wire, command: wire.write_operation(comma
 
 QUERIES: Mapping[type, Query] = {
     GetOrder: Query(
-        topics.GET_ORDER,
-        lambda wire, asked: topics.GET_ORDER.message.Request(order_id=asked.order_id),
-        _read_order, is_released=True),
+        topics.GET_ORDER, layout(GetOrder, topics.GET_ORDER.message.Request)[0], _read_order,
+        is_released=True),
     ListOrders: Query(
         topics.LIST_ORDERS,
-        lambda wire, asked: topics.LIST_ORDERS.message.Request(
-            states=[int(state) for state in asked.states], robot_id=asked.robot,
-            client=asked.client, after=asked.after, limit=asked.limit),
+        layout(ListOrders, topics.LIST_ORDERS.message.Request, states=each(one_of(OrderState)))[0],
         lambda wire, page: OrdersPage(wire.hear_all(wire.read_status, page.orders), page.next,
                                       page.live), is_released=True),
     GetLog: Query(
-        topics.GET_LOG,
-        lambda wire, asked: topics.GET_LOG.message.Request(
-            after=asked.after, limit=asked.limit, order_id=asked.order_id, robot_id=asked.robot),
+        topics.GET_LOG, layout(GetLog, topics.GET_LOG.message.Request)[0],
         lambda wire, page: LogPage(wire.hear_all(wire.read_log_line, page.lines), page.next,
                                    page.oldest), is_released=True),
     GetGroup: Query(
@@ -93,9 +89,8 @@ QUERIES: Mapping[type, Query] = {
         lambda wire, asked: topics.GET_REPORT.message.Request(bounds=asked.bounds, by=asked.group),
         lambda wire, response: read_report(response)),
     OrderSearch: Query(
-        topics.FIND_ORDERS, lambda wire, asked: wire.write_order_search(asked),
+        topics.FIND_ORDERS, Wire.write_order_search,
         lambda wire, page: OrdersPage(wire.read_told(page.orders, page.facts), page.next,
                                       page.live)),
-    LoadSearch: Query(topics.FIND_LOADS, lambda wire, asked: wire.write_load_search(asked),
-                      _read_loads),
+    LoadSearch: Query(topics.FIND_LOADS, Wire.write_load_search, _read_loads),
 }

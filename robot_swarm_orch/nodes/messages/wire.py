@@ -25,6 +25,8 @@ from robot_swarm_orch.nodes.messages.bid_wire import BidWire
 from robot_swarm_orch.nodes.messages.device_wire import DeviceWire
 from robot_swarm_orch.nodes.messages.earlier_release import message_of, read_message
 from robot_swarm_orch.nodes.messages.fleet_status_wire import ViewWire
+from robot_swarm_orch.nodes.messages.layout import (
+    between, checked, each, layout, NODE_OR_NONE, NODES, Spread, TEXT)
 from robot_swarm_orch.nodes.messages.load_wire import LoadWire
 from robot_swarm_orch.nodes.messages.obstacle_wire import FloorWire
 from robot_swarm_orch.nodes.messages.operation_wire import OperationWire
@@ -35,16 +37,19 @@ from robot_swarm_orch.nodes.messages.packed.lease_bytes import lease_bytes, Leas
 from robot_swarm_orch.nodes.messages.packed.report_glance import sound
 from robot_swarm_orch.nodes.messages.stop_wire import StopWire
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    an_id, count, DURATION_S, FAST_MPS, FAST_RADPS, id_or_empty, LIST_MAX, MASS_KG, member, MODES,
-    or_nan, pairs_up, PAYLOAD_MAX, RADIUS_M, REASONS, refuse, robot_name, seconds_of, short_text,
-    time_msg, told, within, YAW_RAD)
+    an_id, count, DURATION_S, FAST_MPS, FAST_RADPS, LIST_MAX, MASS_KG, MODES, pairs_up,
+    PAYLOAD_MAX, RADIUS_M, refuse, robot_name, seconds_of, within, YAW_RAD)
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
-    Ack, Command, CommandKind, Counters, Grant, GrantStatus, Lease, Motion, Outcome, Peer, Pose,
-    Report, Vow)
+    Ack, Command, Counters, Grant, Lease, Motion, Peer, Pose, Report, Vow)
 from robot_swarm_orch.util import codec
 from std_msgs.msg import Header
+
+
+def _read_successions(wire, msg):
+    pairs_up(msg, 'successions', msg.successions, msg.succession_entries)
+    return tuple(zip(wire._nodes(msg, 'successions', msg.successions), msg.succession_entries))
 
 
 class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, StopWire,
@@ -54,9 +59,9 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     `node_count`: roadmap nodes, 0 when unknown; node numbers must be below. `counters.refused`
     counts refusals, and `refusals` holds the last text of each kind. Written messages share one
-    stamp, set by `set_time`; those of a leader name its group, `group_id`. Reports and states are
-    written into one message each, again and again, because making one costs more than sending it:
-    publish it before the next is written.
+    stamp, set by `set_time`; those of a leader name its group, `group_id`. States are written into
+    one message, again and again, because making one costs more than sending it: publish it before
+    the next is written. Other messages follow a `layout.layout`, unless they are read very often.
     """
 
     def __init__(self, site_id: str, node_count: int = 0, map_frame: str = 'map'):
@@ -69,7 +74,6 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         self._node_limit = node_count or 1 << 31
         self._stamp, self._lease_reader = Time(), LeaseReader()
         self._header = Header(stamp=self._stamp, frame_id=map_frame)
-        self._report = RobotReport(header=self._header, site_id=site_id)
         self._state = RobotState(header=self._header, site_id=site_id)
 
     def grow(self, node_count: int) -> None:
@@ -111,34 +115,14 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     # -- robots: report and state ---------------------------------------------------------------
 
-    def write_report(self, value: Report) -> RobotReport:
-        """Return the message of a report, valid until the next is written."""
-        msg = self._report
-        msg.robot_id = value.robot
-        msg.boot_id = value.boot_id
-        msg.seq = value.seq
-        msg.term = value.term
-        msg.lease_seq = value.lease_seq
-        msg.site_hash = value.site_hash
-        msg.mode = int(value.mode)
-        msg.held = value.held
-        msg.wanted = value.wanted
-        msg.goal = value.goal
-        pose = value.pose
-        msg.x, msg.y, msg.yaw = pose.x_m, pose.y_m, pose.yaw_rad
-        msg.speed = value.speed_mps
-        msg.pose_error = value.pose_error_m
-        msg.footprint_radius = value.footprint_radius_m
-        msg.command_seq = value.command_seq
-        msg.order_id = value.order_id
-        msg.carrying = value.carrying
-        msg.load_mass = value.load_mass_kg
-        msg.battery = value.battery
-        msg.safety = int(value.safety)
-        msg.emergency_stop = value.emergency_stop
-        msg.errors = value.errors
-        msg.follows, msg.heir_of, msg.followed = value.follows, value.heir_of, value.followed
-        return msg
+    write_report, read_report = layout(
+        Report, RobotReport, held=NODES, wanted=NODES, heir_of=NODES, followed=NODES,
+        goal=NODE_OR_NONE, pose=Spread(lambda wire, msg: wire._pose(msg), lambda pose: {
+            'x': pose.x_m, 'y': pose.y_m, 'yaw': pose.yaw_rad}),
+        speed_mps=between(-FAST_MPS, FAST_MPS), errors=each(TEXT, 32, 'errors'),
+        load_mass_kg=between(-MASS_KG, MASS_KG, may_be_nan=True),
+        battery=between(0.0, 1.0, may_be_nan=True), pose_error_m=between(0.0, FAR_M),
+        footprint_radius_m=between(0.0, RADIUS_M))
 
     def report_to_send(self, value: Report):
         """Return a report for a publisher: its bytes, or else its message."""
@@ -154,33 +138,6 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         except RuntimeError as error:
             raise WireError(f'RobotReport.bytes: {error}') from error
         return self.read_report(msg)
-
-    def read_report(self, msg: RobotReport) -> Report:
-        """Return a robot's report."""
-        self._site(msg)
-        mode, safety = MODES.get(msg.mode), REASONS.get(msg.safety)
-        if mode is None or safety is None:
-            refuse(msg, 'mode', f'unknown mode {msg.mode} or reason {msg.safety}')
-        errors = msg.errors
-        if errors:
-            if len(errors) > 32:
-                refuse(msg, 'errors', f'{len(errors)} errors; at most 32 are allowed')
-            errors = tuple(short_text(msg, 'errors', error) for error in errors)
-        return Report(
-            robot_name(msg, msg.robot_id), msg.boot_id, count(msg, 'seq', msg.seq), mode,
-            msg.site_hash,
-            self._nodes(msg, 'held', msg.held), self._nodes(msg, 'wanted', msg.wanted),
-            self._pose(msg), within(msg, 'speed', msg.speed, -FAST_MPS, FAST_MPS),
-            self._node_or_none(msg, 'goal', msg.goal), count(msg, 'term', msg.term),
-            count(msg, 'lease_seq', msg.lease_seq),
-            count(msg, 'command_seq', msg.command_seq),
-            id_or_empty(msg, 'order_id', msg.order_id), msg.carrying,
-            or_nan(msg, 'load_mass', msg.load_mass, -MASS_KG, MASS_KG),
-            or_nan(msg, 'battery', msg.battery, 0.0, 1.0),
-            within(msg, 'pose_error', msg.pose_error, 0.0, FAR_M),
-            within(msg, 'footprint_radius', msg.footprint_radius, 0.0, RADIUS_M), safety,
-            msg.emergency_stop, tuple(errors), msg.follows,
-            self._nodes(msg, 'heir_of', msg.heir_of), self._nodes(msg, 'followed', msg.followed))
 
     def _pose(self, msg):
         """Return the pose of a report or state."""
@@ -277,18 +234,12 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
             count(msg, 'group_id', msg.group_id),
             self._nodes(msg, 'open_nodes', msg.open_nodes))
 
-    def write_grant(self, value: Grant) -> MovementAuthority:
-        """Return the message of a movement authority."""
-        return MovementAuthority(
-            header=self._header, site_id=self.site_id, robot_id=value.robot,
-            boot_id=value.boot_id, site_hash=value.site_hash, term=value.term,
-            seq=value.commit_index, ack_seq=value.ack_seq, heard_seq=value.heard_seq,
-            status=int(value.status), nodes=value.nodes, advice=value.advice,
-            advice_lookahead=value.advice_lookahead, reason=told(value.reason),
-            group_id=self.group_id, stays=value.stays, queue_moves=value.queue_moves,
-            successions=[node for node, _ in value.successions],
-            succession_entries=[entry for _, entry in value.successions],
-            advice_route=value.advice_route)
+    write_grant, read_grant = layout(
+        Grant, MovementAuthority, nodes=NODES, advice=NODE_OR_NONE, advice_route=NODES,
+        commit_index=checked(count)._replace(name='seq'),
+        successions=Spread(_read_successions, lambda pairs: {
+            'successions': [node for node, _ in pairs],
+            'succession_entries': [entry for _, entry in pairs]}))
 
     def grant_to_send(self, value: Grant):
         """Return a movement authority for a publisher: its bytes, or else its message."""
@@ -300,64 +251,10 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
         return (sound_grant(data, self.site_id, self._node_limit)
                 or self.read_grant(read_message(data, MovementAuthority)))
 
-    def read_grant(self, msg: MovementAuthority) -> Grant:
-        """Return a movement authority."""
-        self._site(msg)
-        pairs_up(msg, 'successions', msg.successions, msg.succession_entries)
-        return Grant(
-            robot_name(msg, msg.robot_id), msg.boot_id, msg.site_hash,
-            count(msg, 'term', msg.term), count(msg, 'ack_seq', msg.ack_seq),
-            count(msg, 'heard_seq', msg.heard_seq), self._nodes(msg, 'nodes', msg.nodes),
-            member(msg, 'status', GrantStatus, msg.status), count(msg, 'seq', msg.seq),
-            self._node_or_none(msg, 'advice', msg.advice), msg.advice_lookahead,
-            short_text(msg, 'reason', msg.reason), count(msg, 'group_id', msg.group_id), msg.stays,
-            tuple(zip(self._nodes(msg, 'successions', msg.successions), msg.succession_entries)),
-            msg.queue_moves, self._nodes(msg, 'advice_route', msg.advice_route))
-
-    def write_command(self, value: Command) -> TaskCommand:
-        """Return the message of a command."""
-        return TaskCommand(
-            header=self._header, site_id=self.site_id, robot_id=value.robot,
-            boot_id=value.boot_id, command_id=value.command_id, trace_id=value.trace_id,
-            term=value.term, seq=value.seq, heard_seq=value.heard_seq, ttl=float(value.ttl_s),
-            kind=int(value.kind), node=value.node, place=value.place,
-            target_seq=value.target_seq, order_id=value.order_id, step=value.step,
-            priority=value.priority, deadline=time_msg(value.deadline_s),
-            group_id=self.group_id, action_name=value.action_name,
-            parameters=write_parameters(value.parameters))
-
-    def read_command(self, msg: TaskCommand) -> Command:
-        """Return a command."""
-        self._site(msg)
-        return Command(
-            robot_name(msg, msg.robot_id), msg.boot_id, an_id(msg, 'command_id', msg.command_id),
-            short_text(msg, 'trace_id', msg.trace_id), count(msg, 'term', msg.term),
-            count(msg, 'seq', msg.seq), count(msg, 'heard_seq', msg.heard_seq),
-            within(msg, 'ttl', msg.ttl, 0.0, DURATION_S),
-            member(msg, 'kind', CommandKind, msg.kind),
-            self._node_or_none(msg, 'node', msg.node), short_text(msg, 'place', msg.place),
-            count(msg, 'target_seq', msg.target_seq),
-            id_or_empty(msg, 'order_id', msg.order_id), msg.step, msg.priority,
-            seconds_of(msg.deadline), count(msg, 'group_id', msg.group_id),
-            short_text(msg, 'action_name', msg.action_name),
-            read_parameters(msg, 'parameters', msg.parameters))
-
-    def write_ack(self, value: Ack) -> CommandAck:
-        """Return the message of a robot's answer."""
-        return CommandAck(
-            header=self._header, site_id=self.site_id, robot_id=value.robot,
-            boot_id=value.boot_id, command_id=value.command_id, trace_id=value.trace_id,
-            term=value.term, seq=value.seq, ack_seq=value.ack_seq, outcome=int(value.outcome),
-            reason=told(value.reason))
-
-    def read_ack(self, msg: CommandAck) -> Ack:
-        """Return a robot's answer to a command."""
-        self._site(msg)
-        return Ack(
-            robot_name(msg, msg.robot_id), msg.boot_id, an_id(msg, 'command_id', msg.command_id),
-            short_text(msg, 'trace_id', msg.trace_id), count(msg, 'term', msg.term),
-            count(msg, 'seq', msg.seq), count(msg, 'ack_seq', msg.ack_seq),
-            member(msg, 'outcome', Outcome, msg.outcome), short_text(msg, 'reason', msg.reason))
+    write_command, read_command = layout(
+        Command, TaskCommand, ttl_s=between(0.0, DURATION_S), node=NODE_OR_NONE,
+        parameters=checked(read_parameters, write=write_parameters))
+    write_ack, read_ack = layout(Ack, CommandAck)
 
     # -- consensus ------------------------------------------------------------------------------
 
