@@ -5,13 +5,14 @@
 from pathlib import Path
 from typing import Iterator, Tuple
 
-from docs.generate import page_path, page_text, PAGES, ROOT
+from docs.generate import operate_service, page_path, page_text, PAGES, ROOT
 from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.nodes.params import parameter_page
 
 
 def generated_files() -> Iterator[Tuple[Path, str]]:
-    """Yield the reference pages and the parameter files."""
+    """Yield the constants of Operate.srv, the reference pages and the parameter files."""
+    yield operate_service.PATH, operate_service.text()
     for name in PAGES:
         yield page_path(name), page_text(name)
     for name, kind in KINDS.items():

@@ -10,7 +10,10 @@ A command belongs to the group of its folder; one outside these folders is liste
 import argparse
 from importlib import import_module
 from types import MappingProxyType
-from typing import Callable, Mapping, Tuple, TYPE_CHECKING
+from typing import Callable, Dict, Mapping, Tuple, TYPE_CHECKING
+
+from robot_swarm_orch.domain.command_descriptor import Interface
+from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, generated_for
 
 # What `add_subparsers` returns. It has no public name, and is not subscriptable at run time.
 if TYPE_CHECKING:
@@ -19,6 +22,12 @@ else:
     Subcommands = argparse._SubParsersAction
 AddArgument = Callable[..., argparse.Action]
 """The `add_argument` method of a parser."""
+
+
+def _described(place: str, *names: str) -> Dict[str, Tuple[str, str]]:
+    """Return the rows of operator commands, whose help is in their descriptors."""
+    return {name: (place, DESCRIPTORS[name].help) for name in names}
+
 
 COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'demo': ('simulate.demo.add_demo',
@@ -43,8 +52,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                'cancel an order or order group; a picked load is set down'),
     'amend': ('operate.acts.add_acts',
               'change the priority or deadline of an order or order group'),
-    'confirm': ('operate.people.add_confirm', 'let an order continue that waits for a person'),
-    'press': ('operate.people.add_press', 'submit the order of a call button'),
+    **_described('operate.people.add_confirm', 'confirm'),
+    **_described('operate.people.add_press', 'press'),
     'orders': ('operate.orders.add_orders', 'show order counts and list the open orders'),
     'group': ('operate.orders.add_group',
               'show or follow the progress of an order group, such as a wave'),
@@ -55,33 +64,18 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
               'set or release an emergency stop for the fleet or one robot'),
     'alarm': ('operate.alarm.add_alarm',
               'raise or end a fire alarm, which sends robots to refuges'),
-    'pause': ('operate.bulk_commands.add_at_once',
-              'pause the fleet, selected robots, an area or an aisle'),
-    'resume': ('operate.bulk_commands.add_at_once',
-               'end a pause, or let a newly enrolled robot drive'),
-    'drain': ('operate.bulk_commands.add_at_once',
-              'let robots finish their orders and assign them no new ones'),
-    'undrain': ('operate.bulk_commands.add_at_once', 'assign orders to drained robots again'),
+    **_described('operate.bulk_commands.add_at_once', 'pause', 'resume', 'drain', 'undrain'),
     'manual': ('operate.bulk_commands.add_at_once',
                'switch robots to manual control, or back to automatic'),
     'close': ('operate.bulk_commands.add_at_once',
               'close an area, an aisle or the stretch between two places'),
     'open': ('operate.bulk_commands.add_at_once', 'reopen what was closed'),
-    'block': ('operate.fleet.add_block',
-              'block nodes or lanes for robots, for example after a spill'),
-    'unblock': ('operate.fleet.add_block', 'reopen blocked nodes or lanes'),
-    'enrol': ('operate.fleet.add_enrol',
-              'register a robot at a node, for example after a restore'),
-    'clear': ('operate.acts.add_acts',
-              'release the nodes of a robot that is switched off or removed'),
-    'settle': ('operate.acts.add_acts',
-               "record whether a robot's in-doubt pick or drop took place"),
-    'strand': ('operate.acts.add_acts',
-               "record where a robot's load now is, for another robot to fetch"),
-    'unload': ('operate.acts.add_acts', 'have a robot deliver a load that belongs to no order'),
+    **_described('operate.fleet.add_block', 'block', 'unblock'),
+    **_described('operate.fleet.add_enrol', 'enrol'),
+    **_described('operate.acts.add_acts', 'clear',
+                 *(one.name for one in generated_for(Interface.CLI))),
     'where': ('operate.loads.add_loads', 'show the current and past locations of a load'),
-    'occupy': ('operate.loads.add_loads', 'mark storage places as occupied'),
-    'vacate': ('operate.loads.add_loads', 'mark storage places as empty'),
+    **_described('operate.loads.add_loads', 'occupy', 'vacate'),
     'why': ('monitor.insight.add_insight',
             'explain why a robot is stopped, or the state of an order'),
     'doctor': ('monitor.insight.add_insight',

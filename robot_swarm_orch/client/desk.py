@@ -17,17 +17,18 @@ from typing import Callable, cast, Dict, List, Optional, Protocol, Tuple
 
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.order_sequences import in_turn
-from robot_swarm_orch.client.port import NoConsensus
+from robot_swarm_orch.client.port import GetReport, NoConsensus
 from robot_swarm_orch.client.replica_reads import ask_with_fallback
 from robot_swarm_orch.client.retries import pause_s
 from robot_swarm_orch.client.simulation import age_scale, confirms, is_paused, PAUSED
+from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
 from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.stops.overview import HeldStop, naming, StopOverview
 from robot_swarm_orch.stops.stop_set import has_unique_seq, stop_id, unique_seq
-from robot_swarm_orch.types import (
-    AuditNote, Clearance, Order, OrderState, OrderStatus, Settlement, Stranding, Unloading)
+from robot_swarm_orch.types import Order, OrderState, OrderStatus
 from robot_swarm_orch.util.breaker import Breaker
 
 # The leader tells the fleet's state once a second; who is silent for so long leads no more [s].
@@ -53,7 +54,7 @@ _UNKNOWN = '; the outcome is unknown, and it is safe to retry'
 # news. After an act the leader is asked for loads, until the others know of it, too [s].
 NEWS_S, ACT_KNOWN_S = 0.5, 1.0
 # Acts that a second call would refuse although the first was carried out.
-ONCE = (Clearance, Settlement, Stranding, Unloading, AuditNote)
+ONCE = tuple(one.type for one in DESCRIPTORS.values() if one.once)
 STOP_HEARING_S = 1.0  # unused; kept for programs written against release 0.1
 
 
@@ -284,6 +285,8 @@ class Desk:
 
     def _addressed(self, question, attempt):
         """Return a question with who is to answer it; where loads are, not only a leader knows."""
+        if isinstance(question, AuditQuery) and attempt % 2:  # the leader may lack that service
+            return GetReport((), question.to_text())
         if not isinstance(question, LoadSearch):
             return question
         is_fresh = self._timeout_s() - self._acted_s < ACT_KNOWN_S

@@ -11,17 +11,19 @@ reason for a command, and emergency stops, which bypass the log.
 from dataclasses import dataclass, field, replace
 import json
 import re
-from typing import Any, Dict, Optional, Sequence, Tuple
+from typing import Any, Dict, Mapping, Optional, Sequence, Tuple
 
-from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover, Together
+from robot_swarm_orch.domain.command_descriptor import Descriptor
+from robot_swarm_orch.domain.operator_commands import Blockage, descriptor_of, Takeover, Together
 
 COMMANDS = ('stops', 'closures', 'robots', 'orders', 'stock', 'site', 'rejected', 'other')
 """Categories of operator commands."""
 ROUTINE = ('submissions', 'faults', 'logins')
 """Categories with many records, which are listed only on request and kept for a shorter time."""
 PAGE_MAX = 500
+END_OF_TIME_MS = 1 << 62
 QUERY_MARK = '~audit '
-"""Prefix of a query in `by` of GetReport.srv: services cannot get new fields."""
+"""Prefix of a query in `by` of GetReport.srv, for coordinators without GetAudit.srv."""
 REASON_FOR = 'reason for '
 """Prefix of `what` in a note whose `result` is a reason; a subject follows."""
 FLEET = 'all robots'
@@ -82,6 +84,11 @@ class AuditQuery:
     who: str = ''
     limit: int = PAGE_MAX
 
+    def bounded(self) -> 'AuditQuery':
+        """Return it with known categories only, and a limit of one page."""
+        known = tuple(one for one in (*COMMANDS, *ROUTINE) if one in self.categories)
+        return replace(self, categories=known, limit=max(1, min(self.limit, PAGE_MAX)))
+
     def to_text(self) -> str:
         """Return it as `by` of a GetReport."""
         return QUERY_MARK + json.dumps([self.since_ms, self.before, self.categories, self.robot,
@@ -93,11 +100,18 @@ class AuditQuery:
         try:
             since_ms, (time_ms, index, position), categories, robot, who, limit = json.loads(
                 text.removeprefix(QUERY_MARK))[:6]
-            return cls(int(since_ms), (int(time_ms), int(index), int(position)),
-                       tuple(one for one in (*COMMANDS, *ROUTINE) if one in categories),
-                       str(robot), str(who), max(1, min(int(limit), PAGE_MAX)))
+            return cls(int(since_ms), (int(time_ms), int(index), int(position)), categories,
+                       str(robot), str(who), int(limit)).bounded()
         except (TypeError, KeyError, OverflowError, RecursionError) as error:
             raise ValueError(str(error)) from error
+
+
+@dataclass(frozen=True)
+class AuditPage:
+    """The answer to an AuditQuery. reason: why it failed, '' if it did not."""
+
+    records: Tuple[AuditRecord, ...] = ()
+    reason: str = ''
 
 
 @dataclass(frozen=True)
@@ -143,23 +157,24 @@ class StopNote:
 
 def subject_of(act: object) -> str:
     """
-    Return how a note names the command that its reason is for; '' if it cannot have one.
+    Return how a note names the command that its reason is for; '' if it is no command.
 
     A command for several robots is named by the first, with `+N` for the others.
     """
     if isinstance(act, Together):
         return f'{subject_of(act.acts[0])} +{len(act.acts) - 1}'
-    if isinstance(act, Pause):
-        return f'{"pause" if act.is_paused else "resume"} of {act.robot or act.area or FLEET}'
-    if isinstance(act, Drain):
-        return f'{"drain" if act.is_drained else "undrain"} of {act.robot}'
-    if isinstance(act, Takeover):
-        return f'{"manual" if act.is_manual else "automatic"} mode of {act.robot}'
-    if isinstance(act, Blockage):
-        first = min(act.nodes) if act.nodes else min(act.edges, default=(0, 0))[0]
-        return (f'{"block" if act.is_blocked else "unblock"} of {len(set(act.nodes))} nodes and '
-                f'{len(set(act.edges))} lanes at node {first}')
-    return ''
+    descriptor = descriptor_of(act)
+    return '' if descriptor is None else subject_in(descriptor, vars(act))
+
+
+def subject_in(descriptor: Descriptor, values: Mapping[str, Any]) -> str:
+    """Return `subject_of` a command, from its fields or from those of its event."""
+    if descriptor.type is Blockage:
+        nodes, edges = set(values['nodes']), set(values['edges'])
+        first = min(nodes) if nodes else min(edges, default=(0, 0))[0]
+        return f'{descriptor.name} of {len(nodes)} nodes and {len(edges)} lanes at node {first}'
+    mode = ' mode' if descriptor.type is Takeover else ''
+    return f'{descriptor.name}{mode} of {descriptor.target_in(values) or FLEET}'
 
 
 def stop_subject(stop_id: str) -> str:

@@ -1,14 +1,137 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Operator commands for orders, robots, lanes and the coordinator cluster (`Operate.srv`)."""
+"""
+The operator commands for orders, robots, lanes and the coordinator cluster.
 
-from dataclasses import dataclass
+Each is a frozen value with a descriptor (`command_descriptor.py`) for each name under which it is
+given. docs/project/contributing.md shows how to add one.
+"""
+
+from dataclasses import dataclass, replace
 from enum import IntEnum
-from typing import Tuple, Union
+from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple, TypeVar
+
+from robot_swarm_orch.domain.command_descriptor import Argument, Descriptor, Interface, Kind
 
 Nodes = Tuple[int, ...]
+_Class = TypeVar('_Class', bound=type)
+
+DESCRIPTORS: Dict[str, Descriptor] = {}
+"""All operator commands, by name."""
+
+ROBOT = Argument('robot', Kind.ROBOT, 'robot ID')
+ROBOTS = Argument('robot', Kind.ROBOTS, 'robot ID')
+ORDER = Argument('order_id', Kind.ORDER, 'order ID')
+WHY = Argument('why', Kind.TEXT, 'reason to record', 'result')
+_GROUP = Argument('group', Kind.GROUP, 'name of the order group')
+_COORDINATOR = Argument('coordinator', Kind.COORDINATOR, 'coordinator ID')
+_CHANGES = (Argument('priority', Kind.PRIORITY, 'new priority'),
+            Argument('deadline_s', Kind.DEADLINE, 'new deadline'))
 
 
+def command(name: str, verb: int, text: str, *arguments: Argument,
+            **more: Any) -> Callable[[_Class], _Class]:
+    """
+    Return a class decorator that registers a descriptor; `more` are its other fields.
+
+    With `undoes`, it stands above the decorator of that command, from which it takes all but the
+    texts, with the `fixed` flags negated.
+    """
+    def register(cls: _Class) -> _Class:
+        if name in DESCRIPTORS or any(one.verb == verb for one in DESCRIPTORS.values()):
+            raise ValueError(f'{name}: the name or the verb {verb} is taken')
+        if 'undoes' in more:
+            other = DESCRIPTORS[more['undoes']]
+            own = {'details': '', 'action': '', 'attempt': '', 'audit': '',
+                   'fixed': {flag: not value for flag, value in other.fixed.items()}, **more}
+            DESCRIPTORS[name] = replace(other, name=name, verb=verb, help=text, **own)
+        else:
+            DESCRIPTORS[name] = Descriptor(cls, name, verb, text, arguments, **more)
+        return cls
+    return register
+
+
+def generated_for(interface: Interface) -> List[Descriptor]:
+    """Return the commands that an interface derives from their descriptors."""
+    return [one for one in DESCRIPTORS.values() if interface in one.generated]
+
+
+def descriptor_of(value: object) -> Optional[Descriptor]:
+    """Return the descriptor of a command; None for a `Together`, and for what is no command."""
+    return next((one for one in DESCRIPTORS.values()
+                 if isinstance(value, one.type) and one.fits(vars(value))), None)
+
+
+def descriptor_of_event(kind: str, values: Mapping[str, Any]) -> Optional[Descriptor]:
+    """Return the command that is logged as an event with this class name and these fields."""
+    return next((one for one in DESCRIPTORS.values() if one.event == kind and one.fits(values)),
+                None)
+
+
+def undone(value: Any) -> Any:
+    """Return the command that takes one back; it must have one."""
+    if isinstance(value, Together):
+        return Together(tuple(map(undone, value.acts)))
+    return replace(value, **next(
+        one.fixed for one in DESCRIPTORS.values()
+        if one.undoes and DESCRIPTORS[one.undoes] is descriptor_of(value)))
+
+
+def make_command(name: str, operator_id: str = '', /, **values: Any) -> Any:
+    """Return a command from its arguments; for a list of several robots, a `Together`."""
+    descriptor = DESCRIPTORS[name]
+    for one in descriptor.arguments:
+        if one.kind is Kind.ROBOTS and isinstance(values.get(one.name), list):
+            acts = tuple(make_command(name, operator_id, **{**values, one.name: robot})
+                         for robot in dict.fromkeys(values[one.name] or ['']))
+            return acts[0] if len(acts) == 1 else Together(acts)
+    return descriptor.type(**values, **descriptor.fixed, operator_id=operator_id)
+
+
+def given_by(value: Any, operator_id: str) -> Any:
+    """Return a command with the name of its operator."""
+    if isinstance(value, Together):
+        return Together(tuple(given_by(one, operator_id) for one in value.acts))
+    return replace(value, operator_id=operator_id)
+
+
+def _why_not_there(enrolment: 'Enrolment', site: Any) -> str:
+    robot, node = enrolment.robot, enrolment.node
+    if node not in site.barred_to(robot):
+        return ''
+    return (f'{robot} is not allowed at {site.node_names[node]}, which is only for '
+            f'{" and ".join(sorted(site.only[node]))}: put it elsewhere')
+
+
+def _settled(event: Mapping[str, Any]) -> str:
+    return (f'Reported that the last pick or drop of {event["robot"]} '
+            + ('happened' if event['happened'] else 'did not happen'))
+
+
+def _amended(event: Mapping[str, Any]) -> str:
+    changes = [f'priority {event["priority"]}'] * (event['priority'] >= 0)
+    if event['deadline_s'] >= 0.0:
+        changes.append('new deadline' if event['deadline_s'] else 'no deadline')
+    return f'Changed order {event["order_id"]}: {", ".join(changes)}'
+
+
+def _paused(event: Mapping[str, Any]) -> str:
+    whom = event['robot'] or (f'the robots in {event["area"]}' if event['area'] else 'all robots')
+    return f'{"Paused" if event["is_paused"] else "Resumed"} {whom}'
+
+
+def _occupied(event: Mapping[str, Any]) -> str:
+    load = event['load_id']
+    return f'Marked {event["place"]} as {f"holding {load}" if load else "occupied"}'
+
+
+@command('enrol', 1, 'register a robot at a node, for example after a restore',
+         ROBOT, Argument('node', Kind.NODE, 'node where the robot is'),
+         details='Make sure that the robot really is there. The command is rejected while another '
+         'robot has reserved the node. The robot starts with its first order, or when it is '
+         'resumed.', role='admin', check=_why_not_there, generated=Interface.NONE,
+         event='Enrolled', event_values=lambda _: {'stays': True}, action='add_robot',
+         audit='Added {robot} to the fleet at {node}', attempt='add {} to the fleet')
 @dataclass(frozen=True)
 class Enrolment:
     """Operator command: enroll `robot` at `node`; rejected if another robot has reserved it."""
@@ -18,6 +141,10 @@ class Enrolment:
     operator_id: str = ''
 
 
+@command('clear', 2, 'release the nodes of a robot that is switched off or removed',
+         ROBOT, Argument('occupied', Kind.NODES, 'nodes that it still occupies', 'occupied'),
+         role='admin', once=True, generated=Interface.NONE, event='Cleared', action='remove_robot',
+         audit='Removed {robot} from the fleet', attempt='remove {} from the fleet')
 @dataclass(frozen=True)
 class Clearance:
     """
@@ -31,6 +158,10 @@ class Clearance:
     operator_id: str = ''
 
 
+@command('settle', 3, "record whether a robot's in-doubt pick or drop took place",
+         ROBOT, Argument('happened', Kind.FLAG, 'whether the pick or drop took place'),
+         details='Check on site first.', once=True, generated=Interface.CLI | Interface.HTTP,
+         event='Settled', audit=_settled, attempt='report where the load of {} is')
 @dataclass(frozen=True)
 class Settlement:
     """Operator command: record whether the in-doubt pick or drop of `robot` took place."""
@@ -40,6 +171,13 @@ class Settlement:
     operator_id: str = ''
 
 
+@command('unblock', 8, 'reopen blocked nodes or lanes', undoes='block', event='WayUnblocked',
+         action='open', audit='Opened {ways}')
+@command('block', 7, 'block nodes or lanes for robots, for example after a spill',
+         Argument('nodes', Kind.NODES, 'nodes'), Argument('edges', Kind.LANES, 'lanes'),
+         details='Robots replan around them immediately; a robot already on a lane drives to its '
+         'end. Blocks survive restarts.', fixed={'is_blocked': True}, generated=Interface.NONE,
+         event='WayBlocked', category='closures', action='close', audit='Closed {ways}')
 @dataclass(frozen=True)
 class Blockage:
     """
@@ -62,6 +200,12 @@ class GroupVerb(IntEnum):
     TRANSFER = 6
 
 
+@command('transfer', 6, 'transfer leadership, by default to the most up-to-date coordinator',
+         _COORDINATOR, fixed={'verb': GroupVerb.TRANSFER}, generated=Interface.NONE)
+@command('remove', 5, 'remove a coordinator, unless the rest would have no quorum', _COORDINATOR,
+         fixed={'verb': GroupVerb.REMOVE}, requires=('coordinator',), generated=Interface.NONE)
+@command('add', 4, 'add a coordinator, which copies the log and then votes', _COORDINATOR,
+         fixed={'verb': GroupVerb.ADD}, requires=('coordinator',), generated=Interface.NONE)
 @dataclass(frozen=True)
 class GroupAct:
     """
@@ -75,6 +219,9 @@ class GroupAct:
     operator_id: str = ''
 
 
+@command('cancel', 9, 'cancel an order; a load already picked up is set down', ORDER,
+         generated=Interface.SCENARIO, event='OrderCancelled', category='orders',
+         action='cancel_order', audit='Cancelled order {order_id}')
 @dataclass(frozen=True)
 class Cancellation:
     """Operator or client command: cancel an order; a load already picked up is set down."""
@@ -83,6 +230,9 @@ class Cancellation:
     operator_id: str = ''
 
 
+@command('amend', 10, 'change the priority or deadline of an open order', ORDER, *_CHANGES,
+         generated=Interface.NONE, event='OrderAmended', category='orders', action='change_order',
+         audit=_amended)
 @dataclass(frozen=True)
 class Amendment:
     """
@@ -97,6 +247,11 @@ class Amendment:
     operator_id: str = ''
 
 
+@command('confirm', 27, 'let an order continue that waits for a person', ORDER,
+         Argument('wait', Kind.NUMBER, 'number of the wait, from `waits for confirmation N`'),
+         details='A retry never ends a later wait.', generated=Interface.NONE,
+         event='WaitConfirmed', category='orders', action='confirm_order',
+         audit='Confirmed order {order_id}', attempt='confirm order {}')
 @dataclass(frozen=True)
 class Confirmation:
     """
@@ -110,6 +265,11 @@ class Confirmation:
     operator_id: str = ''
 
 
+@command('press', 28, 'submit the order of a call button',
+         Argument('button', Kind.TEXT, 'name of the button in the site file'),
+         replace(ORDER, help='ID for the order, which makes a retry safe'),
+         generated=Interface.NONE, event='ButtonPressed', category='submissions',
+         action='press_button', audit='Pressed the call button {button}')
 @dataclass(frozen=True)
 class ButtonPress:
     """Operator command: submit the order of a call button; `order_id` is the idempotency key."""
@@ -119,6 +279,8 @@ class ButtonPress:
     operator_id: str = ''
 
 
+@command('cancel_group', 22, 'cancel all orders of a group; loads already picked up are set down',
+         _GROUP, generated=Interface.NONE)
 @dataclass(frozen=True)
 class GroupCancellation:
     """Operator command: apply a Cancellation to every order of an order group."""
@@ -127,6 +289,8 @@ class GroupCancellation:
     operator_id: str = ''
 
 
+@command('amend_group', 23, 'change the priority or deadline of all open orders of a group',
+         _GROUP, *_CHANGES, generated=Interface.NONE)
 @dataclass(frozen=True)
 class GroupAmendment:
     """Operator command: apply an Amendment to every order of a group that has not ended."""
@@ -137,6 +301,14 @@ class GroupAmendment:
     operator_id: str = ''
 
 
+@command('resume', 12, 'end a pause, or let a newly enrolled robot drive', undoes='pause',
+         audit=_paused)
+@command('pause', 11, 'pause the fleet, selected robots, an area or an aisle',
+         ROBOTS, Argument('area', Kind.AREA, 'name of an area in the site file'),
+         details='Paused robots keep their orders and stop at the end of their reserved route. A '
+         'pause survives restarts. It is not an emergency stop.', fixed={'is_paused': True},
+         generated=Interface.HTTP, event='PauseSet', category='closures',
+         audit=_paused)
 @dataclass(frozen=True)
 class Pause:
     """
@@ -152,6 +324,12 @@ class Pause:
     operator_id: str = ''
 
 
+@command('undrain', 14, 'assign orders to drained robots again', undoes='drain',
+         action='in_service', audit='Returned {robot} to service', attempt='return {} to service')
+@command('drain', 13, 'let robots finish their orders and assign them no new ones', ROBOTS,
+         fixed={'is_drained': True}, generated=~Interface.CLI, event='DrainSet',
+         action='out_of_service', audit='Took {robot} out of service',
+         attempt='take {} out of service')
 @dataclass(frozen=True)
 class Drain:
     """Operator command: let `robot` finish its current work and assign it no new orders."""
@@ -161,6 +339,14 @@ class Drain:
     operator_id: str = ''
 
 
+@command('automatic', 21, 'switch robots back to automatic mode', undoes='manual',
+         details='A robot continues from its current node.',
+         audit='Switched {robot} to automatic mode', attempt='switch {} to automatic mode')
+@command('manual', 20, 'switch robots to manual mode', ROBOTS,
+         details='A person drives the robot and is responsible for its safety. It keeps its order '
+         'and its reserved nodes.', fixed={'is_manual': True}, generated=Interface.HTTP,
+         event='ManualSet', audit='Switched {robot} to manual mode',
+         attempt='switch {} to manual mode')
 @dataclass(frozen=True)
 class Takeover:
     """
@@ -175,6 +361,12 @@ class Takeover:
     operator_id: str = ''
 
 
+@command('alarm', 25, 'make all robots leave the escape routes, drive to a refuge and stop',
+         Argument('text', Kind.TEXT, 'location or cause'), WHY,
+         details='Orders and loads are kept. The fleet status lists the robots still in an escape '
+         'route.', generated=Interface.NONE, event='AlarmRaised',
+         event_values=lambda alarm: {'source': alarm.source or alarm.operator_id},
+         category='stops', audit='Raised an alarm: {text}')
 @dataclass(frozen=True)
 class Alarm:
     """
@@ -190,6 +382,10 @@ class Alarm:
     operator_id: str = ''
 
 
+@command('end_alarm', 26, 'end all alarms and resume work', WHY,
+         details='Check on site first. Rejected while a fire panel signals an alarm.',
+         role='admin', generated=Interface.NONE, event='AlarmEnded', category='stops',
+         audit='Ended the alarm')
 @dataclass(frozen=True)
 class AlarmEnd:
     """Operator command: end all alarms and resume work."""
@@ -202,7 +398,7 @@ class AlarmEnd:
 class Together:
     """One command for several robots, applied to all or none in a single log entry."""
 
-    acts: Tuple[Union[Pause, Drain, Takeover], ...]
+    acts: Tuple[Any, ...]  # commands of one name, each for one robot
 
     @property
     def operator_id(self) -> str:
@@ -210,6 +406,12 @@ class Together:
         return self.acts[0].operator_id
 
 
+@command('strand', 15, "record where a robot's load now is, for another robot to fetch",
+         replace(ROBOT, help='robot that carried the load'),
+         Argument('place', Kind.LOAD_PLACE, 'place where the load is now'),
+         once=True, generated=Interface.CLI, event='LoadStranded', action='load_removed',
+         audit='Reported that the load of {robot} is now at {place}',
+         attempt='report that the load was taken off {}')
 @dataclass(frozen=True)
 class Stranding:
     """Operator command: record that the load was taken off `robot` and is now at `place`."""
@@ -219,6 +421,11 @@ class Stranding:
     operator_id: str = ''
 
 
+@command('unload', 19, 'have a robot deliver a load that belongs to no order',
+         replace(ROBOT, help='robot that carries the load'),
+         Argument('place', Kind.LOAD_PLACE, 'place to deliver the load to'),
+         details='Use it when a robot returns with a load that was recorded elsewhere, or was '
+         'loaded by hand.', once=True, generated=Interface.CLI | Interface.HTTP)
 @dataclass(frozen=True)
 class Unloading:
     """Operator command: have `robot` deliver a load that belongs to no order to `place`."""
@@ -228,6 +435,13 @@ class Unloading:
     operator_id: str = ''
 
 
+@command('vacate', 17, 'mark storage places as empty', undoes='occupy', action='set_stock',
+         audit='Marked {place} as empty')
+@command('occupy', 16, 'mark storage places as occupied',
+         Argument('place', Kind.LOAD_PLACE, 'storage place'),
+         Argument('load_id', Kind.TEXT, 'name of the load', 'load_id'),
+         fixed={'is_occupied': True}, generated=Interface.NONE, event='SlotSet', category='stock',
+         action='set_stock', audit=_occupied)
 @dataclass(frozen=True)
 class SlotWord:
     """Operator command: mark a storage place as occupied or empty."""
@@ -238,6 +452,10 @@ class SlotWord:
     operator_id: str = ''
 
 
+@command('change_site', 24, 'switch the fleet to a new version of its site',
+         Argument('text', Kind.SITE_FILE, 'text of the site file'), replace(WHY, name='note'),
+         role='admin', generated=Interface.NONE, event='SiteProposed', category='site',
+         audit='Changed the site layout')
 @dataclass(frozen=True)
 class SiteChange:
     """
@@ -251,6 +469,9 @@ class SiteChange:
     operator_id: str = ''
 
 
+@command('audit', 18, 'write an audit record', Argument('what', Kind.TEXT, 'what was attempted'),
+         Argument('result', Kind.TEXT, 'the outcome', 'result'),
+         once=True, generated=Interface.NONE, event='Noted', category='other')
 @dataclass(frozen=True)
 class AuditNote:
     """An audit record of an attempted change and its result, if no other log entry covers it."""

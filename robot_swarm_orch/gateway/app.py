@@ -29,11 +29,12 @@ from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
-from robot_swarm_orch.gateway.routes.acts import add_act_routes, notes_of
+from robot_swarm_orch.gateway.routes.acts import add_act_routes
 from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.audit import add_audit_routes
 from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
+from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
 from robot_swarm_orch.gateway.routes.loads import add_load_routes
 from robot_swarm_orch.gateway.routes.maps import add_map_routes

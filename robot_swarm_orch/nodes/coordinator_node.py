@@ -179,13 +179,13 @@ class CoordinatorNode(Host):
             topics.GET_ORDER, topics.LIST_ORDERS, topics.GET_LOG, topics.GET_GROUP,
             topics.FIND_ORDERS))
         self._reading_desk = ReadingDesk(self._replica, self._scribe, self.wire, *readers)
-        reports = endpoints.desk(node, topics.GET_REPORT)
-        self._report_desk = ReportService(self._scribe, reports)
+        reports = endpoints.desk(node, topics.GET_REPORT), endpoints.desk(node, topics.GET_AUDIT)
+        self._report_desk = ReportService(self._scribe, *reports)
         self._load_desk = LoadService(self._replica, self._scribe, self.wire,
                                       endpoints.desk(node, topics.FIND_LOADS))
         self._ears_of_all = WaitSet(self.context, (self._raft_in,))
         self._ears_of_leader = WaitSet(self.context, (self._raft_in, *self._door.inboxes),
-                                       (*desks, *readers, reports))
+                                       (*desks, *readers, *reports))
         self._ears_when_behind = WaitSet(self.context, (self._raft_in,), desks[1:])
         self._talk = RobotTopics(
             node, endpoints, self.wire, self._replica, self._trail,

@@ -10,6 +10,7 @@ from robot_swarm_orch.coordinator.event_log import chronicle_file, report_store
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.audit import AuditPage, AuditQuery
 from robot_swarm_orch.raft import NORMAL
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.util.codec import unpack
@@ -17,7 +18,9 @@ from virtual_fleet import VirtualFleet
 
 
 class Recorded:
-    """Mix-in before a VirtualFleet: answers GetReport from all that was committed."""
+    """Mix-in before a VirtualFleet: answers reports and audit queries from the log."""
+
+    has_audit_service = True
 
     def __init__(self, *given, **more):
         """Start the fleet, and listen to its commits from the first one on."""
@@ -51,7 +54,10 @@ class Recorded:
 
     def call(self, number, question):
         """Call the leader."""
-        if not isinstance(question, GetReport) or self.cluster.leader() is None:
+        is_audit = isinstance(question, AuditQuery)
+        if is_audit and not self.has_audit_service:
+            return
+        if not (is_audit or isinstance(question, GetReport)) or self.cluster.leader() is None:
             super().call(number, question)
             return
         folder = Path(self._folder.name)
@@ -60,7 +66,8 @@ class Recorded:
             log.write(self._notes.take())
             while store.follow(log):
                 pass
-            self.desk.hear_answer(number, store.answer(question.bounds, question.group))
+            self.desk.hear_answer(number, AuditPage(tuple(store.audit(question))) if is_audit
+                                  else store.answer(question.bounds, question.group))
 
 
 class RecordedFleet(Recorded, VirtualFleet):

@@ -12,7 +12,7 @@ from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.alerts.book import AlertBook, Condition, ENDED_KEPT
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.alerts.store import read_alerts
-from robot_swarm_orch.gateway.routes.acts import notes_of
+from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.types import LogLine
 import virtual_fleet
 from virtual_fleet import SITE

@@ -14,7 +14,7 @@ from recorded_fleet import RecordedFleet
 from robot_swarm_orch.domain.operator_commands import AuditNote, Drain, Together
 from robot_swarm_orch.gateway.audit.note_files import NoteFiles
 from robot_swarm_orch.gateway.notes import KEPT_MAX
-from robot_swarm_orch.gateway.routes.acts import notes_of, WithReason
+from robot_swarm_orch.gateway.routes.commands import notes_of, WithReason
 from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import EmergencyStop
 from robot_swarm_orch.util.precedence import PRECEDENCE
@@ -53,6 +53,16 @@ def watch(rig, for_s):
     for _ in range(int(for_s)):
         rig.run(look())
         rig.fleet.cluster.run(1.0)
+
+
+def test_a_leader_without_the_audit_service_gives_the_same_trail(rig):
+    post(rig, '/robots/r001/drain', reason='flat tyre')
+    asked = []
+    rig.overhear(lambda question: asked.append(type(question).__name__))
+    with_service = trail(rig)
+    assert asked == ['AuditQuery'] and with_service['records'][0]['reason'] == 'flat tyre'
+    rig.fleet.has_audit_service = False
+    assert trail(rig) == with_service and asked[1:] == ['AuditQuery', 'GetReport']
 
 
 def test_closures_carry_their_reason_and_commands_from_elsewhere_are_listed(rig):

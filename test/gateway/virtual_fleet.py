@@ -16,7 +16,7 @@ from robot_swarm_orch.coordinator.event_log.order_search import filter_of, page_
 from robot_swarm_orch.coordinator.state.load_places import known_loads, load_names
 from robot_swarm_orch.coordinator.state.order_dependencies import how_many
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
-from robot_swarm_orch.domain.audit import QUERY_MARK
+from robot_swarm_orch.domain.audit import AuditPage, AuditQuery, QUERY_MARK
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
@@ -31,7 +31,8 @@ from staged_fleet import Staged
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 PATIENCE_S = 1.0
 TERMS = 'group', 'after', 'not_before_s', 'appointment_s', 'repeat'
-QUESTIONS = GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport
+QUESTIONS = (GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport,
+             AuditQuery)
 _READY = Mode.AUTOMATIC, Reason.NONE
 CLOCK = LogClock()
 CLOCK.note(0, 1)
@@ -178,8 +179,10 @@ def read(replica, question):
         terms = record and dict(zip(TERMS, (
             record.group, record.after, record.not_before_s, record.appointment_s, record.repeat)))
         return GroupPage(group if any(counts) else '', tuple(counts), terms)
+    if isinstance(question, AuditQuery):
+        return AuditPage()  # `recorded_fleet.py` has an audit trail
     if isinstance(question, GetReport) and question.group.startswith(QUERY_MARK):
-        return Report()  # `recorded_fleet.py` has an audit trail
+        return Report()
     if isinstance(question, GetReport):
         sums = [0] * len(SUMS)
         sums[SUMS.index('done')] = state.done

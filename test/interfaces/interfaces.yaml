@@ -347,6 +347,7 @@ services:
   /edge/get_transition_graph: lifecycle_msgs/srv/GetAvailableTransitions
   /fleet/ring/find_loads: robot_swarm_orch/srv/FindLoads
   /fleet/ring/find_orders: robot_swarm_orch/srv/FindOrders
+  /fleet/ring/get_audit: robot_swarm_orch/srv/GetAudit
   /fleet/ring/get_group: robot_swarm_orch/srv/GetGroup
   /fleet/ring/get_log: robot_swarm_orch/srv/GetLog
   /fleet/ring/get_order: robot_swarm_orch/srv/GetOrder
@@ -1350,6 +1351,17 @@ types:
   - uint64 seq
   - string reason
   - uint64 sent_ns
+  robot_swarm_orch/msg/AuditRecord:
+  - int64 time_ms
+  - uint64 index
+  - uint32 position
+  - string category
+  - string kind
+  - string who
+  - string robot_id
+  - string details
+  - string[] reasons
+  - string[] reason_authors
   robot_swarm_orch/msg/Bid:
   - std_msgs/Header header
   - string site_id
@@ -1904,6 +1916,18 @@ types:
   - OrderFacts[] facts
   - string next
   - uint32 live
+  robot_swarm_orch/srv/GetAudit:
+  - int64 since_ms
+  - int64 before_ms
+  - uint64 before_index
+  - uint32 before_position
+  - string[] categories
+  - string robot_id
+  - string who
+  - uint16 limit
+  - '---'
+  - string reason
+  - AuditRecord[] records
   robot_swarm_orch/srv/GetGroup:
   - string group
   - string order_id

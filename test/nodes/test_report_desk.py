@@ -17,7 +17,8 @@ from robot_swarm_orch.domain.report_fields import HOUR_S, SUMS  # noqa: E402
 from robot_swarm_orch.nodes.client.radio import read_report  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe  # noqa: E402
-from robot_swarm_orch.srv import GetReport  # noqa: E402
+from robot_swarm_orch.nodes.messages.audit_wire import read_page, write_query  # noqa: E402
+from robot_swarm_orch.srv import GetAudit, GetReport  # noqa: E402
 
 BOUNDS = [START_MS // 1000 // HOUR_S * HOUR_S + hour * HOUR_S for hour in range(3)]
 
@@ -47,15 +48,15 @@ def scribe(tmp_path):
     made.close()
 
 
-def answered(scribe, *requests):
+def answered(scribe, *requests, read=read_report):
     """Return what a leader answers."""
     calls = Calls(*requests)
-    ReportService(scribe, calls).serve(True)
+    ReportService(scribe, *(calls, Calls())[::1 if read is read_report else -1]).serve(True)
     until_s = time.monotonic() + 20.0
     while len(calls.answers) < len(requests) and time.monotonic() < until_s:
         scribe.deliver()
         time.sleep(0.001)
-    return [read_report(response) for _, response in sorted(
+    return [read(response) for _, response in sorted(
         calls.answers, key=lambda answer: answer[0])]
 
 
@@ -69,11 +70,19 @@ def test_a_report_arrives_as_it_is_kept_with_all_that_came_before_the_question(s
         assert kept.report(BOUNDS, 'robot') == by_robot
 
 
-def test_the_audit_trail_travels_in_the_same_service(scribe):
-    [found] = answered(scribe, GetReport.Request(by=AuditQuery(0, (1 << 62, 0, 0)).to_text()))
+def test_the_audit_trail_is_the_same_in_its_own_service_and_in_the_released_form(scribe):
+    query = AuditQuery(0, (1 << 62, 0, 0))
+    [found] = answered(scribe, GetReport.Request(by=query.to_text()))
     records = [AuditRecord.from_json(row.name) for row in found.rows]
     assert [(one.kind, one.robot, one.who) for one in records] == [
         ('Enrolled', 'r1', 'ann'), ('Enrolled', 'r0', 'ann')]
+    pages = answered(
+        scribe, write_query(query), GetAudit.Request(), GetAudit.Request(robot_id='r0'),
+        write_query(AuditQuery(0, records[0].cursor)), GetAudit.Request(limit=1),
+        GetAudit.Request(categories=['tea']), GetAudit.Request(before_index=(1 << 64) - 1,
+                                                               before_ms=1), read=read_page)
+    assert [list(page.records) for page in pages] == [
+        records, records, records[1:], records[1:], records[:1], [], []]
 
 
 def test_what_cannot_be_asked_is_answered_with_the_reason(scribe):
@@ -84,7 +93,7 @@ def test_what_cannot_be_asked_is_answered_with_the_reason(scribe):
 
 def test_followers_answer_nobody(scribe):
     calls = Calls(GetReport.Request(bounds=BOUNDS))
-    ReportService(scribe, calls).serve(False)
+    ReportService(scribe, calls, Calls(GetAudit.Request())).serve(False)
     assert not calls.requests()
     assert answered(scribe) == [] == calls.answers
 
@@ -94,6 +103,7 @@ def test_sums_that_cannot_be_written_hold_up_neither_the_event_log_nor_its_reade
     made = Scribe(tmp_path, Bounds(reserve_bytes=0))
     try:
         assert 'unable to open' in answered(made, GetReport.Request(bounds=BOUNDS))[0].reason
+        assert 'unable to open' in answered(made, GetAudit.Request(), read=read_page)[0].reason
         assert 'report statistics' in made.sums_trouble and not made.trouble
     finally:
         made.close()

@@ -12,7 +12,6 @@ import sys
 
 import pytest
 from robot_swarm_orch.coordinator.order_group_commands import OF_GROUPS
-from robot_swarm_orch.coordinator.state import operating
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
 from robot_swarm_orch.sim.verification.console import COMMANDS, name_of
@@ -139,7 +138,7 @@ def test_every_operator_command_is_exercised(monkeypatch):
 
 def test_the_commands_are_those_that_a_coordinator_takes():
     assert {'Clearance', 'Enrolment', 'Settlement', 'Stranding', 'Takeover', 'GroupAct.ADD',
-            *(command.__name__ for command in (*operating._EVENTS, *OF_GROUPS))} <= set(COMMANDS)
+            'Together', *(command.__name__ for command in OF_GROUPS)} <= set(COMMANDS)
 
 
 def test_the_summary_counts_each_fault_and_command():

@@ -8,21 +8,24 @@ log; the exit status is 1 when it was refused.
 """
 
 from dataclasses import replace
+from functools import partial
 import sys
 import time
 
 from robot_swarm_orch.cli.arguments import a_priority
 from robot_swarm_orch.cli.commands import help_of
 from robot_swarm_orch.cli.common import add_common, add_site_file, on_fleet
+from robot_swarm_orch.cli.operate.described import add_arguments, command_of
 from robot_swarm_orch.cli.times import a_duration
+from robot_swarm_orch.domain.command_descriptor import Interface
 from robot_swarm_orch.domain.operator_commands import (
-    Amendment, Cancellation, Clearance, GroupAmendment, GroupCancellation, Settlement, Stranding,
-    Unloading)
+    Amendment, Cancellation, Clearance, generated_for, given_by, GroupAmendment, GroupCancellation,
+    Stranding)
 from robot_swarm_orch.errors import ConfigError
 
 
 def add_acts(verbs) -> None:
-    """Add `swarm cancel`, `amend`, `clear`, `settle`, `strand` and `unload`."""
+    """Add `swarm cancel`, `amend`, `clear`, and the commands that descriptors generate."""
     def add(name, make, more=''):
         text = help_of(name)
         command = verbs.add_parser(name, help=text, description=text[0].upper() + text[1:]
@@ -53,18 +56,8 @@ def add_acts(verbs) -> None:
           'a node number (default: none)')
     given('--confirm', action='append', default=[], metavar='ROBOT',
           help='confirm without a prompt, for scripts; give it twice')
-    given = add('settle', lambda options: Settlement(options.robot,
-                                                     options.happened == 'happened'))
-    given('robot', metavar='ROBOT', help='robot ID')
-    given('happened', choices=('happened', 'not'), help='whether the pick or drop took place')
-    given = add('strand', lambda options: Stranding(options.robot, options.place))
-    given('robot', metavar='ROBOT', help='robot that carried the load')
-    given('place', metavar='PLACE', help='place where the load is now')
-    given = add('unload', lambda options: Unloading(options.robot, options.place),
-                ' Use it when a robot returns with a load that was recorded elsewhere, or was '
-                'loaded by hand.')
-    given('robot', metavar='ROBOT', help='robot that carries the load')
-    given('place', metavar='PLACE', help='place to deliver the load to')
+    for one in generated_for(Interface.CLI):
+        add_arguments(add(one.name, partial(command_of, one), f' {one.details}'.rstrip()), one)
 
 
 def _nodes(text):
@@ -138,5 +131,5 @@ def _send(options) -> int:
         if options.act_of is _amendment and options.deadline:
             made = replace(made, deadline_s=client.fleet_time_s() + options.deadline)
         do = strand_load if isinstance(made, Stranding) else act
-        return do(client, options, replace(made, operator_id=operator()))
+        return do(client, options, given_by(made, operator()))
     return on_fleet(send, options)

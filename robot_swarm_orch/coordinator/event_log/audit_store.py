@@ -12,15 +12,15 @@ from dataclasses import fields, replace
 import json
 import re
 from sqlite3 import Connection
-from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.wording import who_of
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, REASON_FOR, record_subject, ROUTINE, stop_subject, StopNote,
-    subject_of)
-from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover
+    subject_in)
+from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
 from robot_swarm_orch.types import Outcome
 
 SCHEMA = """
@@ -42,25 +42,14 @@ _GAP = 'gap'
 _AT = 'time_ms = ? AND idx = ? AND position = ?'
 
 _CATEGORIES: Mapping[type, str] = {
-    events.AlarmRaised: 'stops', events.AlarmEnded: 'stops',
-    events.WayBlocked: 'closures', events.WayUnblocked: 'closures', events.PauseSet: 'closures',
-    events.DrainSet: 'robots', events.ManualSet: 'robots', events.Enrolled: 'robots',
-    events.Cleared: 'robots', events.Settled: 'robots', events.LoadStranded: 'robots',
-    events.OrderCancelled: 'orders', events.OrderAmended: 'orders', events.WaitConfirmed: 'orders',
-    events.SlotSet: 'stock', events.SiteProposed: 'site', events.SiteOpened: 'site',
-    events.Noted: 'other', events.OrderPlaced: 'submissions', events.ButtonPressed: 'submissions',
+    **{getattr(events, one.event): one.category for one in DESCRIPTORS.values() if one.event},
+    events.SiteOpened: 'site', events.OrderPlaced: 'submissions',
     events.RobotLost: 'faults', events.RobotFound: 'faults', events.BootRegistered: 'faults',
     events.CommandAcked: 'faults'}
 # Of some events only these fields are kept.
 _FIELDS: Mapping[type, Tuple[str, ...]] = {
     events.SiteProposed: ('note',), events.LoadStranded: ('place',),
     events.OrderPlaced: ('order_id', 'kind', 'pick', 'drop', 'load_id', 'only_robot')}
-_ACTS: Mapping[type, Callable[[Any], object]] = {
-    events.PauseSet: lambda event: Pause(event.robot, event.area, event.is_paused),
-    events.DrainSet: lambda event: Drain(event.robot, event.is_drained),
-    events.ManualSet: lambda event: Takeover(event.robot, event.is_manual),
-    events.WayBlocked: lambda event: Blockage(event.nodes, event.edges, True),
-    events.WayUnblocked: lambda event: Blockage(event.nodes, event.edges, False)}
 
 
 class AuditStore:
@@ -98,8 +87,9 @@ class AuditStore:
                 if isinstance(event, events.Noted):
                     self._add_note(record, event)
                 else:
-                    act = _ACTS.get(type(event))
-                    self._insert(record, subject_of(act(event)) if act else None)
+                    values = {**record.details, 'robot': record.robot}
+                    command = descriptor_of_event(record.kind, values)
+                    self._insert(record, subject_in(command, values) if command else None)
 
     def add_gap(self, index: int, since_ms: int, until_ms: int) -> None:
         """Record that this coordinator has missed the entries of some time, up to an index."""
@@ -198,8 +188,8 @@ class AuditStore:
 def _record(entry: Applied, position: int, event: Any) -> Optional[AuditRecord]:
     """Return the record of an event, None if the trail does not list it."""
     category = _CATEGORIES.get(type(event))
-    if category is None or isinstance(event, events.CommandAcked) and event.outcome in (
-            Outcome.DONE, Outcome.REJECTED) or getattr(event, 'reason', '') == 'cancelled':
+    if category is None or isinstance(event, events.CommandAcked) and (
+            event.outcome in (Outcome.DONE, Outcome.REJECTED) or event.reason == 'cancelled'):
         return None
     robot = getattr(event, 'robot', '') or getattr(event, 'only_robot', '')
     if isinstance(event, events.PauseSet) and robot:

@@ -9,7 +9,7 @@ who may say what, and when.
 """
 
 from robot_swarm_orch.coordinator.state import (
-    derived_orders, earlier_rules, order_dependencies, saga)
+    derived_orders, earlier_rules, events, order_dependencies, saga)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
@@ -375,3 +375,28 @@ def repeat(state, event, effects) -> str:
     order.repeat = ''
     state.touch(order, effects)
     return ''
+
+
+APPLY = {
+    events.OrderPlaced: place,
+    events.TaskAssigned: assign,
+    events.Settled: settle,
+    events.OrdersForgotten: forget,
+    events.OrderCancelled: cancel,
+    events.OrderAmended: amend,
+    events.OrderRedirected: redirect,
+    events.PlaceChosen: choose_place,
+    events.WaitConfirmed: confirm,
+    events.WaitTimedOut: time_out,
+    events.OrderHeld: hold,
+    events.OrderGivenUp: give_up,
+    events.LoadHandedOver: hand_over,
+    events.TaskPreempted: preempt,
+    events.LoadStranded: strand,
+    events.OrderSplit: split,
+    events.OrderRepeated: repeat,
+    events.DeadlinesMissed: miss_deadlines,
+    events.SlotsLaid: lay_slots,
+    events.SlotSet: set_slot,
+}
+"""The function that applies each of these events."""

@@ -175,3 +175,20 @@ def _list(state: _Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
         return f'{robot} is unknown'
     (listed.add if is_in else listed.discard)(robot)
     return ''
+
+
+APPLY = {
+    events.SiteLaid: lay_site,
+    events.Enrolled: enrol,
+    events.Cleared: clear,
+    events.BootRegistered: register_boot,
+    events.AuthorityChanged: change_authority,
+    events.RobotLost: lose,
+    events.RobotFound: find,
+    events.WayBlocked: block,
+    events.WayUnblocked: unblock,
+    events.PauseSet: pause,
+    events.DrainSet: drain,
+    events.ManualSet: take_over,
+}
+"""The function that applies each of these events."""

@@ -10,6 +10,7 @@ from robot_swarm_orch.client.port import FleetPort, GetReport, NoConsensus
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, Cursor, PAGE_MAX, REASON_FOR, stop_subject, StopNote)
 from robot_swarm_orch.domain.operator_commands import AuditNote
+from robot_swarm_orch.domain.report_fields import Report
 
 _PAGES_MAX = 100
 
@@ -50,12 +51,15 @@ async def _logged(port: FleetPort, query: AuditQuery,
         raise NoConsensus('no leader', port.leader(), 1.0)
     records: List[AuditRecord] = []
     ask = replace(query, limit=PAGE_MAX if matches else min(PAGE_MAX, query.limit + 1))
+    is_report = False  # a leader without GetAudit answers the same in a report
     for _ in range(_PAGES_MAX):
-        report = await port.ask(GetReport((), ask.to_text()))
-        if report.reason:
+        answer = await port.ask(GetReport((), ask.to_text()) if is_report else ask)
+        is_report = isinstance(answer, Report)
+        if answer.reason:
             return Found([], None, 'The audit trail cannot be read. Ask your administrator to '
                          'check that all coordinators are upgraded and have free disk space.')
-        page = [AuditRecord.from_json(row.name) for row in report.rows]
+        page = [AuditRecord.from_json(row.name) for row in answer.rows] if is_report else (
+            answer.records)
         records += filter(matches, page)
         if len(records) > query.limit:
             return Found(records[:query.limit], records[query.limit - 1].cursor)

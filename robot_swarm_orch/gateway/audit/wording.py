@@ -6,6 +6,8 @@ import re
 from typing import Any, Callable, Dict, Mapping, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain.audit import AuditRecord, FLEET
+from robot_swarm_orch.domain.command_descriptor import Kind
+from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
 from robot_swarm_orch.site.node_names import node_name
@@ -16,12 +18,6 @@ _NAMES_MAX = 4
 _NO_REASON = ('from the web UI', 'via the gateway')
 _CONFIRMED = re.compile(r'(\d+) of (\d+) robots confirmed[^;]*(?:; not confirmed: (.*))?').match
 _ERROR_CODE = re.compile(r' \[[a-z_-]+\]$')
-_ON_ROBOT = {
-    'pause': 'pause {}', 'resume': 'resume {}', 'drain': 'take {} out of service',
-    'undrain': 'return {} to service', 'manual': 'switch {} to manual mode',
-    'automatic': 'switch {} to automatic mode', 'clear': 'remove {} from the fleet',
-    'enrol': 'add {} to the fleet', 'settle': 'report where the load of {} is',
-    'strand': 'report that the load was taken off {}', 'unload': 'unload {}'}
 # Notes of other parts of the gateway: `what` and `result` on two lines, action, words.
 _NOTES = (
     ('sign in\n(.*)', 'sign_in', 'Signed in {}'), ('sign out\n.*', 'sign_out', 'Signed out'),
@@ -29,15 +25,16 @@ _NOTES = (
     ('saved the order template (.*)\ndone', 'save_template', 'Saved the order template {}'),
     ('deleted the order template (.*)\ndone', 'delete_template', 'Deleted the order template {}'))
 _REQUESTS: Tuple[Tuple[str, str], ...] = (
-    *((f'POST /(?:robots|areas)/([^/]+)/{verb}', words) for verb, words in _ON_ROBOT.items()),
-    ('POST /fleet/(pause|resume)', '{} all robots'),
+    *((f'POST /(?:robots|areas|places|orders)/([^/]+)/{name}', one.attempt or f'{name} {{}}')
+      for name, one in DESCRIPTORS.items()),
+    *((f'POST /fleet/{name}', (one.attempt or f'{name} {{}}').format(FLEET))
+      for name, one in DESCRIPTORS.items()),
     ('POST /emergency-stop/release', 'release an emergency stop'),
     ('POST /emergency-stop', 'stop robots'), ('POST /alarm/end', 'end the alarm'),
     ('POST /alarm', 'raise an alarm'), ('POST /ways/block', 'close lanes'),
     ('POST /ways/unblock', 'open lanes'), ('POST /acts', 'change an area or several robots'),
     ('DELETE /(?:orders|groups)/(.+)', 'cancel {}'),
     ('PATCH /(?:orders|groups)/(.+)', 'change {}'),
-    ('POST /orders/(.+)/confirm', 'confirm order {}'),
     ('POST /orders(?:/batch)?', 'submit orders'),
     ('POST /order.*', 'change orders'),
     (r'\w+ /(?:places|slots|loads).*', 'correct the stock'), (r'\w+ /site.*', 'change the site'),
@@ -75,16 +72,20 @@ class Wording:
 
     def of(self, record: AuditRecord) -> Words:
         """Return a record in words; a kind from a later release is given by its name."""
-        details = record.details
-        if record.kind in ('WayBlocked', 'WayUnblocked'):
-            verb = 'close' if record.kind == 'WayBlocked' else 'open'
-            target, words = self._ways(details['nodes'], details['edges'])
-            return Words(verb, target, f'{"Closed" if verb == "close" else "Opened"} {words}')
-        if record.kind == 'Enrolled':
-            return Words('add_robot', record.robot, f'Added {record.robot} to the fleet at '
-                         + node_name(self._site, details['node']))
-        make = _WORDS.get(record.kind)
-        return make(record.robot, details) if make else Words('other', '', record.kind)
+        if record.kind in _WORDS:
+            return _WORDS[record.kind](record.robot, record.details)
+        values = {**record.details, 'robot': record.robot}
+        command = descriptor_of_event(record.kind, values)
+        if command is None:
+            return Words('other', '', record.kind)
+        target = command.target_in(values)
+        for one in command.arguments:
+            if one.kind is Kind.NODE:
+                values[one.name] = node_name(self._site, values[one.name])
+            elif one.kind is Kind.LANES:
+                target, values['ways'] = self._ways(values['nodes'], values[one.name])
+        text = command.audit(values) if callable(command.audit) else command.audit.format(**values)
+        return Words(command.action or command.name, target, text or command.summary)
 
     def _ways(self, nodes: Sequence[int], edges: Sequence[Sequence[int]]) -> Tuple[str, str]:
         """Return the name of what is closed, if it has one, and words for it."""
@@ -123,20 +124,6 @@ def _unconfirmed(details: _Details) -> str:
     return '. No robot confirmed it' if found and found[1] == '0' else ''
 
 
-def _pause(robot: str, details: _Details) -> Words:
-    area = details['area']
-    whom = robot or (f'the robots in {area}' if area else FLEET)
-    return (Words('pause', robot or area, f'Paused {whom}') if details['is_paused']
-            else Words('resume', robot or area, f'Resumed {whom}'))
-
-
-def _amendment(_: str, details: _Details) -> Words:
-    changes = [f'priority {details["priority"]}'] * (details['priority'] >= 0)
-    if details['deadline_s'] >= 0.0:
-        changes.append('new deadline' if details['deadline_s'] else 'no deadline')
-    return _on_order('change_order', 'Changed order {}', details, ': ' + ', '.join(changes))
-
-
 def _submission(robot: str, details: _Details) -> Words:
     try:
         kind = OrderKind(details['kind']).name.lower()
@@ -144,19 +131,9 @@ def _submission(robot: str, details: _Details) -> Words:
         kind = 'order'
     parts = ((details['load_id'], ''), (details['pick'], 'from '), (details['drop'], 'to '),
              (robot, 'for '))
-    return _on_order('submit_order', 'Submitted order {}', details, ' '.join(
-        [f': {kind}', *(before + name for name, before in parts if name)]))
-
-
-def _on_order(action: str, text: str, details: _Details, more: str = '') -> Words:
-    return Words(action, details['order_id'], text.format(details['order_id']) + more)
-
-
-def _slot(_: str, details: _Details) -> Words:
-    place, load = details['place'], details['load_id']
-    state = f'holding {load}' if load else 'occupied'
-    return Words('set_stock', place,
-                 f'Marked {place} as {state if details["is_occupied"] else "empty"}')
+    text = ' '.join([kind, *(before + name for name, before in parts if name)])
+    return Words('submit_order', details['order_id'],
+                 f'Submitted order {details["order_id"]}: {text}')
 
 
 def _note(_: str, details: _Details) -> Words:
@@ -182,25 +159,10 @@ def _failure(robot: str, details: _Details) -> Words:
     return Words('failure', robot, text + (f': {details["reason"]}' if details['reason'] else ''))
 
 
+# Records that are no operator commands; those have their text in their descriptors.
 _WORDS: Mapping[str, Callable[[str, _Details], Words]] = {
-    'Stop': _stop, 'Release': _release, 'PauseSet': _pause, 'OrderAmended': _amendment,
-    'OrderPlaced': _submission, 'SlotSet': _slot, 'Noted': _note, 'CommandAcked': _failure,
-    'AlarmRaised': lambda _, d: Words('alarm', '', f'Raised an alarm: {d["text"]}'),
-    'AlarmEnded': lambda _, d: Words('end_alarm', '', 'Ended the alarm'),
-    'DrainSet': lambda r, d: Words('out_of_service', r, f'Took {r} out of service')
-    if d['is_drained'] else Words('in_service', r, f'Returned {r} to service'),
-    'ManualSet': lambda r, d: Words('manual', r, f'Switched {r} to manual mode')
-    if d['is_manual'] else Words('automatic', r, f'Switched {r} to automatic mode'),
-    'Cleared': lambda r, d: Words('remove_robot', r, f'Removed {r} from the fleet'),
-    'Settled': lambda r, d: Words('settle', r, f'Reported that the last pick or drop of {r} '
-                                  + ('happened' if d['happened'] else 'did not happen')),
-    'LoadStranded': lambda r, d: Words(
-        'load_removed', r, f'Reported that the load of {r} is now at {d["place"]}'),
-    'OrderCancelled': lambda _, d: _on_order('cancel_order', 'Cancelled order {}', d),
-    'WaitConfirmed': lambda _, d: _on_order('confirm_order', 'Confirmed order {}', d),
-    'ButtonPressed': lambda _, d: Words(
-        'press_button', d['order_id'], f'Pressed the call button {d["button"]}'),
-    'SiteProposed': lambda _, d: Words('change_site', '', 'Changed the site layout'),
+    'Stop': _stop, 'Release': _release, 'OrderPlaced': _submission, 'Noted': _note,
+    'CommandAcked': _failure,
     'SiteOpened': lambda _, d: Words('site_active', '', 'The new site layout became active'),
     'RobotLost': lambda r, d: Words('offline', r, f'{r} went offline'),
     'RobotFound': lambda r, d: Words('online', r, f'{r} came back online'),

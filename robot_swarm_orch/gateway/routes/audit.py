@@ -9,13 +9,14 @@ from fastapi import FastAPI, Query, Request
 from fastapi.responses import Response
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.domain.audit import (
-    AuditQuery, AuditRecord, COMMANDS, PAGE_MAX, record_subject, ROUTINE, stop_subject)
+    AuditQuery, AuditRecord, COMMANDS, END_OF_TIME_MS, PAGE_MAX, record_subject, ROUTINE,
+    stop_subject)
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
 from robot_swarm_orch.gateway.audit.trail import Found, read_trail
 from robot_swarm_orch.gateway.audit.wording import reason_of, Wording
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.acts import notes_of
+from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.schemas.given import Given, Name, ROBOT_ID, STOP_ID, TEXT
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
 from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
@@ -23,7 +24,6 @@ from robot_swarm_orch.site import Site
 
 EXPORT_MAX = 20_000
 _CATEGORIES = COMMANDS + ROUTINE
-_FOR_EVER_MS = 1 << 62
 _CURSOR = r'^[0-9]{1,18}\.[0-9]{1,18}\.[0-9]{1,9}$'
 _RECORD_ID = r'^[0-9]{1,18}\.[0-9]{1,9}$'
 
@@ -103,7 +103,7 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
 
     async def find(wanted: _Filter, before: Optional[str], limit: int) -> Found:
         since_ms = round(1000 * (wanted.since_s or 0.0))
-        end = _FOR_EVER_MS if wanted.until_s is None else round(1000 * wanted.until_s), 0, 0
+        end = END_OF_TIME_MS if wanted.until_s is None else round(1000 * wanted.until_s), 0, 0
         if since_ms >= end[0]:
             raise Problem('invalid', 'since must be before until')
         if before:

@@ -15,8 +15,8 @@ from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.order_submission import what_changes
-from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.routes.acts import WithReason
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.commands import rejected, who, WithReason
 from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, GivenAct, GivenChange
 from robot_swarm_orch.gateway.schemas.told import answer
 
@@ -97,13 +97,14 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """Cancel or change several orders. Each has its own result, and a retry is safe."""
         if given.cancel == (given.change is not None):
             raise invalid('give either cancel or change', 'body')
-        who, ids = request.state.caller.subject, list(dict.fromkeys(given.order_ids))
+        ids = list(dict.fromkeys(given.order_ids))
         change = what_changes(gate.port, given.change) if given.change else None
         told = ToldOrderCommand(done=[], refused={})
         for start in range(0, len(ids), _ORDERS_AT_ONCE):
             some = ids[start:start + _ORDERS_AT_ONCE]
             results = await asyncio.gather(*(gate.port.operate(
-                Amendment(one, *change, who) if change else Cancellation(one, who))
+                Amendment(one, *change, who(request)) if change
+                else Cancellation(one, who(request)))
                 for one in some))
             for order_id, (done, reason) in zip(some, results):
                 if done:
@@ -127,11 +128,10 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         names.check_robots(given.robots, 'body/robots')
         try:
             outcome = await carry_out(WithReason(gate, given.reason), names.site, given.value(),
-                                      request.state.caller.subject)
+                                      who(request))
         except Misnamed as error:
             raise invalid(str(error), 'body/' + error.where.replace('is_all', 'all')) from error
         if not outcome.done:
-            gate.note(request.state.caller, what_of(request), f'refused: {outcome.text}')
-            raise of_reason(outcome.text or 'rejected by the leader', 'conflict')
+            raise rejected(gate, request, outcome.text)
         return answer(ToldAtOnce(done=True, text=outcome.text, places=list(outcome.places),
                                  robots=list(outcome.robots)))

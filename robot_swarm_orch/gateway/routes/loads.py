@@ -18,6 +18,7 @@ from robot_swarm_orch.domain.operator_commands import SlotWord
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.commands import route
 from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (
     tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldLoadSearch, ToldSlots, ToldStock)
@@ -105,8 +106,7 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
         return answer(ToldLoadSearch(similar=list(page.near), load=tell_load_page(
             page.loads[0], page.history, names.site) if page.loads else None))
 
-    @app.post('/places/slots', tags=['acts'], response_model=ToldSlots, summary='Update stock',
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @route(app, 'occupy', '/places/slots', response_model=ToldSlots, summary='Update stock')
     async def take_stock(request: Request, given: GivenSlots) -> Response:
         """
         Set the contents of many storage places, for example after a stock count.

@@ -8,9 +8,10 @@ from fastapi import FastAPI, Path, Request
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import GetGroup, GroupPage
 from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.order_submission import what_changes
-from robot_swarm_orch.gateway.problems import of_reason, Problem
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.commands import rejected, route, who
 from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
 from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup
 from robot_swarm_orch.gateway.schemas.told import answer, ToldAct
@@ -26,19 +27,16 @@ def add_group_routes(app: FastAPI, gate: Gate) -> None:
         """Count the orders of a group by state."""
         return answer(tell_group(await _known(gate, group)))
 
-    @app.patch('/groups/{group}', tags=['orders'], response_model=ToldAct,
-               openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @route(app, 'amend_group', '/groups/{group}', 'PATCH', 'orders')
     async def change_group(request: Request, group: GroupName, given: GivenChange) -> ToldAct:
         """Change the priority or deadline of all open orders of a group."""
         priority, deadline_s = what_changes(gate.port, given)
-        return await _act(gate, request, GroupAmendment(
-            group, priority, deadline_s, request.state.caller.subject))
+        return await _act(gate, request, GroupAmendment(group, priority, deadline_s, who(request)))
 
-    @app.delete('/groups/{group}', tags=['orders'], response_model=ToldAct,
-                openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @route(app, 'cancel_group', '/groups/{group}', 'DELETE', 'orders')
     async def cancel_group(request: Request, group: GroupName) -> ToldAct:
         """Cancel all orders of a group; loads already picked up are set down."""
-        return await _act(gate, request, GroupCancellation(group, request.state.caller.subject))
+        return await _act(gate, request, GroupCancellation(group, who(request)))
 
 
 async def _known(gate: Gate, group: str) -> GroupPage:
@@ -54,7 +52,7 @@ async def _act(gate: Gate, request: Request,
     """Carry out an act on a group; raise Problem if it is refused."""
     done, reason = await gate.port.operate(act)
     if not done:
-        gate.note(request.state.caller, what_of(request), f'refused: {reason}')
+        problem = rejected(gate, request, reason)
         await _known(gate, act.group)
-        raise of_reason(reason, 'conflict')
+        raise problem
     return ToldAct(done=True, text=reason or 'done', order_id=None, order=None)

@@ -10,12 +10,12 @@ from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_submission import (
     check_order, hand_in_many, judge, places_for, what_changes)
-from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.routes.acts import operate
+from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.commands import operate, OrderId, rejected, route, who
 from robot_swarm_orch.gateway.routes.order_plans import add_schedule_routes, add_template_routes
 from robot_swarm_orch.gateway.routes.order_sheets import add_sheet_routes
 from robot_swarm_orch.gateway.schemas.given import (
@@ -27,8 +27,6 @@ from robot_swarm_orch.gateway.schemas.order_responses import (
 from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldAct, ToldStatus
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
-OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
-                              examples=['wms-4711'])]
 KeyHeader = Annotated[Optional[str], Header(
     pattern=f'{ORDER_ID[:-1]}$|^"{ORDER_ID[1:-1]}"$', examples=['wms-4711'],
     description='id of the order; a retry with the same id creates no second order')]
@@ -40,10 +38,7 @@ def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
     _add_hand_in(app, gate)
     _add_list(app, gate.port, names)
     _add_look(app, gate.port, names)
-    _add_confirm(app, gate)
-    _add_press(app, gate, names)
-    _add_change(app, gate)
-    _add_cancel(app, gate)
+    _add_commands(app, gate, names)
     add_template_routes(app, gate)
     add_schedule_routes(app, gate)
     add_sheet_routes(app, gate, names)
@@ -155,35 +150,6 @@ async def _add_chosen_places(port, status, line):
             line.load_id = one.facts.load_id or None
 
 
-def _add_confirm(app, gate):
-    @app.post('/orders/{order_id}/confirm', tags=['orders'], response_model=ToldAct,
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
-    async def confirm_order(request: Request, order_id: OrderId, given: GivenWait):
-        """Let an order continue that waits for a person. A retry never ends a later wait."""
-        return await _act(gate, request, Confirmation(
-            order_id, given.wait, request.state.caller.subject))
-
-
-def _add_press(app, gate, names):
-    @app.post('/buttons/{button}/press', tags=['orders'], response_model=ToldAct,
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
-    async def press_button(
-            request: Request, idempotency_key: KeyHeader = None,
-            button: str = Path(pattern=NAME, description='name of a call button in the site file',
-                               examples=['more_parts'])):
-        """Submit the order of a call button; the Idempotency-Key becomes its id."""
-        if button not in names.site.buttons:
-            raise Problem('not-found', f'there is no button {button!r} on this site'
-                          + did_you_mean(button, names.site.buttons))
-        if not idempotency_key:
-            raise Problem('no-idempotency-key', 'send the Idempotency-Key header: without one, a '
-                          'retry would create a second order')
-        press = ButtonPress(button, idempotency_key.strip('"'), request.state.caller.subject)
-        told = await operate(gate, request, press)
-        told.order_id = press.order_id
-        return told
-
-
 async def _lines_of(port, order_id, history):
     """Return the log's lines about an order up to the end of its history."""
     lines, after = [], 0
@@ -196,26 +162,43 @@ async def _lines_of(port, order_id, history):
     return lines
 
 
-def _add_change(app, gate):
-    @app.patch('/orders/{order_id}', tags=['orders'], response_model=ToldAct,
-               openapi_extra=needs('operator', **{'x-conflicts': True}))
+def _add_commands(app, gate, names):
+    @route(app, 'confirm', '/orders/{order_id}/confirm', tag='orders')
+    async def confirm_order(request: Request, order_id: OrderId, given: GivenWait):
+        """Let an order continue that waits for a person. A retry never ends a later wait."""
+        return await _act(gate, request, Confirmation(order_id, given.wait, who(request)))
+
+    @route(app, 'press', '/buttons/{button}/press', tag='orders')
+    async def press_button(
+            request: Request, idempotency_key: KeyHeader = None,
+            button: str = Path(pattern=NAME, description='name of a call button in the site file',
+                               examples=['more_parts'])):
+        """Submit the order of a call button; the Idempotency-Key becomes its id."""
+        if button not in names.site.buttons:
+            raise Problem('not-found', f'there is no button {button!r} on this site'
+                          + did_you_mean(button, names.site.buttons))
+        if not idempotency_key:
+            raise Problem('no-idempotency-key', 'send the Idempotency-Key header: without one, a '
+                          'retry would create a second order')
+        press = ButtonPress(button, idempotency_key.strip('"'), who(request))
+        told = await operate(gate, request, press)
+        told.order_id = press.order_id
+        return told
+
+    @route(app, 'amend', '/orders/{order_id}', 'PATCH', 'orders')
     async def change_order(request: Request, order_id: OrderId, given: GivenChange):
         """Change the priority or deadline of an open order."""
         priority, deadline_s = what_changes(gate.port, given)
-        return await _act(gate, request, Amendment(
-            order_id, priority, deadline_s, request.state.caller.subject))
+        return await _act(gate, request, Amendment(order_id, priority, deadline_s, who(request)))
 
-
-def _add_cancel(app, gate):
-    @app.delete('/orders/{order_id}', tags=['orders'], response_model=ToldAct,
-                openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @route(app, 'cancel', '/orders/{order_id}', 'DELETE', 'orders')
     async def cancel_order(request: Request, order_id: OrderId):
         """
         Cancel an order; a load already picked up is set down.
 
         Cancelling it again also succeeds, and returns its state.
         """
-        told = await _act(gate, request, Cancellation(order_id, request.state.caller.subject))
+        told = await _act(gate, request, Cancellation(order_id, who(request)))
         told.order = tell_status((await _known(gate.port, order_id)).status)
         return told
 
@@ -225,10 +208,9 @@ async def _act(gate, request, act):
     done, reason = await gate.port.operate(act)
     if not done:
         page = await gate.port.ask(GetOrder(act.order_id))
-        gate.note(request.state.caller, what_of(request), f'refused: {reason}')
-        if page.status is None:
-            raise Problem('not-found', f'there is no order {act.order_id!r}')
-        raise of_reason(reason, 'conflict', order=tell_status(page.status).model_dump())
+        told = {'order': tell_status(page.status).model_dump()} if page.status else {}
+        conflict = rejected(gate, request, reason, **told)
+        raise conflict if told else Problem('not-found', f'there is no order {act.order_id!r}')
     return ToldAct(done=True, text=reason or 'done')
 
 

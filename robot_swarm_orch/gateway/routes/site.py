@@ -9,9 +9,9 @@ from fastapi.responses import Response
 from pydantic import BaseModel, Field
 from robot_swarm_orch.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.domain.operator_commands import SiteChange
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, needs
 from robot_swarm_orch.gateway.names import invalid
-from robot_swarm_orch.gateway.problems import of_reason
+from robot_swarm_orch.gateway.routes.commands import rejected, route, who
 from robot_swarm_orch.gateway.schemas.given import GivenSite
 from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
@@ -98,24 +98,21 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
             raise invalid(error.detail, 'body/site') from error
         return answer(ToldPlan(version=told.number + 1, **plan))
 
-    @app.post('/site/apply', tags=['acts'], response_model=ToldAct,
-              openapi_extra=needs('admin', **{'x-conflicts': True}))
+    @route(app, 'change_site', '/site/apply')
     async def apply_site(request: Request, given: GivenSite) -> Response:
         """
         Apply a changed site to the running fleet.
 
         Returns once the change is committed; `GET /site/versions` shows its progress.
         """
-        caller = request.state.caller
         try:  # this gateway will have to load the site too
             await workers.ask(**plan_question(word().now, given.site))
         except Refused as error:
             done, reason = False, error.detail
         else:
             done, reason = await gate.port.operate(
-                SiteChange(given.site, given.note, caller.subject))
+                SiteChange(given.site, given.note, who(request)))
         if not done:
-            gate.note(caller, what_of(request), f'refused: {reason}')
-            raise of_reason(reason or 'rejected by the leader', 'conflict')
+            raise rejected(gate, request, reason)
         return answer(ToldAct(done=True, text=reason or 'the fleet is switching to the new '
                               'version', order_id=None, order=None))

@@ -7,11 +7,13 @@ from typing import Any, Callable, Mapping, NamedTuple
 from robot_swarm_orch.client.port import (
     GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
     OrdersPage)
+from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages import audit_wire
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 
@@ -88,6 +90,8 @@ QUERIES: Mapping[type, Query] = {
         topics.GET_REPORT,
         lambda wire, asked: topics.GET_REPORT.message.Request(bounds=asked.bounds, by=asked.group),
         lambda wire, response: read_report(response)),
+    AuditQuery: Query(topics.GET_AUDIT, lambda wire, asked: audit_wire.write_query(asked),
+                      lambda wire, page: audit_wire.read_page(page)),
     OrderSearch: Query(
         topics.FIND_ORDERS, Wire.write_order_search,
         lambda wire, page: OrdersPage(wire.read_told(page.orders, page.facts), page.next,

@@ -9,7 +9,7 @@ from math import inf
 from typing import Deque, Dict, List, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
-from robot_swarm_orch.domain.operator_commands import Blockage, Confirmation, Drain, Pause
+from robot_swarm_orch.domain.operator_commands import Confirmation, undone
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
@@ -86,14 +86,8 @@ class Director:
         if event.action == 'message_loss':
             return replace(event, until_s=None,
                            target=repr(self._fleet.options.network.loss_ratio))
-        command = event.command
-        if isinstance(command, Blockage):
-            command = replace(command, is_blocked=False)
-        elif isinstance(command, Pause):
-            command = replace(command, is_paused=False)
-        elif isinstance(command, Drain):
-            command = replace(command, is_drained=False)
-        return replace(event, until_s=None, action=UNDONE_BY[event.action], command=command)
+        return replace(event, until_s=None, action=UNDONE_BY[event.action],
+                       command=event.command and undone(event.command))
 
     def _inject(self, action: str, target: str) -> None:
         fleet = self._fleet

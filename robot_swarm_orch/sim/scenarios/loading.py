@@ -10,7 +10,7 @@ from typing import Mapping, Union
 import numpy as np
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
-from robot_swarm_orch.sim.scenarios.parse_events import ACTIONS, Names, parse_events
+from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
@@ -37,7 +37,7 @@ _FORM = {
     'robots': {...: {'at': str, 'tools': str}},
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
-    'events': [{action: str for action in ACTIONS if action != 'message_loss'}],
+    'events': [EVENT_FORM],
     'expect': [dict.fromkeys(('order', 'robot', 'state', 'at', 'why_contains'), str)]}
 
 

@@ -5,11 +5,9 @@
 from dataclasses import dataclass, field
 from enum import Enum
 import json
-from typing import FrozenSet, Optional, Tuple, Union
+from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.domain.operator_commands import (
-    Blockage, Cancellation, Confirmation, Drain, Pause, SlotWord)
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.site import Site
@@ -27,7 +25,8 @@ CAMERA_MODEL = 'floor'
 FINAL_STATES = frozenset((OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED,
                           OrderState.REFUSED))
 
-Command = Union[Blockage, Cancellation, Confirmation, Drain, Pause, SlotWord]
+Command = object
+"""A value of `domain/operator_commands.py`."""
 
 
 @dataclass(frozen=True)

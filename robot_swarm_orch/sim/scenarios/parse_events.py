@@ -3,10 +3,12 @@
 """Parses the timed events of a scenario."""
 
 from dataclasses import dataclass
-from typing import Dict, List, Optional, Tuple
+from typing import Any, Dict, List, Optional, Tuple
 
+from robot_swarm_orch.domain.command_descriptor import (
+    Argument, Descriptor, Interface, Kind, PLACE_KINDS, ROBOT_KINDS)
 from robot_swarm_orch.domain.operator_commands import (
-    Blockage, Cancellation, Drain, Pause, SlotWord)
+    Blockage, generated_for, make_command, Pause, SlotWord)
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.section import Section
@@ -14,11 +16,26 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import part_named, part_names, ways_in
 from robot_swarm_orch.site.node_names import read_ways
 
+_DESCRIBED = {one.name: one for one in generated_for(Interface.SCENARIO)}
 UNDONE_BY: Dict[str, str] = {
-    'block': 'unblock', 'close': 'open', 'pause': 'resume', 'drain': 'undrain', 'fail': 'repair',
-    'kill': 'restart', 'disconnect': 'reconnect'}
-ACTIONS = (*(action for pair in UNDONE_BY.items() for action in pair), 'cancel', 'confirm',
-           'press', 'occupy', 'vacate', 'message_loss')
+    'block': 'unblock', 'close': 'open', 'pause': 'resume',
+    **{one.undoes: name for name, one in _DESCRIBED.items() if one.undoes},
+    'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
+ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
+                               *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate',
+                               'message_loss')))
+
+
+def _form_of(action: str) -> object:
+    """Return where the value of an action has names; see util/yaml_files.py."""
+    if action not in _DESCRIBED:
+        return None if action == 'message_loss' else str
+    arguments = _DESCRIBED[action].arguments
+    texts = {one.name: str for one in arguments if one.kind not in (Kind.NUMBER, Kind.FLAG)}
+    return texts if len(arguments) != 1 else texts.get(arguments[0].name)
+
+
+EVENT_FORM = {action: form for action in ACTIONS if (form := _form_of(action))}
 
 
 @dataclass(frozen=True)
@@ -68,12 +85,8 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
         name = _area(section, section.text(action), site, [FLEET, *names.robots], 'robot or area')
         return name, (Pause(name, '', begins) if name in names.robots
                       else Pause('', '' if name == FLEET else name, begins))
-    if action in ('drain', 'undrain'):
-        name = section.name(action, names.robots, 'robot')
-        return name, Drain(name, begins)
-    if action == 'cancel':
-        name = section.name(action, names.orders, 'order')
-        return name, Cancellation(name)
+    if action in _DESCRIBED:
+        return _described(section, _DESCRIBED[action], names)
     if action == 'confirm':
         return section.name(action, names.orders, 'order'), None
     if action == 'press':
@@ -89,6 +102,35 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
         return repr(section.number(action, 0.0, 0.0, 1.0)), None
     return section.name(action, [LEADER, *names.coordinators, *names.robots],
                         'robot or coordinator'), None
+
+
+def _described(section: Section, descriptor: Descriptor, names: Names) -> Tuple[str, Command]:
+    """Return target and command of `NAME: VALUE` or, for several, `NAME: {ARGUMENT: VALUE}`."""
+    name, arguments = descriptor.name, descriptor.arguments
+    if len(arguments) == 1:
+        values = {arguments[0].name: _argument(section, name, descriptor, arguments[0], names)}
+    else:
+        given = section.section(name, [one.name for one in arguments])
+        values = {one.name: _argument(given, one.name, descriptor, one, names) for one in arguments
+                  if one.name in given or not descriptor.is_optional(one)}
+    return descriptor.target_in(values) or FLEET, make_command(name, **values)
+
+
+def _argument(section: Section, key: str, descriptor: Descriptor, argument: Argument,
+              names: Names) -> object:
+    kind, site = argument.kind, names.site
+    if kind in ROBOT_KINDS:
+        return section.name(key, names.robots, 'robot')
+    if kind in PLACE_KINDS:
+        return section.name(key, site.places, 'place')
+    if kind is Kind.ORDER:
+        return section.name(key, names.orders, 'order')
+    if kind is Kind.AREA:
+        return _area(section, section.text(key), site, [], 'area or aisle')
+    if kind is Kind.NUMBER:
+        read: Any = section.integer if descriptor.type_of(argument) is int else section.number
+        return read(key, None, argument.low, argument.high)
+    return section.flag(key) if kind is Kind.FLAG else section.text(key)
 
 
 def _area(section: Section, name: str, site: Site, others: List[str], what: str) -> str:

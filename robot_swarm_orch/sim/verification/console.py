@@ -3,7 +3,6 @@
 """Sends operator commands to the leader of a simulated fleet, and counts the answers."""
 
 from collections import Counter
-from dataclasses import is_dataclass
 from itertools import count
 from math import inf
 from typing import Callable, Dict, Generator, Optional, Tuple, TypeVar
@@ -11,8 +10,8 @@ from typing import Callable, Dict, Generator, Optional, Tuple, TypeVar
 from robot_swarm_orch.coordinator.outputs import Outputs
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.domain import operator_commands
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
+from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, GroupAct, GroupVerb
 from robot_swarm_orch.sim.cluster import Cluster
 
 _T = TypeVar('_T')
@@ -20,9 +19,8 @@ Waiting = Generator[None, None, _T]
 """Something that a person does over time: it yields whenever simulated time has to pass."""
 
 COMMANDS = tuple(sorted(
-    [name for name, value in vars(operator_commands).items()
-     if is_dataclass(value) and value is not operator_commands.GroupAct]
-    + [f'GroupAct.{verb.name}' for verb in operator_commands.GroupVerb]))
+    {'Together', *(one.type.__name__ for one in DESCRIPTORS.values() if one.type is not GroupAct),
+     *(f'GroupAct.{verb.name}' for verb in GroupVerb)}))
 """The names of all operator commands."""
 
 _RETRY_S = 0.5
@@ -30,7 +28,7 @@ _RETRY_S = 0.5
 
 def name_of(command: object) -> str:
     """Return the name that a command has in COMMANDS."""
-    if isinstance(command, operator_commands.GroupAct):
+    if isinstance(command, GroupAct):
         return f'GroupAct.{command.verb.name}'
     return type(command).__name__
 

@@ -16,9 +16,11 @@ from typing import Callable, Iterator, List, Optional, Set, Tuple
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.command_descriptor import (
+    Argument, Descriptor, Interface, Kind, PLACE_KINDS)
 from robot_swarm_orch.domain.operator_commands import (
-    AuditNote, Blockage, Clearance, Drain, Enrolment, Pause, Settlement, SlotWord, Stranding,
-    Takeover, Together, Unloading)
+    AuditNote, Blockage, Clearance, DESCRIPTORS, Drain, Enrolment, generated_for, make_command,
+    Pause, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
 from robot_swarm_orch.sim.verification.console import Waiting
 from robot_swarm_orch.sim.verification.faults import Fault, OPERATIONS
 from robot_swarm_orch.sim.verification.floor_worker import FloorWorker
@@ -106,12 +108,11 @@ class Operator:
         return (order is not None and self._floor.carries(robot)
                 and self._cluster.judges.transport.leg_of(order.order_id) is not None)
 
-    def _for_a_while(self, command: object, undo: object, fault: Fault, what: str
-                     ) -> Waiting[None]:
+    def _for_a_while(self, command: object, fault: Fault, what: str) -> Waiting[None]:
         yield from self._console.insist(command)
         self._injector.record(fault.kind, f'{what} for {fault.lasts_s:.2f} s')
         yield from self._console.wait(fault.lasts_s)
-        yield from self._console.insist(undo)
+        yield from self._console.insist(undone(command))
 
     # Restrictions
 
@@ -120,21 +121,35 @@ class Operator:
         if rng.random() < 0.4:
             robot, area = (yield from self._any_robot(rng)), ''
         with self._claim(robot):
-            yield from self._for_a_while(Pause(robot, area, True, _WHO),
-                                         Pause(robot, area, False, _WHO), fault,
+            yield from self._for_a_while(Pause(robot, area, True, _WHO), fault,
                                          robot or area or 'the fleet')
 
     def _drain(self, fault: Fault, rng: Random) -> Waiting[None]:
-        yield from self._console.state()
-        free = [name for name in self._cluster.robots if name not in self._busy]
-        robots = rng.sample(free, min(len(free), rng.randint(1, 3)))
-        if not robots:
-            return
-        commands = [Together(tuple(Drain(name, is_drained, _WHO) for name in robots))
-                    if robots[1:] else Drain(robots[0], is_drained, _WHO)
-                    for is_drained in (True, False)]
-        with self._claim(*robots):
-            yield from self._for_a_while(commands[0], commands[1], fault, ', '.join(robots))
+        """Give in turn each command that has no routine of its own, and take it back later."""
+        undoable = {one.undoes for one in DESCRIPTORS.values()}
+        for descriptor in (one for one in generated_for(Interface.VERIFY) if not one.undoes):
+            state = yield from self._console.state()
+            free = [name for name in self._cluster.robots if name not in self._busy]
+            robots = rng.sample(free, min(len(free), rng.randint(1, 3)))
+            if not robots:
+                continue
+            command = make_command(descriptor.name, _WHO, **{
+                one.name: self._argument(descriptor, one, robots, state, rng)
+                for one in descriptor.arguments if one not in descriptor.targets[1:]})
+            with self._claim(*robots):
+                if descriptor.name in undoable:
+                    yield from self._for_a_while(command, fault, ', '.join(robots))
+                else:
+                    yield from self._console.ask(command)
+
+    def _argument(self, descriptor: Descriptor, argument: Argument, robots: List[str],
+                  state: FleetState, rng: Random) -> object:
+        site = self._cluster.world.site
+        if argument.kind is Kind.ROBOTS:
+            return robots
+        choices = {Kind.ROBOT: robots, Kind.AREA: part_names(site), Kind.ORDER: list(state.live),
+                   **dict.fromkeys(PLACE_KINDS, site.stations)}.get(argument.kind)
+        return rng.choice(choices) if choices else descriptor.example_of(argument)
 
     def _block(self, fault: Fault, rng: Random) -> Waiting[None]:
         site = self._cluster.world.site
@@ -143,9 +158,8 @@ class Operator:
         lane = node, rng.choice(site.successors[node])
         nodes, lanes = ((node,), ()) if rng.random() < 0.6 else ((), (lane,))
         with self._claim(node):
-            yield from self._for_a_while(
-                Blockage(nodes, lanes, True, _WHO), Blockage(nodes, lanes, False, _WHO), fault,
-                '-'.join(node_name(site, one) for one in nodes or lane))
+            yield from self._for_a_while(Blockage(nodes, lanes, True, _WHO), fault,
+                                         '-'.join(node_name(site, one) for one in nodes or lane))
 
     # Manual mode
 
