@@ -20,35 +20,33 @@ sys.path[:] = [entry for entry in sys.path if entry not in ('', _CHECKOUT)] + [_
 # Helper modules have unique names, and any test may import any of them.
 sys.path += sorted(str(folder) for folder in Path(__file__).resolve().parent.iterdir()
                    if any(folder.glob('*.py')))
-from suite_durations import Durations  # noqa: E402,I100
+from bootstrap.costs import read_costs  # noqa: E402,I100
+from suite_durations import Durations  # noqa: E402
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
 
 # With Python's default of 700, a third of the time for collecting the tests is spent in the
 # garbage collector. Older generations keep their defaults, so that dead fleets are still freed.
 GC_THRESHOLD = 50_000
-# Most DDS tests run in real time, so one worker runs them one after another: the DDS lane. They
+# One worker runs the files whose subject is real time one after another: the real-time lane. They
 # leave most of a core idle. The other workers fill that, at a lower priority.
-DDS_LANE = 'dds'
+REAL_TIME_LANE = 'real time'
 OTHERS_NICE = 5
-# These have ROS domains of their own and assert nothing about time, so they need no place in the
-# lane, whose length bounds the time of the suite.
-BESIDE_THE_LANE = frozenset({
-    'test_action_and_client.py',
-    'test_bad_files.py', 'test_crashes_over_dds.py', 'test_interfaces.py',
-    'test_lifts_over_dds.py', 'test_shift_leader.py', 'test_signed_fleet.py',
-    'test_site_over_dds.py', 'test_staging.py', 'test_tutorials.py', 'test_viz_node.py',
-    'test_rviz_over_dds.py', 'test_work_over_dds.py'})
 
 
 def pytest_addoption(parser):
     """Add the options of this suite."""
     parser.addoption('--slow', action='store_true', help='run the slow tests too (an hour)')
+    parser.addoption('--extended', action='store_true',
+                     help='run the further seeds and sizes of tests too, as CI does')
     parser.addoption('--planted-bugs', action='store_true',
                      help='run a sample of the slow tests that plant bugs in the product')
     parser.addoption('--strict-skips', action='store_true',
                      help='fail on a skip that test/suite/expected_skips.yaml does not list')
     parser.addoption('--durations-file', type=Path, help='write the time of each test there')
+    parser.addoption('--record-costs', action='store_true', help='update test/suite/costs.tsv')
+    parser.addoption('--style-only', metavar='FILES',
+                     help='check the style of these files only; separate them as in PATH')
 
 
 def pytest_configure(config):
@@ -61,24 +59,29 @@ def pytest_configure(config):
         settings.load_profile('steady')
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
     config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
-    config.addinivalue_line('markers', 'dds: talks over DDS; runs in the DDS lane')
+    config.addinivalue_line('markers', 'extended: more seeds or a larger size; needs --extended')
+    config.addinivalue_line('markers', 'dds: talks over DDS')
+    config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
     config.pluginmanager.register(Retries())
+    config.pluginmanager.register(Durations())
     if hasattr(config, 'workerinput'):
         return  # a worker of pytest-xdist; the controller gets all reports
     if config.getoption('--strict-skips'):
         config.pluginmanager.register(StrictSkips(read_expected_skips(), conditions_here()))
-    if config.getoption('--durations-file'):
-        config.pluginmanager.register(Durations(config.getoption('--durations-file')))
 
 
 def pytest_collection_modifyitems(config, items):
-    """Skip slow tests unless they were asked for, or named one by one; DDS comes first."""
-    # Then the other tests that mostly wait, so that no core idles through them at the end.
-    items.sort(key=lambda item: (_lane(item.path) != DDS_LANE,
-                                 item.path.name not in BESIDE_THE_LANE))
+    """Leave out the longer tiers unless they were asked for, or their tests named one by one."""
+    # The expensive files come first, so that no core idles at the end.
+    costs_s = read_costs(config.rootpath)
+    items.sort(key=lambda item: (_lane(item.path) != REAL_TIME_LANE,
+                                 -costs_s[item.nodeid.partition('::')[0]]))
     if config.getoption('--slow') or any('::' in arg for arg in config.args):
         return
+    if not config.getoption('--extended'):
+        config.hook.pytest_deselected(items=[item for item in items if _is_extended(item)])
+        items[:] = [item for item in items if not _is_extended(item)]
     for item in items:
         is_sampled = config.getoption('--planted-bugs') and item.get_closest_marker('planted_bugs')
         if item.get_closest_marker('slow') and not is_sampled:
@@ -92,18 +95,18 @@ def pytest_collection_finish():
 
 
 def pytest_runtest_setup(item):
-    """Lower the priority of a worker that runs beside the DDS lane, or has finished it."""
-    if hasattr(item.config, 'workerinput') and _lane(item.path) != DDS_LANE:
+    """Lower the priority of a worker that runs beside the real-time lane, or has finished it."""
+    if hasattr(item.config, 'workerinput') and _lane(item.path) != REAL_TIME_LANE:
         os.nice(max(0, OTHERS_NICE - os.nice(0)))
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_make_scheduler(config, log):
-    """Keep each file in one worker of pytest-xdist, and the DDS lane in one."""
+    """Keep each file in one worker of pytest-xdist, and the real-time lane in one."""
     from xdist.scheduler import LoadScopeScheduling
 
     class Lanes(LoadScopeScheduling):
-        """Scopes are files, but for the one of DDS."""
+        """Scopes are files, but for the real-time lane."""
 
         def _split_scope(self, nodeid):
             return _lane(config.rootpath / nodeid.split('::')[0])
@@ -115,5 +118,9 @@ def pytest_xdist_make_scheduler(config, log):
 @lru_cache(maxsize=None)
 def _lane(file):
     """Return the lane of a test file. Whoever schedules knows no marks, so its text is read."""
-    is_dds = 'pytest.mark.dds' in file.read_text(encoding='utf-8')
-    return DDS_LANE if is_dds and file.name not in BESIDE_THE_LANE else str(file)
+    is_real_time = 'pytest.mark.real_time' in file.read_text(encoding='utf-8')
+    return REAL_TIME_LANE if is_real_time else str(file)
+
+
+def _is_extended(item):
+    return item.get_closest_marker('extended') is not None

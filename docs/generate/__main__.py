@@ -3,11 +3,16 @@
 """`./swarm docs --generate`: rewrite every file that is generated from the code."""
 
 from pathlib import Path
+import subprocess
+import sys
 from typing import Iterator, Tuple
 
 from docs.generate import operate_service, page_path, page_text, PAGES, ROOT
 from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.nodes.params import parameter_page
+
+# These start a fleet or a gateway with the rigs of the tests, and record what it offers.
+RECORDERS = ('test/interfaces/interface_snapshot.py', 'test/gateway/contract_v1.py')
 
 
 def generated_files() -> Iterator[Tuple[Path, str]]:
@@ -19,13 +24,15 @@ def generated_files() -> Iterator[Tuple[Path, str]]:
         yield ROOT / 'config' / kind.page, parameter_page(name)
 
 
-def main() -> None:
-    """Write and name the files that are out of date."""
+def main() -> int:
+    """Write and name the files that are out of date; return the exit status."""
+    recorders = [subprocess.Popen([sys.executable, script], cwd=ROOT) for script in RECORDERS]
     for path, text in generated_files():
         if not path.exists() or path.read_text(encoding='utf-8') != text:
             path.write_text(text, encoding='utf-8')
             print(f'wrote {path.relative_to(ROOT)}')
+    return max(abs(recorder.wait()) for recorder in recorders)
 
 
 if __name__ == '__main__':
-    main()
+    sys.exit(main())

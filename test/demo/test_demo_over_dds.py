@@ -17,7 +17,7 @@ from robot_swarm_orch.bringup import one_host_environment
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 PATIENCE_S = 150.0
 # Figures of time depend on what else the machine does; their judge has tests of its own.

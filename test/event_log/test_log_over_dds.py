@@ -20,7 +20,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.srv import GetOrder, ListOrders  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 VOTERS = ('c1', 'c2', 'c3')
 

@@ -3,7 +3,7 @@
 """
 What programs of integrators rest on, as lines of text: routes, what they take, what they answer.
 
-`python3 test/gateway/contract_v1.py` writes them to contract_v1.txt beside this file, after
+`./swarm docs --generate` writes them to contract_v1.txt beside this file, after
 something was added. What would take a line away, or ask for more than before, belongs into no v1.
 """
 
@@ -75,14 +75,20 @@ def breaks(before: set, now: set) -> list:
 
 
 def main() -> None:
-    """Write the contract."""
+    """Write the contract, unless a part of the one before is broken."""
     sys.path[:0] = [str(KEPT.parents[1] / folder) for folder in ('gateway', 'insight')]
     from gateway_rig import GatewayRig
     with tempfile.TemporaryDirectory() as folder:
         rig = GatewayRig(Path(folder))
         lines = contract_of(rig.call('GET', '/openapi.json').json())
         rig.close()
-    KEPT.write_text('\n'.join([*sorted(lines), '']), encoding='utf-8')
+    kept = set(KEPT.read_text('utf-8').splitlines())
+    if broken := breaks(kept, lines):
+        sys.exit('\n'.join([f'{KEPT.name} is unchanged, because this would break programs. Undo '
+                            'it, or delete the lines there that were never released:', *broken]))
+    if lines != kept:
+        KEPT.write_text('\n'.join([*sorted(lines), '']), encoding='utf-8')
+        print(f'wrote test/gateway/{KEPT.name}')
 
 
 if __name__ == '__main__':

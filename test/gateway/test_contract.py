@@ -24,7 +24,7 @@ def document(rig):
 def test_nothing_that_programs_rest_on_is_taken_away(rig):
     kept, now = set(KEPT.read_text('utf-8').splitlines()), contract_of(document(rig))
     assert breaks(kept, now) == [], 'this breaks programs: add, and leave what is there'
-    assert now <= kept, 'it has grown: run python3 test/gateway/contract_v1.py'
+    assert now <= kept, 'it has grown: run ./swarm docs --generate'
 
 
 @pytest.mark.parametrize('before, now, stumbles', [

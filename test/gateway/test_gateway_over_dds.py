@@ -22,7 +22,7 @@ from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noq
 from robot_swarm_orch.gateway.middleware.tokens import issue  # noqa: E402
 from webhook_rig import free_port, is_signed, Receiver, webhooks_file  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 
 class Client:

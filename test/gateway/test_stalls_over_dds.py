@@ -18,7 +18,7 @@ from fleet_rig import Fleet, running  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from webhook_rig import free_port  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.slow]
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.slow]
 
 
 def until(url, holds):

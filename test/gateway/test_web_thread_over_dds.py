@@ -15,7 +15,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch import bringup  # noqa: E402,I100
 from webhook_rig import free_port  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 FAILING_ONCE = """
 from robot_swarm_orch.gateway.server import QuietLoop

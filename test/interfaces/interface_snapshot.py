@@ -3,7 +3,7 @@
 """
 What others build on: names, types, QoS and parameters of a small running fleet, as plain values.
 
-`python3 test/interfaces/interface_snapshot.py` writes them to interfaces.yaml beside this file.
+`./swarm docs --generate` writes them to interfaces.yaml beside this file.
 """
 
 from dataclasses import replace
@@ -33,7 +33,7 @@ PARAMETERS_OF_ROS = ('start_type_description_service', 'use_sim_time')
 HEAD = """\
 # Interfaces of a small running fleet: a coordinator, a simulated robot (r001), the drawing, and an
 # edge node as on a robot of its own (r101). test_interfaces.py compares them with what runs. When
-# a change is meant, write this file anew: python3 test/interfaces/interface_snapshot.py
+# a change is meant, write this file anew: ./swarm docs --generate
 # and say so in CHANGELOG.rst. A changed message type calls for an update of the whole fleet at
 # once.
 """
@@ -192,8 +192,9 @@ def _brief(value) -> str:
 def main() -> None:
     """Write the snapshot."""
     text = yaml.safe_dump(capture(), sort_keys=False, width=96, default_flow_style=False)
-    SNAPSHOT.write_text(HEAD + text, encoding='utf-8')
-    print(f'wrote {os.path.relpath(SNAPSHOT)}')
+    if SNAPSHOT.read_text(encoding='utf-8') != HEAD + text:
+        SNAPSHOT.write_text(HEAD + text, encoding='utf-8')
+        print(f'wrote {os.path.relpath(SNAPSHOT)}')
 
 
 if __name__ == '__main__':

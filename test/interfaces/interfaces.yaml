@@ -1,6 +1,6 @@
 # Interfaces of a small running fleet: a coordinator, a simulated robot (r001), the drawing, and an
 # edge node as on a robot of its own (r101). test_interfaces.py compares them with what runs. When
-# a change is meant, write this file anew: python3 test/interfaces/interface_snapshot.py
+# a change is meant, write this file anew: ./swarm docs --generate
 # and say so in CHANGELOG.rst. A changed message type calls for an update of the whole fleet at
 # once.
 nodes:

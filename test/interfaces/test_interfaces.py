@@ -41,7 +41,7 @@ def test_the_running_fleet_offers_what_the_snapshot_says(running, part):
     changed = snapshot.differences(known[part], running[part], part)
     assert not changed, '\n'.join([
         *changed, '', WHAT_TO_DO[part], 'If that is meant: '
-        'python3 test/interfaces/interface_snapshot.py, and a line in CHANGELOG.rst'])
+        './swarm docs --generate, and a line in CHANGELOG.rst'])
 
 
 def test_a_changed_a_new_and_a_missing_value_are_each_named_with_their_place():

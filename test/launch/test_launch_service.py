@@ -75,6 +75,7 @@ def running_node(process, other_than=None):
 
 
 @pytest.mark.dds
+@pytest.mark.real_time
 def test_a_respawned_node_has_the_same_command_line_and_environment(launch, tmp_path):
     """Twice, the second time after the temporary folder was cleaned."""
     process = launch('robot.launch.py', 'robot_id:=r001', 'pose_source:=pose')

@@ -29,7 +29,7 @@ from bad_input_rig import (  # noqa: E402,I100
     metres_apart, planned_fleet, run_again, Stage)
 from fleet_rig import running  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 HOUR_S = 3600.0
 EDGE = '/r001/edge'

@@ -18,7 +18,7 @@ import yaml  # noqa: E402
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, SITE, Watcher  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 
 def watched(folder, **simulation):

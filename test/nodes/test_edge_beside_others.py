@@ -23,7 +23,7 @@ from robot_swarm_orch.types import Reason  # noqa: E402
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 DEACTIVATE, CLEANUP = 4, 2
 SHUTDOWN = {'active': 7, 'inactive': 6, 'unconfigured': 5}
 

@@ -23,7 +23,7 @@ from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 
 @pytest.fixture(scope='module')

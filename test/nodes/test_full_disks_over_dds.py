@@ -162,6 +162,7 @@ class Trial:
 
 
 @pytest.mark.dds
+@pytest.mark.real_time
 @pytest.mark.slow
 def test_no_process_ends_and_nothing_is_lost_while_each_disk_is_filled_and_freed(tmp_path):
     with ExitStack() as stack:

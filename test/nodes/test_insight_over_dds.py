@@ -25,7 +25,7 @@ sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 from free_domains import free_domain  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 VOTERS = ('c1', 'c2', 'c3')
 # How long the verbs listen for what does not come.

@@ -29,7 +29,7 @@ from robot_swarm_orch.security.file_signatures import sign  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 from sensor_msgs.msg import Image  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 ROBOTS = ('r001', 'r002')
 
 

@@ -79,6 +79,7 @@ class Rig:
 
 
 @pytest.mark.dds
+@pytest.mark.real_time
 def test_goals_velocities_results_and_cancellations_pass_over_dds():
     actions = pytest.importorskip('nav2_msgs.action',
                                   reason='nav2_msgs is not installed: it comes with Nav2')

@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Watcher  # noqa: E402,I100
 from test_nav2_shaped_robot import MixedFleet, ROBOT  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 STAND_IN = Path(__file__).with_name('nav2_stand_in.py')
 ORDERS = int(os.environ.get('NAV2_ORDERS', '4'))

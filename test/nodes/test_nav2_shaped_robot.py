@@ -28,7 +28,7 @@ from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402
 from tutorial_runner import TutorialRunner  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
 # AMCL vouches for less than a simulation does; the robot is smaller than the site allows for.

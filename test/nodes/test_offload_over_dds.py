@@ -15,7 +15,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
 from robot_swarm_orch.evaluation.trials.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 PATIENCE_S = 120.0
 
 

@@ -23,7 +23,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.site.loading import unpacked  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 IDS = ('c1', 'c2', 'c3')
 

@@ -93,6 +93,7 @@ def test_packed_transforms_are_read_back_whatever_the_length_of_the_names(length
 
 
 @pytest.mark.dds
+@pytest.mark.real_time
 def test_nothing_is_sent_unasked_and_a_further_robot_advertises_when_asked(tmp_path, monkeypatch):
     monkeypatch.setattr(robot_frames, 'ADVERTISED_ROBOTS', 1)
     fleet = Fleet(tmp_path)

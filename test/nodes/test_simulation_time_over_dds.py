@@ -21,7 +21,7 @@ from robot_swarm_orch.simtime.state import Command, Control  # noqa: E402
 sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 LEASE_S = CoordinatorConfig(node_id='c1', voters=('c1',)).lease_s
 
 

@@ -17,7 +17,7 @@ from bad_input_rig import planned_fleet  # noqa: E402,I100
 from fleet_rig import running  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 LIST = 'From;To;Priority\nshelf;desk;200\nshelf;desk;\n'
 

@@ -14,7 +14,7 @@ from rclpy.qos import DurabilityPolicy, QoSProfile  # noqa: E402
 from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
 from robot_swarm_orch.types import Mode  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 
 @pytest.fixture(scope='module')

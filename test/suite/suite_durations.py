@@ -1,30 +1,57 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 
-"""A pytest plugin for `--durations-file`: writes how long each test took, the slowest first."""
+"""A pytest plugin for `--durations-file` and `--record-costs`: what each test took."""
 
-from collections import defaultdict
-from pathlib import Path
-from typing import DefaultDict
+from collections import Counter
+import os
+from typing import Any, Generator
 
+from bootstrap.costs import update_costs
 import pytest
+
+
+def cpu_time_s() -> float:
+    """Return the CPU time of this process and of its children that have ended."""
+    return sum(os.times()[:4])
 
 
 class Durations:
     """Sums setup, call and teardown, so a shared fixture counts for the first test to use it."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self) -> None:
         """Write nothing yet."""
-        self._path = path
-        self._seconds: DefaultDict[str, float] = defaultdict(float)
+        self._wall_s: Any = Counter()
+        self._cpu_s: Any = Counter()
+        self._counted_s = 0.0
+
+    def pytest_collection_finish(self) -> None:
+        """Leave the collection out of the first test's CPU time."""
+        self._counted_s = cpu_time_s()
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_runtest_makereport(self) -> Generator[None, Any, None]:
+        """Put the CPU time into the report, which a worker sends to the controller."""
+        report = (yield).get_result()
+        before_s, self._counted_s = self._counted_s, cpu_time_s()
+        report.cpu_s = self._counted_s - before_s
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         """Add one phase of a test."""
-        self._seconds[report.nodeid] += report.duration
+        self._wall_s[report.nodeid] += report.duration
+        self._cpu_s[report.nodeid] += getattr(report, 'cpu_s', 0.0)  # a crash has none
 
-    def pytest_sessionfinish(self) -> None:
-        """Write one line per test: seconds, a tab, the test id."""
-        self._path.parent.mkdir(parents=True, exist_ok=True)
-        ranked = sorted(self._seconds.items(), key=lambda pair: -pair[1])
-        self._path.write_text(''.join(f'{seconds:.2f}\t{test}\n' for test, seconds in ranked),
-                              encoding='utf-8')
+    def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        """Write one line per test, the slowest first: wall seconds, CPU seconds, the test id."""
+        config = session.config
+        if hasattr(config, 'workerinput'):
+            return
+        if path := config.getoption('--durations-file'):
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(''.join(f'{wall_s:.2f}\t{self._cpu_s[test]:.2f}\t{test}\n'
+                                    for test, wall_s in self._wall_s.most_common()), 'utf-8')
+        if config.getoption('--record-costs'):
+            costs_s: Any = Counter()
+            for test, wall_s in self._wall_s.items():
+                costs_s[test.partition('::')[0]] += max(self._cpu_s[test], wall_s / 2.0)
+            update_costs(config.rootpath, costs_s)

@@ -3,6 +3,7 @@
 
 """The suite's rules on retries, skips and slow tests, tried on a small suite with its conftest."""
 
+from collections import Counter
 from importlib.util import find_spec
 import os
 from pathlib import Path
@@ -10,6 +11,7 @@ import shutil
 import subprocess
 import sys
 
+from bootstrap.costs import read_costs
 import pytest
 from suite_retries import Retries
 from suite_skips import CONDITIONS, read_expected_skips
@@ -17,10 +19,8 @@ from suite_skips import CONDITIONS, read_expected_skips
 TESTS = Path(__file__).resolve().parents[1]
 XDIST = ('-p', 'xdist.plugin', '-n', '2')
 needs_xdist = pytest.mark.skipif(not find_spec('xdist'), reason='pytest-xdist is absent')
-# The mark is spelled so that conftest.py does not take this file for one of the DDS lane.
 FAILS_ONCE = """
 import pytest
-pytestmark = getattr(pytest.mark, 'dds')
 runs = []
 def test_listed():
     runs.append('listed')
@@ -45,6 +45,7 @@ def run(tmp_path):
     folder = tmp_path / 'test'
     shutil.copytree(TESTS / 'suite', folder / 'suite', ignore=shutil.ignore_patterns('test_*'))
     shutil.copy(TESTS / 'conftest.py', folder)
+    (tmp_path / 'bootstrap').symlink_to(TESTS.parent / 'bootstrap')
     (tmp_path / 'pytest.ini').write_text('[pytest]\ntestpaths = test\n')
     (folder / 'suite' / 'retried_tests.yaml').write_text('test/test_a.py::test_listed: a reason')
 
@@ -77,7 +78,7 @@ def test_expected_skips_pass_and_the_sample_runs_and_durations_are_written(run, 
                          test_a=SKIPS)
     assert status == 0 and '1 passed, 1 skipped' in output, output
     rows = [line.split('\t') for line in (tmp_path / 'out/times.tsv').read_text().splitlines()]
-    assert {test for seconds, test in rows if float(seconds) >= 0.0} == {
+    assert {test for wall_s, cpu_s, test in rows if float(wall_s) >= 0.0 <= float(cpu_s)} == {
         'test/test_a.py::test_slow', 'test/test_a.py::test_sampled'}
 
 
@@ -98,16 +99,40 @@ def test_an_unexpected_skip_of_a_test_or_module_fails_the_run(run, workers):
 
 
 @needs_xdist
-def test_dds_tests_share_one_worker_and_the_others_run_at_a_lower_priority(run, tmp_path):
+def test_real_time_tests_share_one_worker_and_the_others_run_at_a_lower_priority(run, tmp_path):
     test = ('import os, pytest\n{}def test_it():\n'
             '    open(__file__ + ".out", "w").write(f"{{os.getpid()}} {{os.nice(0)}}")')
-    plain, dds = test.format(''), test.format('@pytest.mark.' + 'dds\n')
-    status, output = run(*XDIST, test_a=plain, test_b=dds, test_c=plain, test_d=dds)
+    # The mark is spelled so that conftest.py does not put this file into the real-time lane.
+    plain, timed = test.format(''), test.format('@pytest.mark.' + 'real_time\n')
+    status, output = run(*XDIST, test_a=plain, test_b=timed, test_c=plain, test_d=timed)
     assert status == 0, output
     a, b, c, d = ((tmp_path / 'test' / f'test_{name}.py.out').read_text().split()
                   for name in 'abcd')
     assert b == d and int(b[1]) == os.nice(0)
     assert int(a[1]) == int(c[1]) == max(5, os.nice(0))
+
+
+def test_extended_tests_run_only_when_asked_for(run):
+    test = 'import pytest\ndef test_a(): pass\n@pytest.mark.extended\ndef test_b(): pass'
+    assert '1 passed, 1 deselected' in run('--strict-skips', test_a=test)[1]
+    assert '2 passed' in run('--extended')[1]
+
+
+@needs_xdist
+def test_costs_are_recorded_from_workers_and_the_most_expensive_file_starts_first(run, tmp_path):
+    costs = tmp_path / 'test' / 'suite' / 'costs.tsv'
+    costs.write_text('9\ttest/test_a.py\n7\ttest/test_gone.py\n')
+    busy = ('import time\ndef test_it():\n    end_s = time.process_time() + 1.6\n'
+            '    while time.process_time() < end_s: pass')
+    status, output = run(*XDIST, '--record-costs', test_a='def test_it(): pass', test_b=busy)
+    assert status == 0 and list(read_costs(tmp_path)) == ['test/test_b.py'], output
+    assert run('--collect-only')[1].startswith('test/test_b.py::test_it\ntest/test_a.py')
+
+
+def test_the_names_of_test_modules_are_unique():
+    """Every folder is on the search path, so a second module of a name could not be imported."""
+    names = Counter(path.name for path in TESTS.glob('*/*.py') if path.name != 'conftest.py')
+    assert [name for name, count in names.items() if count > 1] == []
 
 
 def test_the_lists_name_tests_that_exist_and_give_reasons():

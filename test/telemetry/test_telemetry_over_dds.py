@@ -31,7 +31,7 @@ from robot_swarm_orch.telemetry.families import (  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 ROOT = Path(__file__).resolve().parents[2]
 PROMISED = (
