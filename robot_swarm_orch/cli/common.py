@@ -2,8 +2,53 @@
 # SPDX-License-Identifier: Apache-2.0
 """Options that several verbs share, and how they meet a running fleet."""
 
+import argparse
+from importlib import import_module
+from typing import Any, Callable, NamedTuple, Optional
+
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
+from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
+
+
+class FleetVerb(NamedTuple):
+    """
+    A command that talks to a running fleet: `module.function` in `cli/verbs/`.
+
+    The function takes a client and the options. ROS is imported only when the command runs.
+    """
+
+    place: str
+
+    def load(self) -> Callable[..., int]:
+        """Return the function."""
+        module, name = self.place.split('.')
+        return getattr(import_module(f'robot_swarm_orch.cli.verbs.{module}'), name)
+
+    def __call__(self, options: argparse.Namespace) -> int:
+        """Run the command, and return its exit status."""
+        return on_fleet(self.load(), options)
+
+
+def add_command(verbs: Subcommands, name: str, verb: Optional[Callable[..., int]] = None,
+                description: str = '', summary: str = '', more: str = '', raw: bool = False,
+                **parser: Any) -> argparse.ArgumentParser:
+    """
+    Add a command that `verb(options)` runs; a `FleetVerb` gets the options of `add_common`.
+
+    summary: its line in the help, by default from `COMMANDS`. The default description is the
+    summary as a sentence, followed by `more`. raw: keep the description's line breaks.
+    """
+    summary = summary or help_of(name)
+    command = verbs.add_parser(
+        name, help=summary, description=description or f'{summary[0].upper()}{summary[1:]}.{more}',
+        formatter_class=argparse.RawDescriptionHelpFormatter if raw else argparse.HelpFormatter,
+        **parser)
+    if verb is not None:
+        command.set_defaults(verb=verb)
+    if isinstance(verb, FleetVerb):
+        add_common(command)
+    return command
 
 
 def add_common(command) -> None:

@@ -37,8 +37,13 @@ def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequen
     texts = [('row', *(names[place] for place in used)), *(
         (str(number), *(_cell(row[place]) for place in used))
         for number, row in zip(numbers, rows))]
-    widths = [max(map(len, column)) for column in zip(*texts)]
-    return ['  '.join(map(str.ljust, line, widths)).rstrip() for line in texts]
+    return aligned(texts)
+
+
+def aligned(rows: Sequence[Sequence[str]]) -> List[str]:
+    """Return rows as lines, with each column as wide as its longest cell."""
+    widths = [max(map(len, column)) for column in zip(*rows)]
+    return ['  '.join(map(str.ljust, row, widths)).rstrip() for row in rows]
 
 
 def _cell(value: object) -> str:

@@ -13,6 +13,7 @@ import pytest
 from robot_swarm_orch.about import version
 from robot_swarm_orch.cli import main, parser
 from robot_swarm_orch.cli.commands import adder, COMMANDS, GROUPS, help_of
+from robot_swarm_orch.cli.common import FleetVerb
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.main import reserved_folder, Taken
 
@@ -191,3 +192,15 @@ def test_a_word_where_a_number_belongs_is_answered_in_words(capsys):
     with pytest.raises(SystemExit):
         main(['demo', '--robots', 'ten'])
     assert "'ten' must be a whole number of at least 1" in capsys.readouterr().err
+
+
+def test_every_command_for_a_running_fleet_names_a_function_that_exists():
+    pytest.importorskip('rclpy')
+    parsers, verbs = [parser()], []
+    for one in parsers:
+        verbs.append(one.get_default('verb'))
+        parsers += [child for action in one._actions
+                    if isinstance(action, argparse._SubParsersAction)
+                    for child in action.choices.values()]
+    loaded = [verb.load() for verb in verbs if isinstance(verb, FleetVerb)]
+    assert loaded and all(map(callable, loaded))

@@ -2,35 +2,31 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line of `swarm coordinators`: the group, its members, its backup."""
 
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
 from robot_swarm_orch.config import DEFAULT_SITE
 
 
 def add_coordinators(verbs) -> None:
     """Add `swarm coordinators` and its acts."""
-    command = verbs.add_parser(
-        'coordinators', help=help_of('coordinators'),
+    command = add_command(
+        verbs, 'coordinators', FleetVerb('coordinator_verbs.show_coordinators'),
         description='Show the leader, the voters and replication lag; the exit status is 1 if '
         'there is no leader. The subcommands change the cluster; see docs/how_to/operate.md.',
         epilog='A `learner` is still copying the log; `outside` means running but not a member. A '
         'coordinator that is `catching up` started with an empty disk and cannot vote yet. '
         '`silent` (2.5 s without a message), `no contact` (2 s without a valid reply to the '
         'leader) and `disk failed` count as unavailable.')
-    add_common(command)
     add_json(command)
-    command.set_defaults(verb=_coordinators)
     acts = command.add_subparsers(metavar='SUBCOMMAND')
     for act, text, needs_id in (
             ('add', 'add a coordinator to the cluster: it copies the log, then becomes a '
              'voter', True),
             ('remove', 'remove a coordinator from the cluster', True),
             ('transfer', 'transfer leadership to ID, or to the most up-to-date follower', False)):
-        one = acts.add_parser(act, help=text, description=f'{text[0].upper()}{text[1:]}.')
-        add_common(one)
+        one = add_command(acts, act, FleetVerb('coordinator_verbs.change_group'), summary=text)
         one.add_argument('coordinator', metavar='ID', nargs=None if needs_id else '?',
                          help='node_id of the coordinator')
-        one.set_defaults(verb=_change_group, act=act)
+        one.set_defaults(act=act)
     _add_repair(acts)
     _add_restore(acts)
 
@@ -70,16 +66,6 @@ def _add_restore(acts) -> None:
     add('--site', default=DEFAULT_SITE, metavar='ID',
         help='site ID of the fleet (default: %(default)s)')
     command.set_defaults(verb=_restore)
-
-
-def _coordinators(options) -> int:
-    from robot_swarm_orch.cli.verbs.coordinator_verbs import show_coordinators
-    return on_fleet(show_coordinators, options)
-
-
-def _change_group(options) -> int:
-    from robot_swarm_orch.cli.verbs.coordinator_verbs import change_group
-    return on_fleet(change_group, options)
 
 
 def _repair(options) -> int:

@@ -6,8 +6,8 @@ import argparse
 from pathlib import Path
 
 from robot_swarm_orch.cli.arguments import a_count, a_share
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, FleetVerb
 
 _HELP = """\
 Sign camera models, verify signatures and roll models out. A robot with
@@ -17,8 +17,7 @@ docs/how_to/cameras.md."""
 
 def add_model(verbs: Subcommands) -> None:
     """Add `swarm model`."""
-    command = verbs.add_parser('model', help=help_of('model'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'model', description=_HELP, raw=True)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     signing = acts.add_parser('sign', help='sign a model and write MODEL.sig next to it')
     signing.add_argument('model', metavar='MODEL', help='ONNX model file')
@@ -35,9 +34,9 @@ def add_model(verbs: Subcommands) -> None:
     for act in (back, looking):
         add_common(act)
     _add_key(back)
-    back.set_defaults(verb=lambda options: _on_fleet('rollback', options))
+    back.set_defaults(verb=FleetVerb('model_verbs.rollback'))
     add_json(looking)
-    looking.set_defaults(verb=lambda options: _on_fleet('status', options))
+    looking.set_defaults(verb=FleetVerb('model_verbs.status'))
 
 
 def _add_key(command: argparse.ArgumentParser) -> None:
@@ -73,12 +72,7 @@ def _add_push(acts: Subcommands) -> None:
                          help='fraction of trial images that may be late, in addition to those of '
                          'the old model (default: %(default)g)')
     _add_key(command)
-    command.set_defaults(verb=lambda options: _on_fleet('push', options))
-
-
-def _on_fleet(act: str, options: argparse.Namespace) -> int:
-    from robot_swarm_orch.cli.verbs import model_verbs
-    return on_fleet(getattr(model_verbs, act), options)
+    command.set_defaults(verb=FleetVerb('model_verbs.push'))
 
 
 def _sign(options: argparse.Namespace) -> int:

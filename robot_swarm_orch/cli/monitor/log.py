@@ -12,9 +12,8 @@ from pathlib import Path
 import sys
 import time
 
-from robot_swarm_orch.cli.arguments import a_positive, a_whole
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_json, on_fleet
+from robot_swarm_orch.cli.arguments import a_whole
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
 from robot_swarm_orch.cli.times import moment_s, when
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
@@ -30,16 +29,13 @@ FOLLOW_PERIOD_S = 0.5
 
 def add_log(verbs) -> None:
     """Add `swarm log` and `swarm log export`."""
-    command = verbs.add_parser(
-        'log', help=help_of('log'),
+    command = add_command(
+        verbs, 'log', _log,
         description="Show the coordinators' decisions and the operator commands. Reads the event "
         "log of the running fleet's leader or, with --data, a coordinator's data_dir, even while "
         'it runs. See docs/concepts/consensus.md.')
     add = command.add_argument
-    add('--site', default=DEFAULT_SITE, metavar='ID',
-        help='site ID of the fleet (default: %(default)s)')
-    add('--timeout', type=a_positive, default=5.0, metavar='SECONDS',
-        help='time to wait for a response, in seconds (default: %(default)g)')
+    add_common(command)
     _add_data(command, required=False)
     add('--order', default='', metavar='ID', help='only events of this order')
     add('--robot', default='', metavar='ID', help='only events of this robot')
@@ -47,7 +43,6 @@ def add_log(verbs) -> None:
         f'2026-05-04T13:00, or all (default: {_RECENT}; all with --order or --robot)')
     add('--follow', action='store_true', help='keep printing new events')
     add('--json', action='store_true', help='print one JSON object per line')
-    command.set_defaults(verb=_log)
     export = command.add_subparsers(metavar='SUBCOMMAND').add_parser(
         'export', help='export the event log for Foxglove and ros2 bag',
         description='Write the event log to an MCAP file: order and fleet statuses '
@@ -67,8 +62,8 @@ def add_log(verbs) -> None:
 
 def add_replay(verbs) -> None:
     """Add `swarm replay`."""
-    command = verbs.add_parser(
-        'replay', help=help_of('replay'),
+    command = add_command(
+        verbs, 'replay', _replay,
         description="Rebuild and show the fleet's state at a log entry. Reads a coordinator's "
         'data_dir, even while it runs. See docs/concepts/consensus.md.')
     _add_data(command)
@@ -81,7 +76,6 @@ def add_replay(verbs) -> None:
                          help='site file that provides node names (default: the site stored with '
                          'the log; --json then prints node numbers)')
     add_json(command)
-    command.set_defaults(verb=_replay)
 
 
 def _add_data(command, required=True) -> None:

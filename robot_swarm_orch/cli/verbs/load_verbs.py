@@ -10,6 +10,7 @@ import json
 import sys
 from typing import List, Optional, Sequence, Tuple
 
+from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.domain.error_codes import words_of
@@ -87,12 +88,8 @@ def table(places: Sequence[LoadPlace], with_names: bool = False) -> List[str]:
         ('load', 'since', 'state', 'place', 'robot', 'order', 'reported by')]
     rows += [(one.load_id, _when(one.since_s), one.state.name.lower(), one.place, one.robot,
               one.order_id, one.who) for one in places]
-    if not with_names:
-        rows = [row[1:] for row in rows]
-    wide = [max(map(len, column)) for column in zip(*rows)]
-    lines = ['  '.join(f'{cell or "-":{width}}' for cell, width in zip(row, wide)).rstrip()
-             for row in rows]
-    return lines if places else []
+    cells = [[cell or '-' for cell in row[0 if with_names else 1:]] for row in rows]
+    return aligned(cells) if places else []
 
 
 def _when(time_s: float) -> str:

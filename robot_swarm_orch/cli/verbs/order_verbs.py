@@ -8,6 +8,7 @@ import json
 from typing import List, Optional, Sequence, Tuple
 import uuid
 
+from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.client.desk import answers
 from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
 from robot_swarm_orch.domain.action_parameters import Work
@@ -177,11 +178,8 @@ def _chosen(rows, text) -> list:
 
 def _columns(rows) -> list:
     """Return rows as lines, each column as wide as it must be."""
-    cells = [[*row] for row in rows[:1]] + [
-        ['-' if value in (None, '') else str(value) for value in row.values()] for row in rows]
-    wide = [max(map(len, column)) for column in zip(*cells)]
-    return ['  '.join(f'{cell:{width}}' for cell, width in zip(row, wide)).rstrip()
-            for row in cells]
+    return aligned([[*row] for row in rows[:1]] + [
+        ['-' if value in (None, '') else str(value) for value in row.values()] for row in rows])
 
 
 def states_of(words, everything: bool) -> tuple:

@@ -6,7 +6,7 @@ import argparse
 from datetime import datetime
 import json
 from pathlib import Path
-from typing import Callable, List
+from typing import List
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act
 from robot_swarm_orch.cli.verbs.order_verbs import orders_naming
@@ -37,14 +37,16 @@ def _changes(word: SiteWord, path: str) -> Changes:
         raise ConfigError(f'site file {path}: {error}') from error
 
 
-def plan_site(client: FleetClient, options: argparse.Namespace,
-              draw: Callable[[Changes], None]) -> int:
+def plan_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Print what a site file changes, and whom it concerns."""
     word = SiteEar(client).hear(options.timeout)
     changes = _changes(word, options.file)
     lines = in_words(changes)
     print('\n'.join(lines) or 'nothing changes for robots and orders')
-    draw(changes)
+    if options.picture:
+        from robot_swarm_orch.maps.picture import draw_changes
+        draw_changes(changes, options.picture)
+        print(f'image written to {options.picture}')
     robots = _robots_on(client, changes, options.timeout)
     if robots:
         print(f'robots that must leave first (they do so automatically): {", ".join(robots)}')
