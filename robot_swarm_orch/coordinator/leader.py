@@ -16,7 +16,6 @@ from math import inf
 
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
-from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
@@ -38,6 +37,7 @@ from robot_swarm_orch.coordinator.site_changes import SiteChanges
 from robot_swarm_orch.coordinator.splitting import parts_of
 from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
 from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.derived_orders import first_of
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.fleet_state import DIGEST_EVERY
 from robot_swarm_orch.coordinator.state.id_retention import IdRetention
@@ -300,15 +300,11 @@ class Leader:
     def _placed(self, order):
         """Return the events that accept an order."""
         event = order_placed(order)
+        spec = of_its_kind(event.spec, self._site)
         if order.after:
-            event = replace(event, after=tuple(filter(None, (
+            spec = replace(spec, after=tuple(filter(None, (
                 successor(self.state, other) for other in order.after))))
-        needs = of_its_kind(order, self._site)
-        if needs is not order:
-            event = replace(event, load_mass_kg=needs.load_mass_kg, tools=needs.tools)
-        place_groups = place_groups_of(order, self._site)
-        if place_groups:
-            event = replace(event, place_groups=place_groups)
+        event = events.OrderPlaced(spec, event.content, place_groups_of(order, self._site))
         if order.repeat:  # it is split when its moment comes
             return first_of(event, self._parts.ros_time()),
         return event, *self._split(order)

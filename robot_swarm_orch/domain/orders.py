@@ -41,6 +41,10 @@ PLACES_MAX, LEGS_MAX, CHOICES_MAX = 1000, 32, 16
 AFTER_MAX, BATCH_MAX = 16, 500
 """Orders after which one may come, and orders that one message may hold."""
 
+MOMENTS = {'deadline_s': 'deadline', 'created_s': 'created_at', 'not_before_s': 'not_before',
+           'appointment_s': 'appointment'}
+"""The fields of an order that are ROS times, and their names outside Python."""
+
 AT_DESTINATION = ', its destination'
 """What follows the place in the reason of a stranded order that had nothing left to do."""
 
@@ -99,10 +103,12 @@ class Leg:
     work: Work = PLAIN
 
 
-@dataclass(frozen=True)
-class Order:
+@dataclass(frozen=True, slots=True)
+class OrderSpec:
     """
-    An order as handed in; `order_id` is its idempotency key. Deadline: ROS time [s], or 0.
+    What an order asks for; `order_id` is its idempotency key. Deadline: ROS time [s], or 0.
+
+    The log event and the record of an order carry it whole, and derived orders `replace` fields.
 
     pick, drop: places; of a MOVE also place groups, from which the fleet chooses.
     alternates: drop places to use instead of `drop`, the first that is free. places: what INSPECT
@@ -140,14 +146,6 @@ class Order:
     repeat: str = ''
     work: Work = PLAIN
 
-    def __post_init__(self):
-        """Name places in the Unicode form in which the site does, however they were typed."""
-        for name, value in composed_fields(self, *_NAMES, 'group').items():
-            object.__setattr__(self, name, value)
-        legs = tuple(replace(leg, **composed_fields(leg, *_NAMES)) for leg in self.legs)
-        if legs != self.legs:
-            object.__setattr__(self, 'legs', legs)
-
     @property
     def only_asks(self) -> bool:
         """Return whether this is no order, but the question what has become of its id."""
@@ -163,6 +161,23 @@ class Order:
         elif self.repeat:
             terms += self.repeat,
         return terms if any(terms) else ()
+
+
+@dataclass(frozen=True, slots=True)
+class Order(OrderSpec):
+    """
+    A submitted order; `order_id` is its idempotency key. Deadline: ROS time [s], or 0.
+
+    Its names are normalized. Those of a stored `OrderSpec` stay as they were written.
+    """
+
+    def __post_init__(self) -> None:
+        """Name places in the Unicode form in which the site does, however they were typed."""
+        for name, value in composed_fields(self, *_NAMES, 'group').items():
+            object.__setattr__(self, name, value)
+        legs = tuple(replace(leg, **composed_fields(leg, *_NAMES)) for leg in self.legs)
+        if legs != self.legs:
+            object.__setattr__(self, 'legs', legs)
 
 
 def _plain(work: Work) -> tuple:
@@ -203,7 +218,7 @@ def stranded_load(reason: str) -> Optional[StrandedLoad]:
     return found and StrandedLoad(found[1], bool(found[2]), found[3] or '')
 
 
-def content_digest(order: Order) -> int:
+def content_digest(order: OrderSpec) -> int:
     """
     Return 63 bits over what an order asks for: all but its id, its trace, who made it and when.
 

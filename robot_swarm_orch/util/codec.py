@@ -12,15 +12,15 @@ and fields are only ever appended, each with a default, so that old bytes stay r
 from dataclasses import fields, is_dataclass
 from enum import IntEnum
 from operator import attrgetter
-from typing import List, Tuple
+from typing import Any, Callable, Dict, List, Tuple
 
 import msgpack
 
 from robot_swarm_orch.errors import WireError
 
 _MAX_BYTES = 64 * 1024 * 1024
-_by_tag = {}
-_by_class = {}
+_by_tag: Dict[int, Callable] = {}
+_by_class: Dict[type, Tuple[int, Callable[[Any], tuple]]] = {}
 _arrays = msgpack.Packer()
 # Those that nobody uses now. A new one maps a large buffer, which takes longer than most packing.
 _packers: List[msgpack.Packer] = []
@@ -42,17 +42,21 @@ def register(tag: int, grown: Tuple[int, ...] = (), absent: tuple = ()):
     def decorate(cls):
         if not is_dataclass(cls):
             raise TypeError(f'{cls.__name__} must be a dataclass to be registered')
-        if tag in _by_tag:
-            raise ValueError(f'tag {tag} is taken by {_by_tag[tag].__name__}')
         names = [f.name for f in fields(cls)]
         values = _values_of(names)
         implied = (*(f.default for f in fields(cls)[:len(names) - len(absent)]), *absent)
-        if grown:
-            values = _without(implied, grown, values)
-        _by_tag[tag] = _filled(cls, implied) if absent else cls
-        _by_class[cls] = (tag, values)
+        register_form(tag, cls, without_defaults(implied, grown, values) if grown else values,
+                      _filled(cls, implied) if absent else cls)
         return cls
     return decorate
+
+
+def register_form(tag: int, cls: type, values: Callable[[Any], tuple], make: Callable) -> None:
+    """Register a class that is stored as `values(instance)` and rebuilt by `make(*values)`."""
+    if tag in _by_tag:
+        raise ValueError(f'tag {tag} is taken by {_by_tag[tag].__name__}')
+    _by_tag[tag] = make
+    _by_class[cls] = (tag, values)
 
 
 def _filled(cls, implied):
@@ -71,7 +75,7 @@ def _values_of(names):
     return getter if len(names) > 1 else lambda value: (getter(value),)
 
 
-def _without(defaults, grown, values_of):
+def without_defaults(defaults, grown, values_of):
     """Return a function to the tuple of all fields, without the last if they are as by default."""
     ends = [len(defaults) - sum(grown[number:]) for number in range(len(grown))]
     tails = [(end, defaults[end:]) for end in ends]

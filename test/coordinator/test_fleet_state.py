@@ -266,7 +266,7 @@ def test_a_waiting_order_that_differs_is_found_within_a_turn_of_all_that_wait():
     """Digests in the log look at some waiting orders at a time, and at all others always."""
     here, there = (fold([tuple(placed(f'o{number}') for number in range(2500))])
                    for _ in range(2))
-    there.live['o1700'].priority += 1
+    there.live['o1700'].attempts += 1
     told = []
     for _ in range(4 * DIGEST_EVERY):
         for state in (here, there):

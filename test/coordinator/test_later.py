@@ -9,8 +9,9 @@ from order_rig import Floor
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
-from robot_swarm_orch.coordinator.assignment.scheduled_orders import first_of, ScheduledOrders
+from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.state import events as ev
+from robot_swarm_orch.coordinator.state.derived_orders import first_of
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.routing.planning import Planner
 

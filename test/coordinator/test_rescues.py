@@ -2,15 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Rescues, parts and repetitions keep what was ordered, and dependent orders follow a rescue."""
 
-from dataclasses import fields, replace
+from dataclasses import replace
 import random
 
 from order_rig import Floor, ROBOTS, SLOTS, STATIONS
 import pytest
-from robot_swarm_orch.coordinator.assignment.scheduled_orders import repetition_of
 from robot_swarm_orch.coordinator.state import commands, earlier_rules, events as ev
+from robot_swarm_orch.coordinator.state.derived_orders import repetition_of
 from robot_swarm_orch.coordinator.state.legs import legs_of
-from robot_swarm_orch.coordinator.state.order_forms import record_of, specification_of
+from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.orders import stranded_load
@@ -33,8 +33,8 @@ def carrying(placed):
 
 def changed(original, derived):
     """Return the fields in which two specifications differ, with their new values."""
-    return {field.name: getattr(derived, field.name) for field in fields(original)
-            if getattr(derived, field.name) != getattr(original, field.name)}
+    values = derived.flat()
+    return {name: values[name] for name, value in original.flat().items() if values[name] != value}
 
 
 def sequence(*legs):
@@ -42,14 +42,14 @@ def sequence(*legs):
 
 
 def test_the_order_of_these_tests_uses_every_field():
-    assert all(getattr(FULL, field.name) not in (field.default, '', 0) for field in fields(FULL))
+    assert all(FULL.flat().values())
 
 
 def test_a_rescue_keeps_every_field_that_is_not_dropped_on_purpose():
     placed = replace(FULL, legs=())
     floor = carrying(placed)
     floor.strand('r0', 's3')
-    assert changed(placed, specification_of(floor.order('o.r1'))) == {
+    assert changed(placed, floor.order('o.r1')) == {
         'order_id': 'o.r1', 'pick': 's3', 'only_robot': '', 'after': (), 'repeat': '',
         'content': 0, 'places': (), 'work': replace(WORK, pick_parameters=())}
 
@@ -57,7 +57,7 @@ def test_a_rescue_keeps_every_field_that_is_not_dropped_on_purpose():
 def test_a_part_keeps_every_field_that_is_not_dropped_on_purpose():
     floor, placed = Floor(), replace(FULL, kind=int(OrderKind.INSPECT))
     floor.apply(placed, ev.OrderSplit('o', (('s1',), ('s2',))))
-    assert changed(placed, specification_of(floor.order('o.p2'))) == {
+    assert changed(placed, floor.order('o.p2')) == {
         'order_id': 'o.p2', 'places': ('s2',), 'group': '', 'repeat': '', 'content': 0}
 
 

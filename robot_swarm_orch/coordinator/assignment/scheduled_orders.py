@@ -15,7 +15,6 @@ goes on whoever leads, and it ends with the one that waits. What fell into a tim
 is done once, and not again for each moment that was missed.
 """
 
-from dataclasses import replace
 from datetime import datetime, timezone
 from heapq import heappop, heappush
 from math import inf
@@ -23,35 +22,13 @@ from typing import Callable, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR, WORK_S
 from robot_swarm_orch.coordinator.assignment.route_costs import along_s, longest, RouteCosts
+from robot_swarm_orch.coordinator.state.derived_orders import repetition_of
 from robot_swarm_orch.coordinator.state.earlier_rules import unfinished_rescue
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.coordinator.state.order_forms import order_asked, record_of, specification_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.orders import COMES_AFTER, content_digest, NOT_YET
-from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s, next_s
-
-
-def first_of(event: OrderPlaced, now_s: float) -> OrderPlaced:
-    """
-    Return an order as it is accepted at a ROS time: a repeated one waits for its first moment.
-
-    A deadline before that, such as "within two hours", counts from there.
-    """
-    if not event.repeat or event.not_before_s or event.appointment_s:
-        return event
-    first_s, deadline_s = next_s(event.repeat, now_s), event.deadline_s
-    if 0.0 < deadline_s < first_s:
-        deadline_s += first_s - now_s
-    return replace(event, not_before_s=first_s, deadline_s=deadline_s)
-
-
-def repetition_of(order: OrderRecord, order_id: str, later_s: float) -> OrderPlaced:
-    """Return an order once more, with its times later; only the first waits for other orders."""
-    following = replace(specification_of(order), order_id=order_id, after=(), **{
-        name: getattr(order, name) + later_s
-        for name in ('deadline_s', 'not_before_s', 'appointment_s') if getattr(order, name)})
-    return replace(following, content=content_digest(order_asked(record_of(following, 0))))
+from robot_swarm_orch.domain.orders import COMES_AFTER, NOT_YET
+from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s
 
 
 class ScheduledOrders:

@@ -45,6 +45,6 @@ class StateNote:
 
 def _listable(order: OrderRecord) -> OrderRecord:
     """Return a short record with the one leg and the time by which lists treat every record."""
-    return replace(order, placed_ms=order.changed_ms,
-                   places=('',) if order.kind == OrderKind.INSPECT else (),
-                   legs=(Leg(OrderKind.GO),) if order.kind == OrderKind.SEQUENCE else ())
+    return replace(order, placed_ms=order.changed_ms, spec=replace(
+        order.spec, places=('',) if order.kind == OrderKind.INSPECT else (),
+        legs=(Leg(OrderKind.GO),) if order.kind == OrderKind.SEQUENCE else ()))

@@ -103,7 +103,9 @@ def who_of(event) -> str:
 
 def _plain(event) -> Dict[str, object]:
     """Return an event's fields as JSON can carry them."""
-    return {item.name: _jsonable(getattr(event, item.name)) for item in fields(event)}
+    values = event.flat() if isinstance(event, events.OrderPlaced) else {
+        item.name: getattr(event, item.name) for item in fields(event)}
+    return {name: _jsonable(value) for name, value in values.items()}
 
 
 def _jsonable(value):

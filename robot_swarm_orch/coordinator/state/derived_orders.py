@@ -1,19 +1,20 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Derives rescues and parts from the order that they come from.
+Derives rescues, parts and repetitions from the order that they come from.
 
 Each is the original's specification with some fields replaced, so a new field of an order is kept
-unless it is dropped here. Repetitions are derived in `assignment/scheduled_orders.py`.
+unless it is dropped here.
 """
 
 from dataclasses import replace
 from typing import Optional, Tuple
 
+from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.legs import leg_count
-from robot_swarm_orch.coordinator.state.order_forms import record_of, specification_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.types import Leg, OrderKind
+from robot_swarm_orch.domain.orders import content_digest, Leg, MOMENTS, OrderKind
+from robot_swarm_orch.domain.recurrence import next_s
 
 
 def rescue_of(order: OrderRecord, place: str, order_id: str,
@@ -26,11 +27,10 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
         return None
     # The stranded robot may be broken, so any robot may do it. Its dependencies were met when the
     # order began, the series goes on with the next repetition, and no client has submitted it.
-    rescue = replace(specification_of(order), order_id=order_id, legs=legs, only_robot='',
-                     after=(), repeat='', content=0)
+    spec = replace(order.spec, order_id=order_id, legs=legs, robot='', after=(), repeat='')
     if len(legs) == 1 and legs[0].kind == OrderKind.MOVE:
-        rescue = replace(rescue, **{**vars(legs[0]), 'kind': int(OrderKind.MOVE)}, legs=())
-    return replace(record_of(rescue, time_ms), is_rescue=True)
+        spec = replace(spec, **vars(legs[0]), legs=())
+    return OrderRecord(spec, time_ms, place_groups=order.place_groups, is_rescue=True)
 
 
 def _later_legs(order: OrderRecord) -> Tuple[Leg, ...]:
@@ -58,6 +58,28 @@ def _resumed_leg(order: OrderRecord, place: str) -> Leg:
 def part_of(order: OrderRecord, number: int, places: Tuple[str, ...], time_ms: int) -> OrderRecord:
     """Return the part of an inspection that has this number, from 1, and these places."""
     # The whole order is the member of its group and of its series, and what the client submitted.
-    part = replace(specification_of(order), order_id=f'{order.order_id}.p{number}', places=places,
-                   group='', repeat='', content=0)
-    return replace(record_of(part, time_ms), parent=order.order_id)
+    spec = replace(order.spec, order_id=f'{order.order_id}.p{number}', places=places, group='',
+                   repeat='')
+    return OrderRecord(spec, time_ms, place_groups=order.place_groups, parent=order.order_id)
+
+
+def first_of(event: OrderPlaced, now_s: float) -> OrderPlaced:
+    """
+    Return an order as it is accepted at a ROS time: a repeated one waits for its first moment.
+
+    A deadline before that, such as "within two hours", counts from there.
+    """
+    if not event.repeat or event.not_before_s or event.appointment_s:
+        return event
+    first_s, deadline_s = next_s(event.repeat, now_s), event.deadline_s
+    if 0.0 < deadline_s < first_s:
+        deadline_s += first_s - now_s
+    return replace(event, spec=replace(event.spec, not_before_s=first_s, deadline_s=deadline_s))
+
+
+def repetition_of(order: OrderRecord, order_id: str, later_s: float) -> OrderPlaced:
+    """Return an order once more, with its times later; only the first waits for other orders."""
+    spec = replace(order.spec, order_id=order_id, after=(), **{
+        name: getattr(order.spec, name) + later_s
+        for name in MOMENTS if getattr(order.spec, name)})
+    return OrderPlaced(spec, content_digest(spec), order.place_groups)

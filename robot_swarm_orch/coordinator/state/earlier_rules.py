@@ -22,7 +22,7 @@ from robot_swarm_orch.coordinator.state.order_dependencies import Fleet, has_res
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import PLAIN
-from robot_swarm_orch.types import Leg, OrderKind
+from robot_swarm_orch.domain.orders import Leg, OrderKind, OrderSpec
 
 
 def rescue_of(order: OrderRecord, place: str, order_id: str,
@@ -38,25 +38,24 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
         left.insert(0, Leg(OrderKind.MOVE, place, present.drop, others, (), order.load, work))
     if not left:
         return None
-    rescue = OrderRecord(
-        order_id, order.trace_id, int(OrderKind.SEQUENCE), '', '',
-        order.load, order.priority, order.deadline_s, time_ms, legs=tuple(left),
-        load_mass_kg=order.load_mass_kg, tools=order.tools, client=order.client,
-        group=order.group, place_groups=order.place_groups)
+    spec = OrderSpec(
+        order_id, order.trace_id, OrderKind.SEQUENCE, '', '', order.load, order.priority,
+        order.deadline_s, legs=tuple(left), load_mass_kg=order.load_mass_kg, tools=order.tools,
+        client=order.client, group=order.group)
     if (len(left) == 1 and left[0].kind == OrderKind.MOVE and not order.place_groups
             and not left[0].work.confirm):
-        rescue.kind, rescue.legs = int(OrderKind.MOVE), ()
-        rescue.pick, rescue.drop, rescue.alternates = place, present.drop, left[0].alternates
-    return rescue
+        spec = replace(spec, kind=OrderKind.MOVE, legs=(), pick=place, drop=present.drop,
+                       alternates=left[0].alternates)
+    return OrderRecord(spec, time_ms, place_groups=order.place_groups)
 
 
 def part_of(order: OrderRecord, number: int, places: Tuple[str, ...], time_ms: int) -> OrderRecord:
     """Return what `derived_orders.part_of` was in earlier releases."""
-    return OrderRecord(
+    return OrderRecord(OrderSpec(
         f'{order.order_id}.p{number}', order.trace_id, order.kind, '', '', '', order.priority,
-        order.deadline_s, time_ms, places=places, only_robot=order.only_robot,
-        tools=order.tools, client=order.client, parent=order.order_id, after=order.after,
-        not_before_s=order.not_before_s, appointment_s=order.appointment_s, work=order.work)
+        order.deadline_s, places=places, robot=order.only_robot, tools=order.tools,
+        client=order.client, after=order.after, not_before_s=order.not_before_s,
+        appointment_s=order.appointment_s, work=order.work), time_ms, parent=order.order_id)
 
 
 def affected_orders(state: Fleet) -> List[str]:

@@ -14,8 +14,8 @@ second: there they go by their number in the order of first enrolment.
 from dataclasses import dataclass
 from typing import Any, Tuple
 
-from robot_swarm_orch.coordinator.state.legs import Leg
-from robot_swarm_orch.domain.action_parameters import PLAIN, Work
+from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.codec import register
 
@@ -121,38 +121,20 @@ class RobotFound:
     robot: str
 
 
-@register(24, grown=(5, 1, 1))
+@stored_flat(24, 'order_id trace_id kind pick drop load_id priority deadline_s alternates places '
+             'legs only_robot load_mass_kg tools client content group after not_before_s '
+             'appointment_s repeat work place_groups', grown=(5, 1, 1))
 @dataclass(frozen=True, slots=True)
-class OrderPlaced:
+class OrderPlaced(FlatOrder):
     """
-    An order was handed in; once committed it is accepted. Fields as in `types.Order`.
+    An order was submitted; once committed it is accepted.
 
-    only_robot: its `robot`. content: its `content_digest`. place_groups: those of its picks and
-    drops that name a place group.
+    content: its `content_digest` as submitted. place_groups: those of its picks and drops that
+    name a place group.
     """
 
-    order_id: str
-    trace_id: str
-    kind: int
-    pick: str
-    drop: str
-    load_id: str
-    priority: int
-    deadline_s: float
-    alternates: Tuple[str, ...] = ()
-    places: Tuple[str, ...] = ()
-    legs: Tuple[Leg, ...] = ()
-    only_robot: str = ''
-    load_mass_kg: float = 0.0
-    tools: Tuple[str, ...] = ()
-    client: str = ''
+    spec: OrderSpec
     content: int = 0
-    group: str = ''
-    after: Tuple[str, ...] = ()
-    not_before_s: float = 0.0
-    appointment_s: float = 0.0
-    repeat: str = ''
-    work: Work = PLAIN
     place_groups: Tuple[str, ...] = ()
 
 

@@ -11,13 +11,7 @@ has the fields of `types.Order`, such as `records.OrderRecord`.
 from typing import Tuple
 
 from robot_swarm_orch.domain.action_parameters import Work
-from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.types import Leg, OrderKind
-from robot_swarm_orch.util.codec import register
-
-register(40, grown=(1,))(Leg)
-register(66, grown=(1,))(Work)
-register(90)(Confirm)
 
 
 def legs_of(order) -> Tuple[Leg, ...]:
@@ -29,6 +23,8 @@ def legs_of(order) -> Tuple[Leg, ...]:
 
 def leg_count(order) -> int:
     """Return how many simple legs an order has."""
+    if order.kind == OrderKind.MOVE:
+        return 1
     return sum(len(part.places) if part.kind == OrderKind.INSPECT else 1 for part in (
         order.legs if order.kind == OrderKind.SEQUENCE else (order,)))
 
@@ -48,7 +44,8 @@ def _look_at(place: str, work: Work) -> Leg:
 
 def leg_under_way(record) -> Leg:
     """Return the leg of an OrderRecord that is under way, the last one of an ended order."""
-    if record.kind == OrderKind.INSPECT:
-        return _look_at(record.places[min(record.leg, len(record.places) - 1)], record.work)
-    legs = legs_of(record)
+    spec = record.spec
+    if spec.kind == OrderKind.INSPECT:
+        return _look_at(spec.places[min(record.leg, len(spec.places) - 1)], spec.work)
+    legs = legs_of(spec)
     return legs[min(record.leg, len(legs) - 1)]

@@ -68,7 +68,7 @@ def note_claim(state: _Fleet, order: OrderRecord, effects: Effects) -> None:
     """Note where a load stands by the word of who has just ordered it moved."""
     said = load_of(order)
     if said is not None and state.slots.loads.get(said.place) != said.load_id:
-        effects.moves.append(replace(said, who=order.client))
+        effects.moves.append(replace(said, who=order.spec.client))
 
 
 def note_word(effects: Effects, load: str, how: LoadState, event: Union[SlotSet, LoadStranded],

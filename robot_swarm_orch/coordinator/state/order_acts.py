@@ -8,6 +8,8 @@ not; what is refused changes nothing. What an order does next is the saga's busi
 who may say what, and when.
 """
 
+from dataclasses import replace
+
 from robot_swarm_orch.coordinator.state import (
     derived_orders, earlier_rules, events, order_dependencies, saga)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
@@ -110,9 +112,9 @@ def amend(state, event, effects) -> str:
         return f'priority {event.priority} must be between 0 and 255'
     for one in (order, *state.parts_of(order)):
         if event.priority >= 0:
-            one.priority = event.priority
+            one.spec = replace(one.spec, priority=event.priority)
         if event.deadline_s >= 0.0:
-            one.deadline_s, one.is_late = event.deadline_s, False
+            one.spec, one.is_late = replace(one.spec, deadline_s=event.deadline_s), False
         state.touch(one, effects)
         effects.marks.append(('amended', one.order_id))
     return ''
@@ -372,7 +374,7 @@ def repeat(state, event, effects) -> str:
     order = state.live.get(event.order_id)
     if order is None or not order.repeat:
         return 'no such repeating order'
-    order.repeat = ''
+    order.spec = replace(order.spec, repeat='')
     state.touch(order, effects)
     return ''
 

@@ -35,12 +35,13 @@ class OrderBook:
 
     def status_of(self, order: OrderRecord, term: int) -> OrderStatus:
         """Return what the world is told about an order: trouble first, else why that robot."""
+        spec = order.spec
         leg, legs = ((order.parts_ended, order.parts) if order.parts
-                     else (order.leg, leg_count(order)))
-        return OrderStatus(order.order_id, order.trace_id, term, order.index,
+                     else (order.leg, leg_count(spec)))
+        return OrderStatus(spec.order_id, spec.trace_id, term, order.index,
                            saga.PUBLIC[order.state], order.robot,
                            self.reason_of(order) or self.comes_after(order),
-                           order.priority, order.deadline_s, order.content, leg, legs,
+                           spec.priority, spec.deadline_s, order.content, leg, legs,
                            order.is_late)
 
     @staticmethod
@@ -66,14 +67,16 @@ class OrderBook:
         Applying an event and restoring a snapshot both call this and nothing else, and the result
         depends on the order alone. So a restored replica has the same indexes as any other.
         """
+        order_id = order.order_id
         if order.state == State.WAITING:
-            self.waiting.setdefault(order.order_id)
+            self.waiting.setdefault(order_id)
+            self.engaged.discard(order_id)
         else:
-            self.waiting.pop(order.order_id, None)
-        if order.state == State.WAITING or order.state in saga.ENDED:
-            self.engaged.discard(order.order_id)
-        else:
-            self.engaged.add(order.order_id)
+            self.waiting.pop(order_id, None)
+            if order.state in saga.ENDED:
+                self.engaged.discard(order_id)
+            else:
+                self.engaged.add(order_id)
         self.slots.note(order)
         self.ties.note(order)
 

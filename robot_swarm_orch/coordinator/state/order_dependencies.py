@@ -12,6 +12,7 @@ counted here, for the newest groups.
 """
 
 from collections import deque
+from dataclasses import replace
 import re
 from typing import Deque, Dict, Iterable, List, Optional, Protocol, Set, Tuple
 
@@ -49,9 +50,10 @@ class Dependencies:
 
     def note(self, order: OrderRecord) -> None:
         """Bring the indexes up to date with an order, whatever has changed about it."""
-        if order.group or order.after or order.not_before_s or order.appointment_s:
+        spec = order.spec
+        if spec.group or spec.after or spec.not_before_s or spec.appointment_s:
             self.are_used = True
-        if order.parent or not self.are_used:  # the whole answers for its parts
+        if not self.are_used or order.parent:  # the whole answers for its parts
             return
         is_live = order.state not in _ENDS
         for other in self._after.pop(order.order_id, ()):
@@ -218,6 +220,6 @@ def _fail(state: Fleet, order: OrderRecord, why: str, effects: Effects) -> None:
 def redirect(state: Fleet, order: OrderRecord, old_id: str, new_id: str) -> None:
     """Let an order and its parts depend on `new_id` instead of `old_id`; '': on nothing."""
     for one in (order, *state.parts_of(order)):
-        one.after = tuple(filter(None, (new_id if other == old_id else other
-                                        for other in one.after)))
+        after = (new_id if other == old_id else other for other in one.after)
+        one.spec = replace(one.spec, after=tuple(filter(None, after)))
         state.index_order(one)

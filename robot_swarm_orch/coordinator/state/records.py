@@ -5,11 +5,13 @@
 from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Tuple, Union
 
+from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
 from robot_swarm_orch.coordinator.state.legs import leg_under_way
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
+from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm, waiting_reason
 from robot_swarm_orch.domain.loads import LoadPlace
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
 from robot_swarm_orch.util.codec import register
 
@@ -54,14 +56,20 @@ class RobotRecord:
     idle_ms: int = 0
 
 
-@register(33, grown=(5, 1, 6, 1))
+@stored_flat(33, 'order_id trace_id kind pick drop load_id priority deadline_s placed_ms state '
+             'robot attempts step index changed_ms reason chosen alternates places legs '
+             'only_robot load_mass_kg tools client content leg source target refuge follow '
+             'why is_cancelled is_late held_ms misses parent parts parts_done parts_ended '
+             'group after not_before_s appointment_s repeat work place_groups origin '
+             'found_load waits wait_ms confirmed is_rescue',
+             grown=(5, 1, 6, 1))
 @dataclass(slots=True)
-class OrderRecord:
+class OrderRecord(FlatOrder):
     """
     An accepted order. `index` is the log entry that last changed it, `changed_ms` its log time.
 
-    As it was ordered: order_id to placed_ms, alternates to content, and group to work, but repeat
-    is '' once its next one is placed (see `types.Order`; `only_robot` is its `robot`).
+    spec: what it asks for, with its amendments; `repeat` is '' once its next one is placed.
+    content: the `content_digest` of what was submitted.
 
     attempts: robots that failed on this leg before its pick. step: number of this leg's next
     command. chosen: why it went to `robot`, for people. leg: number of the leg under way, from 0.
@@ -80,15 +88,8 @@ class OrderRecord:
     is_rescue: it continues a stranded order, so orders placed before it may depend on it.
     """
 
-    order_id: str
-    trace_id: str
-    kind: int
-    pick: str
-    drop: str
-    load_id: str
-    priority: int
-    deadline_s: float
-    placed_ms: int
+    spec: OrderSpec
+    placed_ms: int = 0
     state: int = State.WAITING
     robot: str = ''
     attempts: int = 0
@@ -97,13 +98,6 @@ class OrderRecord:
     changed_ms: int = 0
     reason: str = ''
     chosen: str = ''
-    alternates: Tuple[str, ...] = ()
-    places: Tuple[str, ...] = ()
-    legs: Tuple[Leg, ...] = ()
-    only_robot: str = ''
-    load_mass_kg: float = 0.0
-    tools: Tuple[str, ...] = ()
-    client: str = ''
     content: int = 0
     leg: int = 0
     source: str = ''
@@ -119,12 +113,6 @@ class OrderRecord:
     parts: int = 0
     parts_done: int = 0
     parts_ended: int = 0
-    group: str = ''
-    after: Tuple[str, ...] = ()
-    not_before_s: float = 0.0
-    appointment_s: float = 0.0
-    repeat: str = ''
-    work: Work = PLAIN
     place_groups: Tuple[str, ...] = ()
     origin: str = ''
     found_load: str = ''
@@ -139,9 +127,9 @@ class OrderRecord:
         return leg_under_way(self)
 
     @property
-    def _as_leg(self) -> Union['OrderRecord', Leg]:
+    def _as_leg(self) -> Union[OrderSpec, Leg]:
         """Return what has the fields of that leg: a MOVE is its own, and saves making one."""
-        return self if self.kind == OrderKind.MOVE else self.present
+        return self.spec if self.spec.kind == OrderKind.MOVE else self.present
 
     @property
     def load_of_leg(self) -> str:
@@ -151,7 +139,8 @@ class OrderRecord:
     @property
     def leg_kind(self) -> int:
         """Return the kind of the leg that is under way."""
-        return self.present.kind if self.kind == OrderKind.SEQUENCE else self.kind
+        kind = self.spec.kind
+        return self.present.kind if kind == OrderKind.SEQUENCE else kind
 
     @property
     def load(self) -> str:
@@ -225,7 +214,7 @@ class OrderRecord:
     def from_short(cls, order_id: str, short: tuple) -> 'OrderRecord':
         """Return a record of which no more is known."""
         content, kind, state, index, changed_ms, robot, reason, is_late = short
-        return cls(order_id, '', kind, '', '', '', 100, 0.0, 0, state, robot, index=index,
+        return cls(OrderSpec(order_id, '', kind, '', ''), 0, state, robot, index=index,
                    changed_ms=changed_ms, reason=reason, content=content, is_late=is_late)
 
 

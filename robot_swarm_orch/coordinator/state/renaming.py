@@ -12,15 +12,16 @@ from dataclasses import replace
 from typing import Dict, Iterable, Optional, Protocol, Union
 
 from robot_swarm_orch.coordinator.state.events import PlacesRenamed
-from robot_swarm_orch.coordinator.state.legs import Leg
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
 from robot_swarm_orch.coordinator.state.slots import Slots
+from robot_swarm_orch.domain.orders import Leg, OrderSpec
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.model import Area, Place
 
-_FIELDS = ('pick', 'drop', 'source', 'target', 'refuge')
-_LISTS = ('alternates', 'places')
+_OF_LEG = ('pick', 'drop', 'alternates', 'places')
+_FIELDS = {Leg: _OF_LEG, OrderSpec: (*_OF_LEG, 'legs'),
+           OrderRecord: ('spec', 'source', 'target', 'refuge')}
 
 
 class _Fleet(Protocol):
@@ -78,16 +79,23 @@ def rename(state: _Fleet, event: PlacesRenamed, effects: Effects) -> str:
     return ''
 
 
-def _changes(part: Union[OrderRecord, Leg], names: Dict[str, str]) -> dict:
+def _changes(part: Union[OrderRecord, OrderSpec, Leg], names: Dict[str, str]) -> dict:
     """Return {field: value} of what an order or leg calls otherwise."""
     changed: Dict[str, object] = {}
-    for field in _FIELDS:
-        if getattr(part, field, '') in names:
-            changed[field] = names[getattr(part, field)]
-    for field in _LISTS:
-        if not names.keys().isdisjoint(getattr(part, field)):
-            changed[field] = tuple(names.get(name, name) for name in getattr(part, field))
-    legs = getattr(part, 'legs', ())
-    if any(_changes(leg, names) for leg in legs):
-        changed['legs'] = tuple(replace(leg, **_changes(leg, names)) for leg in legs)
+    for field in _FIELDS[type(part)]:
+        value = getattr(part, field)
+        if isinstance(value, str):
+            other: object = names.get(value, value)
+        elif isinstance(value, OrderSpec):
+            other = _with_names(value, names)
+        else:
+            other = tuple(names.get(one, one) if isinstance(one, str) else _with_names(one, names)
+                          for one in value)
+        if other != value:
+            changed[field] = other
     return changed
+
+
+def _with_names(part: Union[OrderSpec, Leg], names: Dict[str, str]) -> Union[OrderSpec, Leg]:
+    changed = _changes(part, names)
+    return replace(part, **changed) if changed else part

@@ -64,29 +64,30 @@ class Slots:
 
     def note(self, order) -> None:
         """Bring what an OrderRecord aims at and keeps up to date."""
-        self._note_named(order)
+        order_id = order.order_id
+        self._note_named(order_id, _legs_ahead(order))
         claims = (*_claims_of(order), _reserved_by(order))
-        known = self._of.get(order.order_id, ('', '', ''))
+        known = self._of.get(order_id, ('', '', ''))
         if claims == known:
             return
         for index, place, was in zip((self._aims, self._kept, self._reserved), claims, known):
             if place != was:
                 self._changed.update(self.places.intersection((place, was)))
             if was:
-                index[was].discard(order.order_id)
+                index[was].discard(order_id)
                 if not index[was]:
                     del index[was]
             if place:
-                index.setdefault(place, set()).add(order.order_id)
+                index.setdefault(place, set()).add(order_id)
         if any(claims):
-            self._of[order.order_id] = claims
+            self._of[order_id] = claims
         else:
-            del self._of[order.order_id]
+            del self._of[order_id]
 
-    def _note_named(self, order) -> None:
-        legs, known = _legs_ahead(order), self._named_by.pop(order.order_id, ())
+    def _note_named(self, order_id, legs) -> None:
+        known = self._named_by.pop(order_id, ())
         if legs:
-            self._named_by[order.order_id] = legs
+            self._named_by[order_id] = legs
         for change, some in ((-1, known), (1, legs)) if legs != known else ():
             for leg in some:
                 for counts, place in zip(self._named.values(), leg):
@@ -188,10 +189,10 @@ def _reserved_by(order):
 
 def _legs_ahead(order):
     """Return (pick, drop) of each transport of an order that has not begun."""
-    waits = order.state == State.WAITING
-    if order.kind == OrderKind.MOVE:
-        return ((order.source or order.pick, order.drop),) if waits else ()
-    if order.kind != OrderKind.SEQUENCE or order.state in ENDED:
+    spec, waits = order.spec, order.state == State.WAITING
+    if spec.kind == OrderKind.MOVE:
+        return ((order.source or spec.pick, spec.drop),) if waits else ()
+    if spec.kind != OrderKind.SEQUENCE or order.state in ENDED:
         return ()
     return tuple((order.source or leg.pick if number == order.leg else leg.pick, leg.drop)
                  for number, leg in enumerate(legs_of(order))

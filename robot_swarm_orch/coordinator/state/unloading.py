@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import bars, events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.operator_commands import Unloading
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
 
@@ -62,7 +63,8 @@ def unload(act: Unloading, state: FleetState, command: Callable) -> tuple:
         seq += 1
         steps += [command(robot, kind, place, order_id),
                   events.CommandAcked(robot, seq, int(Outcome.DONE), WHY)]
-    return (events.OrderPlaced(order_id, order_id, int(OrderKind.MOVE), place, place, '', 100, 0.0,
-                               only_robot=robot, client=act.operator_id),
+    spec = OrderSpec(order_id, order_id, OrderKind.MOVE, place, place, robot=robot,
+                     client=act.operator_id)
+    return (events.OrderPlaced(spec),
             events.TaskAssigned(order_id, robot, WHY), *steps,
             command(robot, CommandKind.GO, place, order_id))
