@@ -25,6 +25,7 @@ from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values li
     Pause, Settlement, SiteChange, SlotWord, Stranding, Takeover, Together, Unloading)
 from robot_swarm_orch.domain.orders import (  # noqa: F401: and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
+from robot_swarm_orch.domain.robot_states import Mode, Reason
 from robot_swarm_orch.util.fast_dataclass import quick
 
 if TYPE_CHECKING:
@@ -62,39 +63,6 @@ def first_seq(incarnation: int) -> int:
 def incarnation_of(seq: int) -> int:
     """Return the incarnation in a report's `seq`; 0 means that none is assigned yet."""
     return seq >> COUNTER_BITS
-
-
-class Mode(IntEnum):
-    """A robot's operating mode; only AUTOMATIC reports may release or request nodes."""
-
-    UNKNOWN = 0
-    JOINING = 1
-    AUTOMATIC = 2
-    MANUAL = 3
-    LOST = 4
-
-
-class Reason(IntEnum):
-    """Why a robot's speed is limited; the values match SafetyState.REASON_*."""
-
-    NONE = 0
-    AUTHORITY = 1
-    LEASE = 2
-    SCAN = 3
-    PEER = 4
-    DETECTION = 5
-    STALE_ODOM = 6
-    STALE_SCAN = 7
-    POSE = 8
-    EMERGENCY = 9
-    INACTIVE = 10
-    JOINING = 11
-    FENCED = 12
-    PAYLOAD = 13
-    IN_DOUBT = 14
-    STALE_CAMERA = 15
-    RIVAL = 16
-    FIRST_ORDER = 17
 
 
 class CommandKind(IntEnum):

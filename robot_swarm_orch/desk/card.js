@@ -3,12 +3,11 @@
 
 import { command, commands, facts, head, linkTo, whyView } from './card_parts.js';
 import { el, lasting } from './dom.js';
-import { alarmOf } from './fleet.js';
 import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
 import { KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './pages/out_of_service.js';
-import { stateOf } from './pages/robot_state.js';
+import { severityOf, stateOf } from './pages/robot_state.js';
 import { areaCard, loadCard, missingCard, placeCard } from './place_cards.js';
 import { clockTime, plain } from './wording.js';
 
@@ -45,7 +44,6 @@ function robotCard(desk, robot, why) {
   const { acts, floor, past, view } = desk;
   const { facts: told, name } = robot;
   const near = floor.nearest(robot.nowX, robot.nowY, 3);
-  const alarm = alarmOf(robot);
   const orders = past.isPast ? [] : [...desk.orders.live.values()].filter((order) => order.robot === name);
   const state = stateOf(desk, robot);
   const post = (/** @type {string} */ done, /** @type {string} */ verb) => () => acts.act(
@@ -54,7 +52,7 @@ function robotCard(desk, robot, why) {
   return [
     head(desk, name),
     el('div', { className: 'state' },
-      el('span', { className: 'pill', 'data-state': state.tone }, state.words),
+      el('span', { className: 'pill', 'data-state': state.tone || undefined }, state.label),
       // Also while it is stopped: a stop of its own keeps it stopped when the fleet is released.
       !past.isPast && command('Stop robot', () => acts.stop(name), { className: 'danger' })),
     ...why ? whyView(desk, why) : [],
@@ -77,7 +75,7 @@ function robotCard(desk, robot, why) {
         : command('Out of service …', () => takeOutOfService(desk, name)),
       told.mode === 'manual' ? command('Automatic mode …', () => acts.drive(name, false))
         : command('Manual mode …', () => acts.drive(name, true)),
-      alarm && told.carrying && command('Load removed …', () => acts.strand(name)),
+      severityOf(desk, robot) > 0 && told.carrying && command('Load removed …', () => acts.strand(name)),
       !told.is_heard && command('Remove from fleet …', () => acts.clear(name), { 'data-needs': 'admin' })),
     !past.isPast && el('a', { className: 'more', href: `#/robots/${name}` }, 'Details and history'),
   ];

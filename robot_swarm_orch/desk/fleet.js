@@ -145,17 +145,3 @@ export class Fleet {
 function wrap(angle) {
   return angle - 2 * Math.PI * Math.round(angle / (2 * Math.PI));
 }
-
-// Limits of speed that people must see, and how severe they are (2: at once). What belongs to driving is no alarm.
-/** @type {Record<string, 1 | 2>} */
-const ALARMS = {
-  emergency: 2, pose: 2, in_doubt: 2, fenced: 2, rival: 2, lease: 1, stale_odom: 1, stale_scan: 1, stale_camera: 1,
-  inactive: 1,
-};
-
-/** How severe a robot's trouble is, null when all is well; `stateOf` has the words for it.
- * @param {Robot} robot @returns {{severity: 1 | 2} | null} */
-export function alarmOf({ facts }) {
-  const severity = !facts.is_heard || facts.emergency_stop || facts.mode === 'lost' ? 2 : ALARMS[facts.limited_by];
-  return severity ? { severity } : null;
-}

@@ -2,16 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { byId, el } from './dom.js';
+import { paint } from './palette.js';
+import { STATES } from './robot_states.js';
 
 /** The legend below the map. @typedef {import('./palette.js').Palette} Palette */
 
-/** @type {[string, string, keyof Palette][]} words, shape, colour */
+const [WORKING, ...OTHERS] = STATES.filter(({ legend }) => legend).reverse().map(
+  ({ legend, color }) => [legend, 'robot', color]);
+/** Words, shape, colour. */
 const ENTRIES = [
-  ['Working', 'robot', 'driving'], ['Loaded', 'loaded', 'driving'], ['Idle', 'robot', 'idle'],
-  ['Manual', 'robot', 'manual'], ['Needs attention', 'ring', 'severe'], ['Reserved route', 'route', 'driving'],
-  ['Station', 'place', 'station'], ['Charger', 'place', 'charger'], ['Parking', 'place', 'parking'],
-  ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'], ['Closed or blocked', 'band', 'blocked'],
-  ['Paused', 'band', 'warning'],
+  WORKING, ['Loaded', 'loaded', 'driving'], ...OTHERS, ['Needs attention', 'ring', 'severe'],
+  ['Reserved route', 'route', 'driving'], ['Station', 'place', 'station'], ['Charger', 'place', 'charger'],
+  ['Parking', 'place', 'parking'], ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'],
+  ['Closed or blocked', 'band', 'blocked'], ['Paused', 'band', 'warning'],
 ];
 
 /** @param {Palette} colors */
@@ -20,7 +23,7 @@ export function showLegend(colors) {
   list.style.setProperty('--load', colors.load);
   list.replaceChildren(...ENTRIES.map(([words, shape, color]) => {
     const swatch = el('i', { 'data-shape': shape });
-    swatch.style.color = colors[color];
+    swatch.style.color = paint(colors, color);
     return el('li', {}, swatch, words);
   }));
 }

@@ -3,9 +3,8 @@
 
 import { confirmButton } from './card.js';
 import { button, el, lasting } from './dom.js';
-import { alarmOf } from './fleet.js';
 import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
-import { stateOf } from './pages/robot_state.js';
+import { severityOf, stateOf } from './pages/robot_state.js';
 import { PLACE_KINDS } from './place_cards.js';
 import { plain } from './wording.js';
 
@@ -67,9 +66,9 @@ function ofRobots(desk) {
   const shared = [...isAllStopped(desk) ? ['emergency'] : [],
     ...!desk.past.isPast && desk.alerts.of('no_quorum').length ? ['lease'] : []];
   return desk.fleet.robots.flatMap((robot) => {
-    const alarm = alarmOf(robot);
-    return alarm && !(robot.facts.is_heard && shared.includes(robot.facts.limited_by))
-      ? [row(robot.name, () => desk.choose({ robot: robot.name }), alarm.severity, stateOf(desk, robot).words)] : [];
+    const severity = severityOf(desk, robot);
+    return severity && !(robot.facts.is_heard && shared.includes(robot.facts.limited_by))
+      ? [row(robot.name, () => desk.choose({ robot: robot.name }), severity, stateOf(desk, robot).label)] : [];
   }).sort((one, two) => (two.severity ?? 0) - (one.severity ?? 0));
 }
 
@@ -116,8 +115,8 @@ export const LISTS = {
     const robots = [...desk.fleet.robots].sort(
       (one, two) => one.name.localeCompare(two.name, undefined, { numeric: true }));
     return table(['Robot', 'Status', 'Battery'], robots, (robot) => ({
-      name: robot.name, act: () => desk.choose({ robot: robot.name }), severity: alarmOf(robot)?.severity,
-      cells: [[stateOf(desk, robot).words],
+      name: robot.name, act: () => desk.choose({ robot: robot.name }), severity: severityOf(desk, robot) || undefined,
+      cells: [[stateOf(desk, robot).label],
         [robot.facts.battery === null ? '' : `${Math.round(100 * robot.facts.battery)} %`]],
     }), 'All robots', 'No robots yet.');
   },

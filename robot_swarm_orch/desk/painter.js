@@ -1,21 +1,19 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { alarmOf } from './fleet.js';
 import { Ground } from './ground.js';
 import { Holds } from './holds.js';
 import { drawOverlay } from './overlay.js';
-import { HUES } from './palette.js';
+import { colorOf, severityOf } from './pages/robot_state.js';
+import { HUES, paint } from './palette.js';
 import { Stamps } from './stamps.js';
 
 /**
  * Draws the map. What stands still is drawn once for each view, what robots hold once for each frame of
  * the fleet, and robots whenever the browser draws.
  *
- * @typedef {import('./camera.js').Camera} Camera
  * @typedef {import('./fleet.js').Fleet} Fleet
  * @typedef {import('./fleet.js').Robot} Robot
- * @typedef {import('./floor.js').Floor} Floor
  * @typedef {import('./palette.js').Palette} Palette
  * @typedef {{chosen: Robot | null, place: number, way: number[], chain: [number, number][][],
  *   overlay?: import('./overlay.js').Overlay, draft: number[],
@@ -31,8 +29,10 @@ const ALWAYS_NAMED = 12;    // so few robots show their names at any zoom
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
 export class Painter {
-  /** @param {HTMLCanvasElement} canvas @param {Camera} camera @param {Floor} floor */
-  constructor(canvas, camera, floor) {
+  /** @param {HTMLCanvasElement} canvas @param {import('./desk.js').Desk} desk */
+  constructor(canvas, desk) {
+    const { camera, floor } = desk;
+    this.desk = desk;
     this.canvas = canvas;
     this.camera = camera;
     this.floor = floor;
@@ -40,6 +40,8 @@ export class Painter {
     this.ground = new Ground(camera, floor);
     this.holds = new Holds(camera, floor);
     this.stamps = new Stamps();
+    /** @type {Map<Robot, {color: string, severity: number}>} */
+    this.looks = new Map();
     /** The view for which the ground is drawn, and the frame for which the holds are. */
     this.groundOf = '';
     this.holdsOf = '';
@@ -51,6 +53,7 @@ export class Painter {
   /** @param {Palette} colors */
   use(colors) {
     this.colors = colors;
+    this.looks.clear();
     this.groundOf = '';
   }
 
@@ -85,6 +88,7 @@ export class Painter {
     if (frame !== this.holdsOf) {
       this.holds.draw(seen, scene.chosen, this.ratio);
       this.holdsOf = frame;
+      this.looks.clear();
     }
     pen.setTransform(1, 0, 0, 1, 0, 0);
     pen.drawImage(this.holds.canvas, 0, 0);
@@ -198,7 +202,7 @@ export class Painter {
         this.drawFootprint(robot, footprint);
         continue;
       }
-      const stamp = stamps.get(this.colorOf(robot), robot.facts.carrying, robot.nowYaw);
+      const stamp = stamps.get(this.lookOf(robot).color, robot.facts.carrying, robot.nowYaw);
       const [x, y] = camera.toScreen(robot.nowX, robot.nowY);
       pen.drawImage(stamp, Math.round(x * ratio - stamp.width / 2), Math.round(y * ratio - stamp.height / 2));
     }
@@ -228,7 +232,7 @@ export class Painter {
     if (corners) corners.forEach(([x, y]) => pen.lineTo(x, y));
     else pen.arc(0, 0, radius, 0, TAU);
     pen.closePath();
-    pen.fillStyle = this.colorOf(robot);
+    pen.fillStyle = this.lookOf(robot).color;
     pen.fill();
     pen.lineWidth = 1 / camera.scale;
     pen.strokeStyle = colors.halo;
@@ -248,11 +252,11 @@ export class Painter {
   drawAlarms(robots, radius) {
     const { pen, colors, camera } = this;
     for (const robot of robots) {
-      const alarm = alarmOf(robot);
-      if (!alarm) continue;
-      pen.strokeStyle = alarm.severity > 1 ? colors.severe : colors.warning;
+      const { severity } = this.lookOf(robot);
+      if (!severity) continue;
+      pen.strokeStyle = severity > 1 ? colors.severe : colors.warning;
       pen.lineWidth = Math.max(0.2, 2.5 / camera.scale);
-      pen.setLineDash(alarm.severity > 1 ? [] : [0.5, 0.3]);
+      pen.setLineDash(severity > 1 ? [] : [0.5, 0.3]);
       pen.beginPath();
       pen.arc(robot.nowX, robot.nowY, 1.45 * radius, 0, TAU);
       pen.stroke();
@@ -260,15 +264,14 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** @param {Robot} robot */
-  colorOf({ facts, speed }) {
-    const { colors } = this;
-    if (!facts.is_heard) return colors.unheard;
-    if (facts.emergency_stop || facts.mode === 'lost') return colors.severe;
-    if (facts.mode === 'manual') return colors.manual;
-    if (facts.mode === 'joining') return colors.joining;
-    if (facts.goal === null && !facts.order_id && Math.abs(speed) < 0.02) return colors.idle;
-    return colors.driving;
+  /** Its color and severity, found once for each frame of the fleet. @param {Robot} robot */
+  lookOf(robot) {
+    let look = this.looks.get(robot);
+    if (!look) {
+      look = { color: paint(this.colors, colorOf(this.desk, robot)), severity: severityOf(this.desk, robot) };
+      this.looks.set(robot, look);
+    }
+    return look;
   }
 
   /** @param {Robot[]} robots @param {Scene} scene */
@@ -281,15 +284,15 @@ export class Painter {
     const isCrowded = robots.length > NAMES_AT_MOST
       || (robots.length > ALWAYS_NAMED && camera.scale < (robots.length > FEW ? NAMES_APART : NAMES_FROM));
     for (const robot of robots) {
-      const alarm = alarmOf(robot);
-      if (isCrowded && robot !== chosen && alarm?.severity !== 2) continue;
+      const { severity } = this.lookOf(robot);
+      if (isCrowded && robot !== chosen && severity !== 2) continue;
       const [x, y] = camera.toScreen(robot.nowX, robot.nowY);
       const inside = camera.scale > 4 * NAMES_FROM;
       const below = inside ? 0 : 1.3 * camera.scale + 8;
       pen.lineWidth = 3;
-      pen.strokeStyle = inside ? this.colorOf(robot) : colors.halo;
+      pen.strokeStyle = inside ? this.lookOf(robot).color : colors.halo;
       pen.strokeText(robot.name, x, y + below);
-      pen.fillStyle = inside ? colors.onBody : alarm?.severity === 2 ? colors.severe : colors.ink;
+      pen.fillStyle = inside ? colors.onBody : severity === 2 ? colors.severe : colors.ink;
       pen.fillText(robot.name, x, y + below);
     }
   }

@@ -31,6 +31,12 @@ const DARK = {
   warning: '#f59e0b', severe: '#ff5c5c', unheard: '#7b8794', chosen: '#ffffff', onBody: '#0b1016',
 };
 
+/** The CSS color for a name in the palette; any other text is one already.
+ * @param {Palette} colors @param {string} color */
+export function paint(colors, color) {
+  return colors[/** @type {keyof Palette} */ (color)] ?? color;
+}
+
 /** @param {boolean} isDark @returns {Palette} */
 export function paletteOf(isDark) {
   return isDark ? DARK : LIGHT;

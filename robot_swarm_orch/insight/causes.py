@@ -10,8 +10,9 @@ what to do.
 from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
+from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.insight.cause import (
-    Cause, CLEAR_AWAY, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
+    Cause, CLEAR_AWAY, gait, in_brackets, is_stopped, name_of, names_of, NO_WAIT, place_of)
 from robot_swarm_orch.insight.charging_causes import charging_cause
 from robot_swarm_orch.insight.confirmation_causes import robot_wait
 from robot_swarm_orch.insight.picture import in_words, Picture, some
@@ -61,6 +62,10 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     rule = {**OWN_RULES, Reason.AUTHORITY: authority}.get(report.safety)
     if rule is not None:
         return rule(picture, report)
+    if report.safety in OF_REASON:  # it has no rule of its own
+        state = OF_REASON[report.safety]
+        return Cause(report.safety.name.lower(), robot, f'{gait(report)}: {state.label.lower()}',
+                     '', state.alert[1] if state.alert else '')
     return _at_work(picture, report)
 
 

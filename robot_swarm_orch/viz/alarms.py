@@ -9,21 +9,8 @@ What belongs to driving (waiting for a node, for a neighbour, for what the laser
 from dataclasses import dataclass
 from typing import Optional
 
+from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.types import Mode, Reason, Report
-
-# Reasons of a standing robot that somebody has to look after: words, and whether they are severe.
-_OF_REASON = {
-    Reason.EMERGENCY: ('EMERGENCY STOP', True),
-    Reason.POSE: ('POSE UNCERTAIN', True),
-    Reason.IN_DOUBT: ('IN DOUBT: WAS IT LOADED?', True),
-    Reason.FENCED: ('FENCED', True),
-    Reason.RIVAL: ('COMPETING CONTROLLER', True),
-    Reason.LEASE: ('NO LEASE', False),
-    Reason.STALE_ODOM: ('NO ODOMETRY', False),
-    Reason.STALE_SCAN: ('NO LIDAR', False),
-    Reason.STALE_CAMERA: ('NO CAMERA', False),
-    Reason.INACTIVE: ('INACTIVE', False),
-}
 
 
 @dataclass(frozen=True)
@@ -42,12 +29,12 @@ def alarm_of(report: Report, lost: bool, silent_s: float, same_site: bool) -> Op
     same_site: whether it drives on our roadmap.
     """
     if report.emergency_stop:
-        return Alarm(*_OF_REASON[Reason.EMERGENCY])
+        return Alarm(OF_REASON[Reason.EMERGENCY].marker, True)
     if report.mode == Mode.LOST:
         return Alarm('LOST: NO POSE', True)
     if lost:
         return Alarm(f'OFFLINE {silent_s:.0f} s', True)
     if not same_site:
         return Alarm('WRONG ROADMAP', True)
-    known = _OF_REASON.get(report.safety)
-    return Alarm(*known) if known else None
+    state = OF_REASON.get(report.safety)
+    return Alarm(state.marker, state.severity == 2) if state and state.marker else None

@@ -1,33 +1,18 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { STATES } from '../robot_states.js';
+
 /**
- * The one state that an operator sees of a robot: the first that applies, from what needs a person
- * down to ordinary work.
+ * Finds a robot's state in the table of `domain/robot_states.py`.
  *
  * @typedef {import('../desk.js').Desk} Desk
  * @typedef {import('../fleet.js').Robot} Robot
- * @typedef {'attention' | 'held' | 'out' | 'working' | 'charging' | 'idle'} Group
- * @typedef {{words: string, group: Group, tone: 'good' | 'warn' | 'bad' | undefined}} State
- *   `tone` is the `data-state` of a pill
+ * @typedef {import('../robot_states.js').State} State
+ * @typedef {(desk: Desk, robot: Robot, isPast: boolean) => unknown} Fact
  */
 
 const MOVING_MPS = 0.02;
-
-/** @type {Record<string, [string, 'warn' | 'bad']>} */
-const FAULTS = {
-  pose: ['Position uncertain', 'bad'], in_doubt: ['Load needs checking', 'bad'],
-  fenced: ['Must rejoin the fleet', 'bad'], rival: ['Conflicting drive commands', 'bad'],
-  lease: ['Waiting for fleet control', 'warn'], stale_odom: ['No wheel sensor data', 'warn'],
-  stale_scan: ['No scanner data', 'warn'], stale_camera: ['No camera data', 'warn'], inactive: ['Not active', 'warn'],
-};
-/** @type {Record<string, string>} */
-const DELAYS = {
-  authority: 'Waiting for traffic', peer: 'Waiting for traffic', scan: 'Obstacle ahead', detection: 'Obstacle ahead',
-};
-
-/** @param {string} words @param {Group} group @param {State['tone']} [tone] @returns {State} */
-const state = (words, group, tone) => ({ words, group, tone });
 
 /** The open order of each robot, as of a change of the orders. */
 const assigned = { changes: -1, byRobot: /** @type {Map<string, import('../orders.js').Order>} */ (new Map()) };
@@ -52,44 +37,54 @@ export function pauseOf({ view, floor }, { name, facts }) {
     (other) => other === '*' || floor.areas.get(other)?.nodes.includes(facts.held[0]));
 }
 
-/** @param {Desk} desk @param {Robot} robot @param {boolean} [isPast] whether it is a robot of the replay */
-export function stateOf(desk, robot, isPast = desk.past.isPast) {
-  const { facts } = robot;
-  if (!facts.is_heard || facts.mode === 'lost') {
-    const isOut = !isPast && desk.view?.drained.includes(robot.name);
-    return isOut ? state('Out of service, offline', 'out', 'warn') : state('Offline', 'attention', 'bad');
-  }
-  if (facts.emergency_stop || facts.limited_by === 'emergency') return state('Emergency stop', 'attention', 'bad');
-  if (facts.mode === 'manual') return state('Manual mode', 'held', 'warn');
-  if (facts.mode === 'joining') return state('Starting', 'held');
-  const fault = FAULTS[facts.limited_by];
-  if (fault) return state(fault[0], 'attention', fault[1]);
-  return (isPast ? null : commanded(desk, robot))
-    ?? activity(desk, robot, Boolean(robot.facts.order_id || (!isPast && orderOf(desk, robot.name))));
+/** A fact that is known only of the present: null in a replay. @param {Fact} fact @returns {Fact} */
+const live = (fact) => (desk, robot, isPast) => (isPast ? null : fact(desk, robot, isPast));
+
+/** What a state may depend on, besides the facts in frames. @type {Record<string, Fact>} */
+const FACTS = {
+  is_offline: (_, { facts }) => !facts.is_heard || facts.mode === 'lost',
+  is_moving: (_, { speed }) => Math.abs(speed) > MOVING_MPS,
+  is_at_goal: (_, { facts }) => facts.goal === null || facts.held[0] === facts.goal,
+  place_kind: ({ floor }, { facts }) => floor.placeAt.get(facts.held[0])?.kind ?? null,
+  in_alarm: live(({ view }) => Boolean(view?.alarm)),
+  is_drained: live(({ view }, { name }) => Boolean(view?.drained.includes(name))),
+  is_paused: live((desk, robot) => Boolean(pauseOf(desk, robot))),
+  is_paused_itself: live((desk, robot) => pauseOf(desk, robot) === robot.name),
+  is_stalled: live(({ stalls }, { name }) => stalls.some(({ who }) => who === name)),
+  order_state: live((desk, { name }) => orderOf(desk, name)?.state ?? null),
+  awaits_confirmation: live((desk, { name }) => Boolean(orderOf(desk, name)?.wait)),
+};
+
+/** One condition of a state's `when`. @param {[string, any]} condition @returns {Fact} */
+function compile([name, wanted]) {
+  /** @type {Fact} */
+  const read = FACTS[name] ?? ((_, { facts }) => /** @type {Record<string, unknown>} */ (facts)[name]);
+  const allowed = [wanted].flat();
+  return (desk, robot, isPast) => {
+    const value = read(desk, robot, isPast);
+    if (wanted?.below !== undefined) return typeof value === 'number' && value < wanted.below;
+    return Array.isArray(value) ? value.some((one) => allowed.includes(one)) : allowed.includes(value);
+  };
 }
 
-/** What operators have decided for a robot, or still must; only the present is known.
- * @param {Desk} desk @param {Robot} robot */
-function commanded(desk, robot) {
-  const order = orderOf(desk, robot.name);
-  const isMoving = Math.abs(robot.speed) > MOVING_MPS;
-  const isOut = desk.view?.drained.includes(robot.name);
-  const pause = pauseOf(desk, robot);
-  if (desk.view?.alarm) return state(isMoving ? 'Evacuating' : 'Stopped for the alarm', 'held', 'warn');
-  if (isOut && (!order || pause === robot.name)) return state('Out of service', 'out', 'warn');
-  if (pause) return state(isMoving ? 'Pausing' : 'Paused', 'held', 'warn');
-  if (order?.state === 'in_doubt') return state('Load needs checking', 'attention', 'bad');
-  if (order?.wait) return state('Waiting for confirmation', 'attention', 'warn');
-  if (desk.stalls.some(({ who }) => who === robot.name)) return state('Stuck', 'attention', 'bad');
-  return isOut ? state('Out of service after this order', 'out', 'warn') : null;
+/** A function that finds the first matching state that has a column; the last state matches every robot.
+ * @param {'label' | 'color' | 'severity'} column */
+function firstWith(column) {
+  const rows = STATES.filter((state) => state[column] || state === STATES.at(-1)).map(
+    (state) => ({ state, conditions: Object.entries(state.when).map(compile) }));
+  return (/** @type {Desk} */ desk, /** @type {Robot} */ robot, isPast = desk.past.isPast) => {
+    let index = 0;
+    while (!rows[index].conditions.every((holds) => holds(desk, robot, isPast))) index += 1;
+    return rows[index].state;
+  };
 }
 
-/** @param {Desk} desk @param {Robot} robot @param {boolean} hasOrder */
-function activity({ floor }, { facts, speed }, hasOrder) {
-  if (Math.abs(speed) > MOVING_MPS) return state(facts.carrying ? 'Driving, loaded' : 'Driving', 'working', 'good');
-  const isThere = facts.goal === null || facts.held[0] === facts.goal;
-  if (isThere && floor.placeAt.get(facts.held[0])?.kind === 'charger') return state('At charger', 'charging', 'good');
-  if (facts.limited_by === 'payload') return state(facts.carrying ? 'Setting down' : 'Picking up', 'working', 'good');
-  if (isThere && !hasOrder) return state('Idle', 'idle');
-  return state(isThere ? 'Working' : DELAYS[facts.limited_by] ?? 'Driving', 'working', 'good');
-}
+/** The state that gives a robot its label, group and tone. */
+export const stateOf = firstWith('label');
+const [colored, severe] = [firstWith('color'), firstWith('severity')];
+
+/** How urgently a robot needs a person: 2 at once, 0 not at all. @param {Desk} desk @param {Robot} robot */
+export const severityOf = (desk, robot) => severe(desk, robot).severity;
+
+/** A robot's color on the map, for `paint` of the palette. @param {Desk} desk @param {Robot} robot */
+export const colorOf = (desk, robot) => colored(desk, robot).color;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, refill } from '../dom.js';
+import { GROUPS } from '../robot_states.js';
 import { orderLink } from './order_labels.js';
 import { isOutOfService } from './out_of_service.js';
 import { Poll } from './records.js';
@@ -17,10 +18,6 @@ import { Table } from './table.js';
  *   order: string}} Row
  */
 
-const GROUPS = {
-  '': 'All robots', working: 'Working', idle: 'Idle', charging: 'At charger', held: 'Paused or manual',
-  out: 'Out of service', attention: 'Need attention',
-};
 const REASONS_PERIOD_MS = 20e3;
 const REASON_LOGGED_MS = 1500;  // a reason is logged just after its command
 
@@ -37,7 +34,7 @@ export function mount(root, desk) {
     columns: [
       { title: 'Robot', value: ({ robot }) => robot.name,
         cell: ({ robot }) => el('a', { href: `#/robots/${robot.name}` }, robot.name) },
-      { title: 'State', value: ({ state }) => state.words, text: (row) => `${row.state.words} ${reasonOf(row)}`,
+      { title: 'State', value: ({ state }) => state.label, text: (row) => `${row.state.label} ${reasonOf(row)}`,
         cell: (row) => el('span', {}, statePill(row.state), ' ', el('span', { className: 'faint' }, reasonOf(row))) },
       { title: 'Battery', value: ({ robot }) => robot.facts.battery, text: () => '',
         cell: ({ robot }) => batteryOf(robot) },
@@ -80,7 +77,7 @@ export function mount(root, desk) {
         order: orderOf(desk, robot.name)?.order_id ?? '' }));
     const among = (/** @type {string} */ group) => rows.filter(({ robot, state }) => !group || state.group === group
       || (group === 'out' && isOutOfService(desk, robot)));
-    refill(tiles, Object.entries(GROUPS).map(([group, words]) => {
+    refill(tiles, Object.entries({ '': 'All robots', ...GROUPS }).map(([group, words]) => {
       const tile = button('', () => {
         chosen = group;
         update();

@@ -24,8 +24,8 @@ const NEAR_M = 6;
 const BATTERY_LOW = 0.25;
 
 /** @param {import('./robot_state.js').State} state */
-export function statePill({ words, tone }) {
-  return el('span', { className: 'pill', 'data-state': tone }, words);
+export function statePill({ label, tone }) {
+  return el('span', { className: 'pill', 'data-state': tone || undefined }, label);
 }
 
 /** @param {Robot} robot */

@@ -6,9 +6,10 @@ import re
 from typing import Iterable, Iterator, Optional
 
 from robot_swarm_orch.domain.alarm_text import NO_ESCAPE_ROUTES
+from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.gateway.alerts.book import Condition
 from robot_swarm_orch.stops.overview import HeldStop
-from robot_swarm_orch.types import FleetView, Mode, Reason, Report
+from robot_swarm_orch.types import FleetView, Mode, Report
 from robot_swarm_orch.util.documents import Document
 
 CRITICAL, WARNING = SEVERITIES = 'critical', 'warning'
@@ -23,17 +24,6 @@ _BATTERY_LOW = 0.1
 # What clients send for a stop without a reason.
 _NO_REASON = ('via the gateway', 'from the web UI')
 _RAISED = re.compile(r'(.*?), raised by (.*?)(?: (\d+) min ago)?(?:; |$)')
-_MAINTENANCE = 'Call maintenance if it does not recover.'
-_FAULTS = {
-    Reason.POSE: ('is unsure of its position', 'Check where it is, and move it onto its lane.'),
-    Reason.IN_DOUBT: ('has a load in doubt', 'Check where the load is, and confirm it.'),
-    Reason.FENCED: ('must rejoin the fleet', _MAINTENANCE),
-    Reason.STALE_ODOM: ('has no wheel data', _MAINTENANCE),
-    Reason.STALE_SCAN: ('has no laser scanner data', _MAINTENANCE),
-    Reason.STALE_CAMERA: ('has no camera image', _MAINTENANCE),
-    Reason.RIVAL: ('is commanded by a second controller', 'Call maintenance.'),
-    Reason.INACTIVE: ('is not active', 'Call maintenance.'),
-}
 
 QUORUM_LOST = Condition(
     NO_QUORUM, '', CRITICAL, 'Fleet control is down',
@@ -77,7 +67,8 @@ def of_view(view: FleetView) -> Iterator[Condition]:
 
 def of_report(report: Report) -> Optional[Condition]:
     """Return the fault of a robot, None if it has none."""
-    fault = None if report.mode == Mode.MANUAL else _FAULTS.get(report.safety)
+    state = None if report.mode == Mode.MANUAL else OF_REASON.get(report.safety)
+    fault = state.alert if state else None
     if fault is None and report.battery < _BATTERY_LOW:
         fault = 'has a low battery', 'Check that a charger is free and reachable.'
     return fault and Condition(

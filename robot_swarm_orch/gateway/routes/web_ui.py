@@ -8,10 +8,12 @@ comes from the routes that all clients use, by the viewer's own role.
 """
 
 from importlib import resources
+import json
 from typing import Dict, Iterator, Tuple, TYPE_CHECKING
 
 from fastapi import FastAPI, Request
 from fastapi.responses import RedirectResponse, Response
+from robot_swarm_orch.domain.robot_states import as_json, GROUPS, STATES
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.static_content import StaticContent
@@ -39,7 +41,10 @@ def load_page() -> Dict[str, StaticContent]:
                 yield from files_in(file, f'{front}{file.name}/')
             elif kind:
                 yield front + file.name, StaticContent.of(file.read_bytes(), kind)
-    return dict(files_in(resources.files('robot_swarm_orch') / _FOLDER, ''))
+    states = (f'export const STATES = {json.dumps(as_json(STATES))};\n'
+              f'export const GROUPS = {json.dumps(GROUPS)};\n')
+    return {**dict(files_in(resources.files('robot_swarm_orch') / _FOLDER, '')),
+            'robot_states.js': StaticContent.of(states.encode(), _TYPES['.js'])}
 
 
 def add_page(app: FastAPI) -> None:
