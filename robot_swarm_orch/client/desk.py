@@ -25,6 +25,7 @@ from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
 from robot_swarm_orch.stops.overview import HeldStop, naming, StopOverview
 from robot_swarm_orch.stops.stop_set import has_unique_seq, stop_id, unique_seq
@@ -321,7 +322,7 @@ class Desk:
     def _nobody(self, text, retry_s=1.0, reason=''):
         leader = self.leader()
         known = (f'The leader is {leader["leader"]}' if leader['leader']
-                 else 'There is no leader: the coordinators are electing one or are unreachable')
+                 else OrderReason.NO_LEADER(more=''))
         if leader['term'] is None:
             known += ', or the fleet may still be starting'
         if is_paused(self.simulation()):

@@ -4,10 +4,10 @@
 
 from typing import Optional
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.simtime.state import ClockState, Command, Control
 
-PAUSED = ('The simulation is paused: resume it with `swarm sim resume`, or with Resume in the '
-          'web UI')
+PAUSED = OrderReason.SIMULATION_PAUSED()
 NOT_SIMULATED = 'this fleet does not run on simulation time, or its simulator is not running'
 
 

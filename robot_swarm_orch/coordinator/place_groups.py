@@ -17,7 +17,8 @@ from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.orders import ALL_RESERVED, Leg
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.orders import Leg
 from robot_swarm_orch.site import Site
 
 Promises = Dict[Tuple[str, str], int]
@@ -143,25 +144,26 @@ class PlaceGroups:
         """Return why an order finds no place in its group."""
         group, leg, slots = order.place_group(step), order.present, self._state.slots
         if group not in self._site.place_groups:
-            return f'the site no longer has the place group {group}'
+            return OrderReason.GROUP_REMOVED(group=group)
         key = 'why', step, leg, _own(order), order.robot, order.load_mass_kg, order.tools
         if not is_promised and key not in self._found:
             places = list(islice(self._candidates(leg, step), 4 * len(self._state.robots) + 1))
             self._found[key] = tuple(
-                f'the order would pick and drop at {place}'
+                OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
                 else self._why_unsuitable(order, leg, step, place)
                 or ('' if slots.why_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
-                    or f'{order.robot} cannot use {place}') for place in places)
+                    or OrderReason.PLACE_UNUSABLE(robot=order.robot, place=place))
+                for place in places)
         reasons = ('',) if is_promised else self._found[key]
         if not all(reasons):
-            return f'the usable places of {group}{ALL_RESERVED}'
-        load = f'the load {leg.load_id}' if leg.load_id else 'a load'
-        if not reasons:
-            return f'no place of {group} ' + (
-                f'is known to hold {load}' if step == 'pick' else 'is free')
-        return f'no place of {group} is usable: {reasons[0]}'
+            return OrderReason.GROUP_RESERVED(group=group)
+        if reasons:
+            return OrderReason.GROUP_UNUSABLE(group=group, why=reasons[0])
+        if step == 'pick' and leg.load_id:
+            return OrderReason.GROUP_LACKS_LOAD(group=group, load=leg.load_id)
+        return (OrderReason.GROUP_EMPTY if step == 'pick' else OrderReason.GROUP_FULL)(group=group)
 
     # Orders under way
 
@@ -195,7 +197,7 @@ class PlaceGroups:
     def why_unusable(self, order: OrderRecord, step: str, place: str, node: int) -> str:
         """Return why an order's robot, which is at a node, cannot use a place; '' if it can."""
         if self._site.places[place].node in self._site.barred_to(order.robot):
-            return f'{order.robot} is not allowed at {place}'
+            return OrderReason.PLACE_FORBIDDEN(robot=order.robot, place=place)
         return self._why_unsuitable(order, order.present, step, place, node)
 
     # Places
@@ -225,7 +227,7 @@ class PlaceGroups:
         """Return why using a slot would take its load, or its space, from another order."""
         slots = self._state.slots
         if slots.is_named(place, 'pick') or step == 'drop' and slots.is_named(place, 'drop'):
-            return f'another order names {place}'
+            return OrderReason.PLACE_NAMED(place=place)
         return (slots.why_no_load if step == 'pick' else slots.why_taken)(place, order_id)
 
     def _why_unsuitable(self, order: OrderRecord, leg: Leg, step: str, place: str,
@@ -236,20 +238,20 @@ class PlaceGroups:
         if step == 'pick':
             return self._why_no_pick(group_pick(order, self._site), place)
         return '' if self._site.takes_load(place, leg.load_id or order.found_load) else (
-            f'{place} does not accept this kind of load')
+            OrderReason.LOAD_NOT_ACCEPTED(place=place))
 
     def _why_no_pick(self, pick: GroupPick, place: str) -> str:
         site, slots = self._site, self._state.slots
         if place in slots.places and place not in slots.loads:
-            return f'{place} holds no load'
+            return OrderReason.PLACE_EMPTY(place=place)
         kind = None if pick.load_id or place not in slots.loads else site.kind_of_load(
             slots.loads[place])
         if kind is None:
             return ''
         if kind.mass_kg > pick.mass_kg or not set(kind.tools) <= set(pick.tools):
-            return f'{place} holds a {kind.name}: give the order its load_mass_kg and tools'
+            return OrderReason.LOAD_NEEDS_MORE(place=place, kind=kind.name)
         return '' if any(map(kind.takes, site.place_groups.get(pick.drop, (pick.drop,)))) else (
-            f'{place} holds a {kind.name}, which {pick.drop} does not accept')
+            OrderReason.LOAD_UNSUITABLE(place=place, kind=kind.name, drop=pick.drop))
 
 
 def _own(order: OrderRecord) -> Tuple[str, str]:

@@ -14,8 +14,8 @@ at the moment it began to lead. The same rule holds for clearing a robot away.
 
 from math import inf
 
-from robot_swarm_orch.coordinator.state import bars
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
+from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Reason
 
 _ANSWER_PERIOD_S = 0.5
@@ -26,7 +26,7 @@ _TWO_ALIVE = ('another boot of it is running, so two robots or processes have th
               'rename or stop one of them')
 # Not IN_DOUBT: the log says whether a doubt is open, and a command ends one that was settled.
 _UNFIT = frozenset((Reason.EMERGENCY, Reason.POSE, Reason.FENCED))
-_OF_MODE = {Mode.MANUAL: bars.MANUAL, Mode.JOINING: bars.JOINING}
+_OF_MODE = {Mode.MANUAL: Bar.MANUAL, Mode.JOINING: Bar.JOINING}
 
 
 class _Heard:
@@ -209,15 +209,15 @@ class ReportBook:
     def why_unfit(self, now_s, number):
         """Return what keeps the robot from starting on a command now (Bar), None if nothing."""
         if not self.is_heard(now_s, number, _FIT_WITHIN_S):
-            return bars.SILENT
+            return Bar.OFFLINE
         report = self._of(number).report
         if report.emergency_stop:
-            return bars.STOPPED
+            return Bar.STOPPED
         if report.mode != Mode.AUTOMATIC:
-            return _OF_MODE.get(report.mode, bars.UNFIT)
+            return _OF_MODE.get(report.mode, Bar.NOT_READY)
         if 'unavailable' in report.errors:  # a VDA 5050 vehicle that takes no orders
-            return bars.UNFIT
-        return bars.UNFIT if report.safety in _UNFIT or not report.held else None
+            return Bar.NOT_READY
+        return Bar.NOT_READY if report.safety in _UNFIT or not report.held else None
 
     def all_stopped(self):
         """

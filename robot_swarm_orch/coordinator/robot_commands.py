@@ -14,9 +14,11 @@ from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.dispatcher import Dispatcher, is_last_word
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
-from robot_swarm_orch.coordinator.state import bars, commands, events, saga
+from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.types import Ack, Command, CommandKind, Outcome, Report
 from robot_swarm_orch.util.breaker import Breaker
 
@@ -114,15 +116,15 @@ class RobotCommands:
         command_id = str(UUID(int=self._parts.rng.getrandbits(128), version=4))
         return events.CommandSent(robot, command_id, int(kind), node, place, order_id)
 
-    def why_not(self, now_s: float, name: str) -> Optional[bars.Bar]:
+    def why_not(self, now_s: float, name: str) -> Optional[Code]:
         """Return what keeps a robot from a command (Bar), such as an open word of it, or None."""
         if name in self.acks or now_s < self._not_before.get(name, now_s):
-            return bars.JUST_ENDED
+            return Bar.JUST_ENDED
         return self._reports.why_unfit(now_s, self._state.keeper.numbers[name])
 
-    def why_not_begin(self, now_s: float, name: str) -> Optional[bars.Bar]:
+    def why_not_begin(self, now_s: float, name: str) -> Optional[Code]:
         """Return what keeps a robot from a command to do something new (Bar), or None."""
-        return self.why_not(now_s, name) or (bars.PAUSED if self._is_paused(name) else None)
+        return self.why_not(now_s, name) or (Bar.PAUSED if self._is_paused(name) else None)
 
     def applied(self, now_s: float, effects: Effects) -> None:
         """Take in what an entry of the log has opened and closed."""

@@ -4,7 +4,7 @@
 
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
-from robot_swarm_orch.domain.orders import stranded_load
+from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
 from robot_swarm_orch.types import Reason
 
 _FRESH_S = 1.0
@@ -60,8 +60,8 @@ def waits(leader, now_s):
 def _stranded_at(state, robot: str) -> str:
     """Return where the load of a robot's last order was stranded, '' if not or long ago."""
     last = next((order for order in reversed(state.ended.newest()) if order.robot == robot), None)
-    load = last and stranded_load(last.reason)
-    return load.place if load else ''
+    reason = OrderReason.read(last.reason if last else '')
+    return reason.args['place'] if reason.code in STRANDED else ''
 
 
 def silent(leader, now_s):

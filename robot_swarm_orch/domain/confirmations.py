@@ -11,6 +11,8 @@ from dataclasses import dataclass, fields
 import re
 from typing import Any, Iterator, Mapping, Optional, Tuple
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
+
 STEPS = ('pick', 'drop', 'both')
 AFTER_TIMEOUT = ('fail', 'continue')
 TIMEOUT_S, TIMEOUT_MAX_S = 600.0, 7 * 86_400.0
@@ -23,8 +25,6 @@ TRIGGER = 'waitForTrigger'
 WAIT_KIND = 'confirmation'
 """The kind of such a wait in the leader's diagnostics, and of its cause in `swarm why`."""
 
-_WAITS = 'waits for confirmation '
-_number_in = re.compile(_WAITS + r'([0-9]{1,9}) at ').match
 _control = re.compile(r'[\x00-\x1f\x7f]').search
 
 
@@ -81,12 +81,7 @@ def faults_of(confirm: Confirm) -> Iterator[Tuple[str, str]]:
                'confirm/prompt')
 
 
-def waiting_reason(wait: int, place: str, prompt: str) -> str:
-    """Return the reason in the status of an order that waits for a person."""
-    return f'{_WAITS}{wait} at {place}' + f': {prompt}' * bool(prompt)
-
-
 def wait_in(reason: str) -> Optional[int]:
     """Return the number of the wait that the reason of an order's status names, or None."""
-    found = _number_in(reason)
-    return int(found[1]) if found else None
+    found = OrderReason.read(reason)
+    return found.args['wait'] if found.code is OrderReason.WAITS_FOR_CONFIRMATION else None

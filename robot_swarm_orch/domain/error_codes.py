@@ -13,6 +13,8 @@ from enum import Enum
 import re
 from typing import NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
+
 __all__ = ['ALSO', 'code_of', 'coded', 'cut', 'Fault', 'faults_of', 'Refusal', 'words_of']
 
 
@@ -40,10 +42,7 @@ ALSO = '; also '
 _CODES = '|'.join(code.value for code in Refusal)
 _MARK = re.compile(rf' \[({_CODES})(?: ([a-z_0-9/]+))?\](?={ALSO}|$)')
 
-# How reasons of release 0.1 begin, which has no codes. To be removed with its support.
-_EARLIER = {'malformed: ': Refusal.MALFORMED, 'id reused: ': Refusal.ID_REUSED,
-            'queue full: ': Refusal.QUEUE_FULL, 'not decided here: ': Refusal.UNDECIDED,
-            'the leader changed meanwhile: ': Refusal.UNDECIDED}
+_OF_ROW = {getattr(OrderReason, code.name): code for code in Refusal}
 
 
 def coded(code: Refusal, words: str, where: str = '') -> str:
@@ -56,7 +55,7 @@ def code_of(reason: str) -> Optional[Refusal]:
     marks = _MARK.findall(reason)
     if marks:
         return Refusal(marks[-1][0])
-    return next((code for start, code in _EARLIER.items() if reason.startswith(start)), None)
+    return _OF_ROW.get(OrderReason.read(reason).code)  # release 0.1 has no marks
 
 
 def words_of(reason: str) -> str:

@@ -6,34 +6,15 @@ from dataclasses import astuple, dataclass, field, replace
 from enum import IntEnum
 from hashlib import blake2b
 import re
-from typing import Any, Iterable, NamedTuple, Optional, Tuple
+from typing import Any, Iterable, Optional, Tuple
 
 from robot_swarm_orch.domain.action_parameters import PLAIN, Work
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import composed_fields
 
-NO_PLACE = 'waits for a place: '
+NO_PLACE = str(OrderReason.NO_PLACE(why=''))
 """How the reason of an order begins whose load could not be set down anywhere now."""
-
-BY_PEOPLE, BEHIND, HOLDS = (
-    ' was blocked by an operator', ' is unreachable because the route is blocked', ' holds ')
-"""What is said behind the name of a place that people have blocked or cut off, or with a load."""
-
-ALL_RESERVED = ' are reserved for other orders'
-"""How it ends while the usable places of a place group are only reserved, which passes."""
-
-NO_ROBOT, CAN_TAKE = 'no robot can take it: ', ' can take it now'
-"""How the leader's words on a waiting order begin if no robot can take it, and end if some can."""
-
-AT_WORK, CHARGING = ('is busy with an order', 'are busy with orders'), ('charges', 'charge')
-"""How the leader says that a robot, or some, can't take an order yet, but will by themselves."""
-
-BEHIND_OTHERS = '; behind '
-"""What stands between those words and how many waiting orders are more urgent."""
-
-COMES_AFTER, NOT_YET = 'comes after order ', 'does not begin before '
-HELD_BACK = 'is held back: '
-"""How the reason of an order begins that waits for another one to be done, or for its time."""
 
 PLACES_MAX, LEGS_MAX, CHOICES_MAX = 1000, 32, 16
 """Places to inspect, legs of a sequence, and alternates or tools that an order may name."""
@@ -45,12 +26,6 @@ MOMENTS = {'deadline_s': 'deadline', 'created_s': 'created_at', 'not_before_s': 
            'appointment_s': 'appointment'}
 """The fields of an order that are ROS times, and their names outside Python."""
 
-AT_DESTINATION = ', its destination'
-"""What follows the place in the reason of a stranded order that had nothing left to do."""
-
-_STRANDED = re.compile(
-    rf'its load was left at (.+?)(?:({AT_DESTINATION})|; order (\S+) goes on from there)?',
-    re.DOTALL).fullmatch
 _NAMES = ('pick', 'drop', 'alternates', 'places')
 _GROUP = re.compile(r'[^\x00-\x1f\x7f/\\%]{1,64}').fullmatch
 
@@ -202,20 +177,6 @@ def with_terms(order: Order, works: Iterable[Tuple[int, Work]] = (), **terms: An
 def is_group(text: str) -> bool:
     """Return whether orders may have a group of this name: it has to fit an address of HTTP."""
     return _GROUP(text) is not None and text not in ('.', '..')
-
-
-class StrandedLoad(NamedTuple):
-    """Where a stranded order's load is, whether that completed it, and its rescue's id or ''."""
-
-    place: str
-    has_arrived: bool
-    rescue: str
-
-
-def stranded_load(reason: str) -> Optional[StrandedLoad]:
-    """Return what the reason of a failed order says of its load; None if it was not stranded."""
-    found = _STRANDED(reason)
-    return found and StrandedLoad(found[1], bool(found[2]), found[3] or '')
 
 
 def content_digest(order: OrderSpec) -> int:

@@ -11,14 +11,16 @@ that. `ReasonTable.read` is the only place where such a text becomes a reason ag
 """
 
 from enum import Enum
-from functools import cached_property, lru_cache
+from functools import cache, lru_cache
+from math import isfinite
 import re
 from string import Formatter
 from typing import Any, Dict, Iterator, Optional, Sequence, Tuple
 
 _FLOAT = (r'-?(?:\d+(?:\.\d+)?(?:e[+-]\d+)?|inf|nan)', float)
-_NUMBERS = {'d': (r'-?\d{1,20}', int), 'f': _FLOAT, 'g': _FLOAT}
-_READ_MAX = 2000  # characters; no longer text is matched against a table
+_TYPES = {'d': (r'-?\d{1,20}', int), 'f': _FLOAT, 'g': _FLOAT, 's': (r'\S+', str)}
+_TEXT = '.*?', str
+_READ_MAX = 600  # characters; it bounds the time of a match and the depth of nesting
 
 
 class Severity(Enum):
@@ -36,9 +38,9 @@ class Code:
     """
     One row of a table. Its name in lower case is the code that HTTP and ROS give.
 
-    Sentences are `str.format` templates. `{x:d}` is an int, `{x:g}` and `{x:.1f}` are floats, and
-    `{x}` is a text, unless `nested` lists the codes of the reason that it holds (none: any). A
-    nested argument with a format, such as `{x:, }`, is a tuple of reasons with that separator.
+    Sentences are `str.format` templates. `{x:d}` is an int, `{x:g}` and `{x:.1f}` are floats,
+    `{x:s}` is one word, and `{x}` is any text, unless `nested` lists the codes of the reason that
+    it holds (none: any). With a format, such as `{x:, }`, that is a list with this separator.
 
     text: the engineer's sentence; one: the same if the argument `count` is 1. operator: the
     operator's sentence, if it differs. remedy, operator_remedy: what each of them can do.
@@ -54,7 +56,7 @@ class Code:
         self.operator, self.operator_one = operator or text, operator_one or operator or self.one
         self.remedy, self.operator_remedy = remedy, operator_remedy or remedy
         self.nested = nested
-        self.templates = tuple(filter(None, (one, text, *earlier)))
+        self.templates = (*filter(None, [one]), text, *earlier)
         self.formats = {name: spec or '' for _, name, spec, _ in Formatter().parse(text) if name}
         self._lists = [name for name in nested if self.formats[name]]
 
@@ -66,39 +68,36 @@ class Code:
 
     def __call__(self, **args: Any) -> 'Reason':
         """Return the reason with these arguments."""
-        for name in self._lists:
-            args[name] = _Several(args[name])
+        for name in self.nested:  # one that is left out or empty is NONE
+            value = args.get(name) or ReasonTable.NONE()
+            args[name] = _Several(value) if name in self._lists else value
         return Reason((self.one if args.get('count') == 1 else self.text).format_map(args),
                       self, args)
 
     def pattern(self, name: str) -> str:
         """Return the regular expression of an argument; of a list, that of one item."""
         if name not in self.nested:
-            return _NUMBERS.get(self.formats[name][-1:], ('.*?',))[0]
-        return '(?:' + ('|'.join(code._expression(template, False) for code in self.nested[name]
-                                 for template in code.templates) or '.*?') + ')'
+            return _TYPES.get(self.formats[name][-1:], _TEXT)[0]
+        options = [code.expression(template, False) for code in self.nested[name]
+                   for template in code.templates]
+        return f'(?:{"|".join(options) if options else _TEXT[0]})'
 
-    def _expression(self, template: str, captures: bool) -> str:
+    def expression(self, template: str, captures: bool = True) -> str:
+        """Return the regular expression of one of the templates."""
         expression = ''
         for literal, name, _, _ in Formatter().parse(template):
             expression += re.escape(literal)
             if name:
-                value = self.pattern(name)
-                if name in self._lists:
-                    value += f'(?:{re.escape(self.formats[name])}{value})*'
-                expression += f'(?P<{name}>{value})' if captures else value
+                value = _TEXT[0] if name in self._lists else self.pattern(name)
+                is_first = captures and f'(?P<{name}>' not in expression
+                expression += f'(?P<{name}>{value})' if is_first else value
         return expression
-
-    @cached_property
-    def expressions(self) -> Tuple['re.Pattern[str]', ...]:
-        """Return what matches each of the templates."""
-        return tuple(re.compile(self._expression(template, True), re.DOTALL)
-                     for template in self.templates)
 
 
 class Reason(str):
     """A code with its arguments. As a `str` it is the engineer's sentence."""
 
+    __slots__ = ('code', 'args')
     code: Code
     args: Dict[str, Any]
 
@@ -130,12 +129,25 @@ class Reason(str):
         return template.format_map({name: getattr(value, 'operator_text', value)
                                     for name, value in self.args.items()})
 
-    def remedy(self, for_operator: bool = False, **context: Any) -> str:
+    @property
+    def arguments(self) -> Dict[str, Any]:
+        """Return the arguments for JSON; a nested reason is an object, or None if it is absent."""
+        return {name: _plain(value) for name, value in self.args.items()}
+
+    def remedy(self, for_operator: bool = False, /, **context: Any) -> str:
         """Return the first remedy among `parts`, or ''; `context` adds to the arguments."""
         for part in self.parts():
             if template := part.code.operator_remedy if for_operator else part.code.remedy:
                 return template.format_map({**context, **part.args})
         return ''
+
+
+def _plain(value: Any) -> Any:
+    if isinstance(value, _Several):
+        return [_plain(part) for part in value]
+    if isinstance(value, Reason):
+        return {'code': value.code.name, 'arguments': value.arguments} if value else None
+    return None if isinstance(value, float) and not isfinite(value) else value
 
 
 class _Several(tuple):
@@ -157,34 +169,52 @@ class ReasonTable:
 
     @classmethod
     def codes(cls) -> Tuple[Code, ...]:
-        """Return the rows, in the order in which they are written."""
-        return tuple(row for row in vars(cls).values() if isinstance(row, Code))
+        """Return the rows in the order in which they are written, and then the inherited ones."""
+        return tuple(row for table in cls.__mro__ if table is not ReasonTable
+                     for row in vars(table).values() if isinstance(row, Code))
 
     @classmethod
-    def read(cls, text: str) -> Reason:
+    def read(cls: Any, text: str) -> Reason:
         """Return the reason behind a stored or received text: that of the first matching row."""
         return text if isinstance(text, Reason) else _read(cls, text)
+
+
+@cache
+def _templates(table: Any, among: Tuple[Code, ...]) -> Tuple[Tuple[str, str, Code], ...]:
+    """Return each template with its longest literal, which rules out most texts quickly."""
+    return tuple((max((part[0] for part in Formatter().parse(template)), key=len, default=''),
+                  template, code)
+                 for code in among or table.codes() for template in code.templates)
+
+
+@cache
+def _compiled(code: Code, template: str) -> 're.Pattern[str]':
+    return re.compile(code.expression(template), re.DOTALL)
 
 
 @lru_cache(maxsize=4096)
 def _read(table: Any, text: str, among: Tuple[Code, ...] = ()) -> Reason:
     if not text:
         return ReasonTable.NONE()
-    for code in among or table.codes() if len(text) <= _READ_MAX else ():
-        for expression in code.expressions:
-            if match := expression.fullmatch(text):
-                return Reason(text, code, {name: _argument(table, code, name, match.groupdict())
-                                           for name in code.formats})
+    for literal, template, code in _templates(table, among) if len(text) <= _READ_MAX else ():
+        if literal in text and (match := _compiled(code, template).fullmatch(text)):
+            found = match.groupdict()
+            args = {name: _argument(table, code, name, found.get(name, ''))
+                    for name in code.formats}
+            if template == code.one != code.text:
+                args['count'] = 1
+            return Reason(text, code, args)
     return ReasonTable.OTHER(text=text)
 
 
-def _argument(table: Any, code: Code, name: str, found: Dict[str, str]) -> Any:
+def _argument(table: Any, code: Code, name: str, text: str) -> Any:
     """Return the value of an argument. One that the matching template lacks is 1 or empty."""
-    text, spec = found.get(name, ''), code.formats[name]
+    spec = code.formats[name]
     if name not in code.nested:
-        return _NUMBERS[spec[-1]][1](text or 1) if spec[-1:] in _NUMBERS else text
+        kind = _TYPES.get(spec[-1:], _TEXT)[1]
+        return text if kind is str else kind(text or 1)
     among = tuple(code.nested[name])
     if not spec:
         return _read(table, text, among)
-    items = re.findall(f'({code.pattern(name)})(?:{re.escape(spec)}|$)', text, re.DOTALL)
+    items = re.findall(f'({code.pattern(name)}|.*?)(?:{re.escape(spec)}|$)', text, re.DOTALL)
     return _Several(_read(table, item, among) for item in items if item)

@@ -4,6 +4,7 @@
 
 from typing import Optional, Tuple
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.named_areas import part_named, part_names
@@ -78,7 +79,7 @@ class Names:
         """Return the fleet at a glance; raise Problem for a robot that is not enrolled there."""
         view = self._port.view()
         if view is None:
-            raise Problem('no-consensus', 'no leader: no recent fleet status was received', 1.0,
+            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0,
                           leader=self._port.leader())
         if name not in view.robots:
             raise Problem('not-found', f'there is no robot {name!r}'

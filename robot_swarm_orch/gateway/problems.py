@@ -13,6 +13,7 @@ from typing import Callable, Dict, Optional, Tuple
 
 from fastapi.responses import Response
 from robot_swarm_orch.domain.error_codes import code_of, faults_of, Refusal, words_of
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from starlette.exceptions import HTTPException
 
 MEDIA_TYPE = 'application/problem+json'
@@ -76,6 +77,11 @@ class Problem(HTTPException):
         self.kind = kind
         self.document = {'type': f'/docs#{kind}', 'title': title, 'status': status,
                          'detail': detail, **more}
+        reason = OrderReason.read(detail)
+        if reason.code is not OrderReason.OTHER:
+            self.document['reason_code'] = reason.code.name
+        if reason.operator_text != detail:
+            self.document['operator_detail'] = reason.operator_text
 
     def response(self) -> Response:
         """Return the answer that says so."""
@@ -113,6 +119,7 @@ def of_reason(reason: str, otherwise: str, **more) -> Problem:
 
     otherwise: the kind for a reason without a code.
     """
+    reason = reason or OrderReason.REJECTED()
     code = code_of(reason)
     kind = otherwise if code is None else OF_REFUSAL[code]
     if kind == 'invalid':

@@ -4,18 +4,19 @@
 
 from typing import Optional
 
-from robot_swarm_orch.domain.confirmations import wait_in, WAIT_KIND
+from robot_swarm_orch.domain.confirmations import WAIT_KIND
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight.cause import Cause
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.insight.reason_remedies import remedy_for
 
 
 def order_wait(picture: Picture, who: str, order_id: str, reason: str) -> Optional[Cause]:
     """Return the cause if the reason of an order's status is a wait for a person, else None."""
-    wait = wait_in(reason)
-    if wait is None:
+    found = OrderReason.read(reason)
+    if found.code is not OrderReason.WAITS_FOR_CONFIRMATION:
         return None
-    return Cause(WAIT_KIND, who, reason, '', 'confirm it with '
-                 + picture.command('confirm', order_id, '--wait', str(wait)))
+    return Cause(WAIT_KIND, who, found, '', remedy_for(picture, found, order=order_id))
 
 
 def robot_wait(picture: Picture, robot: str) -> Optional[Cause]:

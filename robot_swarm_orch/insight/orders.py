@@ -3,14 +3,13 @@
 """What has become of an order, which robot has it, why that one, and why it does not get on."""
 
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.orders import (
-    AT_WORK, BEHIND, BEHIND_OTHERS, BY_PEOPLE, CAN_TAKE, CHARGING, COMES_AFTER, HELD_BACK, HOLDS,
-    NO_PLACE, NO_ROBOT, NOT_YET, stranded_load)
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason, STRANDED
 from robot_swarm_orch.insight.blockages import cutting_off, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
 from robot_swarm_orch.insight.causes import alarm_of
 from robot_swarm_orch.insight.confirmation_causes import order_wait
 from robot_swarm_orch.insight.picture import Picture, some
+from robot_swarm_orch.insight.reason_remedies import remedy_for
 from robot_swarm_orch.insight.remedies import closed_part, unblocking
 from robot_swarm_orch.insight.robot_causes import no_lease
 from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
@@ -18,9 +17,8 @@ from robot_swarm_orch.insight.why import account, Answer, chain, explain_pause, 
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.spelling import did_you_mean
 
-_BY_PEOPLE_OF_0_1 = ' is blocked by people'
-_BEHIND_OF_0_1 = ' is out of reach behind what is blocked'
-_AT_WORK = (*AT_WORK, 'carries out an order', 'carry out orders')  # as earlier releases write it
+_AFTER = (OrderReason.COMES_AFTER, OrderReason.AFTER_RUNNING, OrderReason.AFTER_WAITING,
+          OrderReason.AFTER_UNDONE)
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
     OrderState.CARRYING: 'is carried by', OrderState.DROPPING: 'is being set down by',
@@ -89,7 +87,7 @@ def _at_its_end(picture, status):
     if status.state == OrderState.DONE:
         return Cause('done', name, f'is done, carried out by {status.robot}{chosen}')
     if status.state == OrderState.FAILED:
-        return _failed(picture, name, words_of(status.reason))
+        return _failed(picture, name, OrderReason.read(status.reason))
     if status.state == OrderState.CANCELLED:
         return Cause('cancelled', name, f'was cancelled{why}')
     if status.state == OrderState.SPLIT:
@@ -110,19 +108,16 @@ def _at_its_end(picture, status):
 
 def _failed(picture, name, reason):
     """Return why an order has failed, with one piece of advice."""
-    text, load = f'has failed: {reason}' if reason else 'has failed', stranded_load(reason)
-    if load is None:
+    text = f'has failed: {reason}' if reason else 'has failed'
+    if reason.code not in STRANDED:
         return Cause('failed', name, text, '', 'fix the cause and submit it again with a new id')
-    rescue = picture.statuses.get(load.rescue)
+    rescue = picture.statuses.get(reason.args.get('rescue'))
     if rescue is not None and rescue.state == OrderState.DONE:
         return Cause('failed', name, f'{text}; that order is done, so nothing is left to do')
-    if load.rescue:
-        return Cause('failed', name, f'{text}; follow it with '
-                     + picture.command('why', load.rescue))
-    if load.has_arrived:
-        return Cause('failed', name, f'{text}; nothing is left to do')
-    return Cause('failed', name, text, '', 'if the load must still be moved, submit a new order '
-                 f'that picks it up at {load.place}')
+    remedy = remedy_for(picture, reason)
+    if reason.code is OrderReason.LOAD_LEFT:
+        return Cause('failed', name, text, '', remedy)
+    return Cause('failed', name, f'{text}; {remedy}')
 
 
 def _under_way(picture, status):
@@ -140,22 +135,19 @@ def _under_way(picture, status):
 
 def _waiting(picture, status):
     """Return why no robot has an order yet."""
-    name, view = _name(status.order_id), picture.view
-    if status.reason.startswith(COMES_AFTER):
-        other = status.reason[len(COMES_AFTER):].partition(',')[0]
-        return Cause('comes_after', name, f'is waiting: it {status.reason}; see '
-                     f'{picture.command("why", other)}')
-    if status.reason.startswith(NOT_YET):
-        return Cause('not_yet', name, f'is waiting: it {status.reason}')
-    if status.reason.startswith(HELD_BACK):
-        return Cause('waits', name, status.reason)
-    if status.reason.startswith(NO_PLACE):
-        return Cause('no_place', name, status.reason, '', _place_remedy(picture, status.reason),
-                     _place_meant(picture, status.reason))
-    reason, behind, others = status.reason.partition(BEHIND_OTHERS)
-    why, told = _leaders_word(reason)
-    again = f' again ({why})' if why else ''
-    start = f'is waiting{again}'
+    name, view, reason = _name(status.order_id), picture.view, OrderReason.read(status.reason)
+    if reason.code in _AFTER:
+        return Cause('comes_after', name, f'is waiting: it {reason}; see '
+                     + picture.command('why', reason.args['order']))
+    if reason.code is OrderReason.NOT_YET:
+        return Cause('not_yet', name, f'is waiting: it {reason}')
+    if reason.code is OrderReason.HELD_BACK:
+        return Cause('waits', name, reason)
+    if reason.code is OrderReason.NO_PLACE:
+        return _no_place(picture, name, reason)
+    is_about_robots = reason.code in (OrderReason.CAN_TAKE, OrderReason.NO_ROBOT)
+    again = reason.args['again'].args.get('why') if is_about_robots else reason
+    start = f'is waiting again ({again})' if again else 'is waiting'
     if picture.lease is None:
         why, remedy = no_lease(picture)
         return Cause('no_leader', name, f'{start}: {why}', '', remedy)
@@ -167,57 +159,36 @@ def _waiting(picture, status):
         return alarm_of(picture, name, start)
     queue = '' if view is None or view.orders_waiting < 2 else (
         f'; {view.orders_waiting} orders are waiting in total')
-    queue += behind + others
-    if told.endswith(CAN_TAKE):
-        return Cause('soon', name, f'{start}: {told}{queue}; orders are assigned by urgency and '
-                     'distance within a second')
-    if not told:
+    if not is_about_robots:
         return Cause('waits', name, f'{start} for a robot{queue}')
-    bars = told[len(NO_ROBOT):].split(', ')
-    text = f'{start}: {told}{queue}'
-    if all(bar.endswith(_AT_WORK) for bar in bars):
+    who = reason.code(**{**reason.args, 'again': '', 'behind': ''})
+    text = f'{start}: {who}{queue}{reason.args["behind"]}'
+    if reason.code is OrderReason.CAN_TAKE:
+        return Cause('soon', name, f'{text}; orders are assigned by urgency and distance within a '
+                     'second')
+    if all(bar.code is Bar.BUSY for bar in reason.args['bars']):
         return Cause('no_robot', name, text)
-    ask = f'run {picture.command("why", "ROBOT")} for the robots that are not working'
-    if any(bar.endswith(_AT_WORK + CHARGING) for bar in bars):  # one will come by itself
+    ask = remedy_for(picture, reason)
+    if reason.part(Bar.BUSY, Bar.CHARGING):  # one will come by itself
         return Cause('no_robot', name, f'{text}; {ask}')
     return Cause('no_robot', name, text, '', ask)
 
 
-def _place_meant(picture, reason):
-    """Return the node of the place that an order waits for, -1 if it is not known."""
-    name = reason[len(NO_PLACE):].partition(' ')[0]
-    place = None if picture.site is None else picture.site.places.get(name)
-    return -1 if place is None else place.node
-
-
-def _place_remedy(picture, reason):
-    """Return what a person can do for an order whose place cannot be used."""
-    is_cut_off = BEHIND in reason or _BEHIND_OF_0_1 in reason
-    if is_cut_off or BY_PEOPLE in reason or _BY_PEOPLE_OF_0_1 in reason:
-        node = _place_meant(picture, reason)
-        if is_cut_off and picture.obstacles and not closed_part(picture, node):
-            return f'{some(picture.obstacles)}: {CLEAR_AWAY}'
-        if closed_part(picture, node):
-            opens = unblocking(picture, node)
-        elif not is_cut_off:
-            place = reason[len(NO_PLACE):].partition(BY_PEOPLE)[0].partition(_BY_PEOPLE_OF_0_1)[0]
-            opens = picture.command('unblock', place)
-        elif any(ways := cutting_off(picture, node)):
-            return (f'the block is at {ways_in_words(picture.site, *ways)}: open it with '
-                    f'{unblock_command(picture, *ways)} when it is clear')
-        else:
-            return f'run {picture.command("doctor")} to find what blocks it'
-        return f'open it with {opens} when it is clear'
-    if HOLDS in reason:
-        return ('empty the place, or mark it as empty with '
-                + picture.command('vacate', 'PLACE'))
-    return ''
-
-
-def _leaders_word(reason):
-    """Return (why an order waits again, the leader's word on who could take it) of a reason."""
-    if reason.endswith(CAN_TAKE):
-        why, _, count = reason.rpartition('; ')
-        return why, count
-    why, found, bars = reason.partition(NO_ROBOT)
-    return why.removesuffix('; '), found + bars
+def _no_place(picture, name, reason):
+    """Return the cause of an order whose place cannot be used, with what a person can do."""
+    place = next((part.args['place'] for part in reason.parts() if 'place' in part.args), '')
+    known = None if picture.site is None else picture.site.places.get(place)
+    node = -1 if known is None else known.node
+    is_cut_off = reason.part(OrderReason.PLACE_CUT_OFF)
+    if (is_cut_off or reason.part(OrderReason.PLACE_BLOCKED)) and closed_part(picture, node):
+        remedy = remedy_for(picture, reason, command=unblocking(picture, node))
+    elif not is_cut_off:
+        remedy = remedy_for(picture, reason, command=picture.command('unblock', place))
+    elif picture.obstacles:
+        remedy = f'{some(picture.obstacles)}: {CLEAR_AWAY}'
+    elif any(ways := cutting_off(picture, node)):
+        remedy = (f'the block is at {ways_in_words(picture.site, *ways)}: '
+                  + remedy_for(picture, reason, command=unblock_command(picture, *ways)))
+    else:
+        remedy = f'run {picture.command("doctor")} to find what blocks it'
+    return Cause('no_place', name, reason, '', remedy, node)

@@ -13,7 +13,7 @@ from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Work
-from robot_swarm_orch.domain.orders import stranded_load
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Confirm, Leg, OrderKind, Outcome
 
 WORK = Work(pick_parameters=(('height_m', 1.2),), drop_parameters=(('height_m', 2.4),))
@@ -85,9 +85,9 @@ def test_a_rescue_does_exactly_the_legs_that_are_left(count, place):
     left = tuple(filter(None, (resumed, *LEGS[2:count])))
     rescue = floor.order('o.r1')
     if not left:
-        assert rescue is None and stranded_load(floor.order().reason) == ('d0', True, '')
+        assert rescue is None and floor.order().reason == OrderReason.LOAD_ARRIVED(place='d0')
         return
-    assert stranded_load(floor.order().reason) == (place, False, 'o.r1')
+    assert floor.order().reason == OrderReason.LOAD_RESCUED(place=place, rescue='o.r1')
     assert (rescue.legs or legs_of(rescue)) == left
     floor.assign('o.r1', 'r1')
     floor.until(State.DONE, 'o.r1', 'r1')

@@ -8,6 +8,7 @@ from coordinator_bench import Group, ring_site
 import pytest
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.state import bars
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.types import Drain, Enrolment, Mode, Order, OrderKind, OrderState, Pause
 
 
@@ -43,6 +44,13 @@ def asked(group):
     return group.status('o').reason
 
 
+def barred(reason):
+    """Return who is kept from an order by what."""
+    found = OrderReason.read(reason)
+    assert found.code is OrderReason.NO_ROBOT
+    return [(bar.args['who'], bar.code) for bar in found.args['bars']]
+
+
 def act(group, what):
     """Let a person act."""
     count = len(group.answers)
@@ -53,16 +61,17 @@ def act(group, what):
 
 def test_an_order_for_tools_that_no_robot_has_says_so_when_it_is_accepted_and_when_asked():
     group = ready()
-    words = 'no robot can take it: 2 lack the tools (forklift)'
-    assert placed(group, go(tools=('forklift',))) == words
+    words = placed(group, go(tools=('forklift',)))
+    assert barred(words) == [('2', Bar.LACKS_TOOLS)]
+    assert OrderReason.read(words).part(Bar.LACKS_TOOLS).args['tools'] == 'forklift'
     assert asked(group) == words
 
 
 def test_an_order_for_a_robot_that_was_never_heard_says_so():
     group = ready()
     act(group, Enrolment('r055', group.site.places['park_5'].node))
-    words = 'no robot can take it: r055 has never connected'
-    assert placed(group, go(robot='r055')) == words
+    words = placed(group, go(robot='r055'))
+    assert barred(words) == [('r055', Bar.NEVER_CONNECTED)]
     assert asked(group) == words
 
 
@@ -72,16 +81,16 @@ def test_an_order_to_charge_for_a_robot_that_carries_a_load_says_so():
     robot.report = lambda: replace(report(), carrying=True)
     group.run(seconds=0.3)
     assert placed(group, Order('o', 't', OrderKind.CHARGE, '', '', robot='r0')) == ''
-    assert asked(group) == 'no robot can take it: r0 carries a load without an order'
+    assert barred(asked(group)) == [('r0', Bar.STRAY_LOAD)]
 
 
-@pytest.mark.parametrize('what, words', [
-    (Drain('r0'), 'is drained'), (Pause('r0'), 'is paused')])
-def test_an_order_says_what_people_keep_its_robot_from(what, words):
+@pytest.mark.parametrize('what, bar', [
+    (Drain('r0'), Bar.DRAINED), (Pause('r0'), Bar.PAUSED)])
+def test_an_order_says_what_people_keep_its_robot_from(what, bar):
     group = ready()
     act(group, what)
     assert placed(group, go(robot='r0')) == ''
-    assert asked(group) == f'no robot can take it: r0 {words}'
+    assert barred(asked(group)) == [('r0', bar)]
 
 
 def test_an_order_counts_what_keeps_the_robots():
@@ -91,7 +100,7 @@ def test_an_order_counts_what_keeps_the_robots():
     group.robots['r2'].silent = True
     group.run(seconds=1.5)
     placed(group, go())
-    assert asked(group) == ('no robot can take it: 1 is drained, 1 charges, 1 is offline')
+    assert barred(asked(group)) == [('1', Bar.DRAINED), ('1', Bar.CHARGING), ('1', Bar.OFFLINE)]
 
 
 def test_who_hands_an_order_in_again_is_told_its_state_and_no_more():
@@ -102,13 +111,13 @@ def test_who_hands_an_order_in_again_is_told_its_state_and_no_more():
     group.submit(go())
     group.run(until=lambda: group.status('o') is not None)
     assert group.status('o').reason == ''
-    assert asked(group) == 'no robot can take it: 2 are paused'
+    assert barred(asked(group)) == [('2', Bar.PAUSED)]
 
 
 def test_the_words_fit_a_message_however_many_tools_are_asked_for():
-    words = bars.words([bars.TOOLS], Lane(0, tools=('x' * 128,) * 16))
-    assert len(bars.with_words('r1 fell silent', words)) <= 256
-    assert bars.words([None, bars.LOST], Lane(0)) == '1 robot can take it now'
-    assert bars.words([bars.TOO_HEAVY], Lane(0, mass_kg=900.0)) == (
-        'no robot can take it: 1 cannot carry 900 kg')
-    assert bars.words([], Lane(0)) == 'no robot can take it: none is enrolled'
+    who = bars.who_could([Bar.LACKS_TOOLS], Lane(0, tools=('x' * 128,) * 16))
+    assert len(bars.in_context(who, OrderReason.ROBOT_SILENT(robot='r1'))) <= 256
+    assert bars.who_could([None, Bar.LOST], Lane(0)).code is OrderReason.CAN_TAKE
+    heavy = bars.who_could([Bar.TOO_HEAVY], Lane(0, mass_kg=900.0))
+    assert heavy.part(Bar.TOO_HEAVY).args['mass_kg'] == 900.0
+    assert bars.who_could([], Lane(0)).part(Bar.NO_ROBOTS)

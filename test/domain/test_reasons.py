@@ -10,12 +10,12 @@ from robot_swarm_orch.util.codec import pack
 
 
 class Table(ReasonTable):
+    LATE = Code(INFO, '{why}; {late_s:.1f} s late', why=())
     DRAINED = Code(WARNING, '{count:d} are drained', '{count:d} are out of service',
                    'run {swarm} undrain', 'put them into service', one='1 is drained',
                    operator_one='1 is out of service', earlier=['{count:d} take no orders'])
     TOOLS = Code(ERROR, '{robot} lacks ({tools})')
     NOBODY = Code(WARNING, 'nobody: {bars:, }', bars=(DRAINED, TOOLS))
-    LATE = Code(INFO, '{why}; {late_s:.1f} s late', why=())
 
 
 NESTED = Table.LATE(late_s=1.5, why=Table.NOBODY(bars=[
@@ -27,7 +27,7 @@ def test_a_reason_has_a_sentence_and_a_remedy_for_each_reader():
     assert NESTED.operator_text == (
         'nobody: 1 is out of service, r1 lacks (fork, hook), 2 are out of service; 1.5 s late')
     assert NESTED.remedy(swarm='./swarm') == 'run ./swarm undrain'
-    assert NESTED.remedy(for_operator=True) == 'put them into service'
+    assert NESTED.remedy(True) == 'put them into service'
     assert NESTED.part(Table.TOOLS).args == {'robot': 'r1', 'tools': 'fork, hook'}
 
 
@@ -39,6 +39,6 @@ def test_a_reason_is_stored_as_its_sentence_and_read_back_whole():
 
 
 @pytest.mark.parametrize('text, code', [
-    ('', 'none'), ('3 take no orders', 'drained'), ('nobody: knows', 'other'), ('{x}', 'other')])
+    ('', 'none'), ('3 take no orders', 'drained'), ('nobody: knows', 'nobody'), ('{x}', 'other')])
 def test_any_text_can_be_read_and_stays_as_it_is(text, code):
     assert (Table.read(text).code.name, Table.read(text)) == (code, text)

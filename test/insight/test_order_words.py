@@ -12,13 +12,16 @@ from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.assignment.strategies import hungarian
 from robot_swarm_orch.coordinator.state import bars
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.orders import (
-    BEHIND, BY_PEOPLE, CAN_TAKE, COMES_AFTER, NO_PLACE, NO_ROBOT, NOT_YET)
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.types import OrderState, OrderStatus, Reason
 
 CHOSEN = 'nearest of 12 idle robots, 34 s away; runner-up r004 41 s'
+# As they arrive in messages.
+NO_PLACE, NO_ROBOT, CAN_TAKE = 'waits for a place: ', 'no robot can take it: ', ' can take it now'
+BY_PEOPLE, BEHIND = OrderReason.PLACE_BLOCKED(place=''), OrderReason.PLACE_CUT_OFF(place='')
+COMES_AFTER, NOT_YET = OrderReason.COMES_AFTER(order=''), OrderReason.NOT_YET(time='')
 OPEN_IT = '; open it with `swarm unblock desk --site row` when it is clear'
 FIND_IT = '; run `swarm doctor --site row` to find what blocks it'
 
@@ -133,7 +136,7 @@ def test_a_waiting_order_says_in_the_leaders_words_what_keeps_the_robots():
     text = said(OrderState.ACCEPTED, report('r1'), reason=NO_ROBOT + '1 is without the tools')
     assert text == ('order o1 is waiting: no robot can take it: 1 is without the tools; run '
                     '`swarm why ROBOT --site row` for the robots that are not working')
-    for words in (bars.WORKS.many, 'carry out orders'):  # the second is from earlier releases
+    for words in ('are busy with orders', 'carry out orders'):  # now, and in earlier releases
         busy = said(OrderState.ACCEPTED, report('r1'), reason=f'{NO_ROBOT}2 {words}')
         assert busy == f'order o1 is waiting: no robot can take it: 2 {words}'
 
@@ -149,11 +152,10 @@ def test_nobody_is_called_for_an_order_that_only_waits_its_turn():
 
 
 def test_a_waiting_order_says_how_many_more_urgent_ones_go_before_it():
-    reason = f'{NO_ROBOT}2 carry out orders{bars.behind(5, 4)}'
+    reason = str(bars.in_context(bars.who_could([Bar.BUSY] * 2, Lane(0)), '', 5, 4))
     assert said(OrderState.ACCEPTED, report('r1'), reason=reason) == (
-        'order o1 is waiting: no robot can take it: 2 carry out orders; behind 5 more urgent '
-        'orders, '
-        '4 of them due to their deadlines')
+        'order o1 is waiting: no robot can take it: 2 are busy with orders; behind 5 more urgent '
+        'orders, 4 of them due to their deadlines')
 
 
 def test_a_waiting_order_that_robots_can_take_says_how_many():

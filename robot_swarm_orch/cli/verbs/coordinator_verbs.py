@@ -10,7 +10,7 @@ from typing import Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.client.port import GetOrder, ListOrders, NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.orders import stranded_load
+from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.group import (
     group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
@@ -161,8 +161,8 @@ def strand_load(client, options, stranding: Stranding) -> int:
     with suppress(NoAnswer, NoConsensus):
         for order in () if exit_status else orders:
             status = client.call(client.port.ask(GetOrder(order.order_id))).status
-            if status and stranded_load(reason := words_of(status.reason)):
-                print(f'order {order.order_id}: {reason}', file=sys.stderr)
+            if status and OrderReason.read(status.reason).code in STRANDED:
+                print(f'order {order.order_id}: {status.reason}', file=sys.stderr)
     return exit_status
 
 

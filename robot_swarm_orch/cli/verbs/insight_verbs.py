@@ -14,8 +14,7 @@ import time
 from typing import Tuple
 
 from rclpy.parameter_client import AsyncParameterClient
-from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.orders import stranded_load
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
@@ -92,9 +91,9 @@ def _answer(lookout, options) -> Answer:
 def _ask_about_rescue(lookout: Lookout, order_id: str, timeout_s: float) -> None:
     """Query the rescue of an order too, if that order was stranded."""
     status = lookout.picture().statuses.get(order_id)
-    load = status and stranded_load(words_of(status.reason))
-    if load and load.rescue:
-        lookout.ask(load.rescue, timeout_s)
+    reason = OrderReason.read(status.reason if status else '')
+    if reason.code is OrderReason.LOAD_RESCUED:
+        lookout.ask(reason.args['rescue'], timeout_s)
 
 
 def _of_robot(lookout, robot) -> Answer:

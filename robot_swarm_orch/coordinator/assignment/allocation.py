@@ -20,7 +20,7 @@ from robot_swarm_orch.coordinator.assignment.market import Market
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401: also here
     ALLOCATORS, warm_up)
-from robot_swarm_orch.coordinator.state import bars
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from scipy.spatial.distance import cdist
 
 LANES_AT_ONCE = 1024
@@ -59,12 +59,12 @@ class Candidate(NamedTuple):
     def why_not(self, lane):
         """Return what the robot lacks to do a lane's orders (Bar), None if nothing."""
         if lane.kinds is not None and self.kind not in lane.kinds:
-            return bars.BARRED
+            return Bar.NOT_ALLOWED
         if self.payload_max_kg and lane.mass_kg > self.payload_max_kg:
-            return bars.TOO_HEAVY
+            return Bar.TOO_HEAVY
         if not set(lane.tools).issubset(self.tools):
-            return bars.TOOLS
-        return None if self.has_payload or not lane.needs_payload else bars.NO_DEVICE
+            return Bar.LACKS_TOOLS
+        return None if self.has_payload or not lane.needs_payload else Bar.NO_DEVICE
 
     def lasts(self, way_s, lane) -> bool:
         """Return whether the battery is enough for a lane's orders, so far away [s]."""
@@ -355,15 +355,13 @@ class Reasons:
         """Return in words why a robot got its order."""
         count, own_s, rank = len(self._names), self._own_s[row], self._rank[row]
         if count == 1:
-            return f'the only idle robot, {own_s:.0f} s away'
+            return OrderReason.ONLY_IDLE(away_s=own_s)
         nearest = self._nearest[int(self._lane_of[row])]
         if rank == 1:
             other, other_s = nearest[1] if nearest[0][0] == row else nearest[0]
-            return (f'nearest of {count} idle robots, {own_s:.0f} s away; runner-up '
-                    f'{self._names[other]} {other_s:.0f} s')
+            return OrderReason.NEAREST(idle=count, away_s=own_s, other=self._names[other],
+                                       other_s=other_s)
         first, first_s = nearest[0]
-        words = f'ranked {rank} of {count} idle robots by distance, {own_s:.0f} s away'
-        if first in self._goes:
-            words += (f'; {self._names[first]}, {first_s:.0f} s away, got order '
-                      f'{self._goes[first]}')
-        return words
+        ranked = OrderReason.RANKED(rank=rank, idle=count, away_s=own_s)
+        return ranked if first not in self._goes else OrderReason.NEAREST_TAKEN(
+            why=ranked, other=self._names[first], other_s=first_s, order=self._goes[first])

@@ -16,11 +16,12 @@ from robot_swarm_orch.coordinator.assignment.dead_ends import places_left
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.place_groups import open_choices
-from robot_swarm_orch.coordinator.state import bars, commands
+from robot_swarm_orch.coordinator.state import commands
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.types import OrderKind
 
 _HANDLING = frozenset((State.PICKING, State.DROPPING))
@@ -87,7 +88,7 @@ class BusyRobots:
 
     def between_orders(self, now_s: float, name: str) -> List[Candidate]:
         """Return a robot that is not idle, if it has just ended its order and soon will be."""
-        if self._rules.why_not_idle(now_s, name) is not bars.JUST_ENDED:
+        if self._rules.why_not_idle(now_s, name) is not Bar.JUST_ENDED:
             return []
         return [self._rules.candidate(now_s, name)._replace(free_in_s=_SOONEST_S)]
 

@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, OrderKind
 
@@ -95,8 +96,7 @@ class DeadEndLimits:
         for name in map(order.place, ('pick', 'drop')):
             dead_end = self._at.get(name, ())
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
-                return (f'{name} is in a dead end that serves one robot at a time; order '
-                        f'{self._under_way[dead_end][0][1]} goes first')
+                return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
         return ''
 
     def _limit(self, dead_end: Nodes) -> int:

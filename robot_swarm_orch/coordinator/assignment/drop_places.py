@@ -28,8 +28,8 @@ from collections import Counter
 from robot_swarm_orch.coordinator.place_groups import open_choices, PlaceGroups
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.orders import ALL_RESERVED, BEHIND, BY_PEOPLE
-from robot_swarm_orch.types import NO_PLACE, OrderKind
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import OrderKind
 
 MISSES = 3
 """Failures in a row after which a place counts as out of reach."""
@@ -68,7 +68,7 @@ class DropPlaces:
         self.out_of_order = {}
         """Places whose conveyor or dispenser does not work, and what is wrong with it."""
         self.no_charging = {}
-        """Chargers at which no order may charge now, and why."""
+        """Chargers at which no order may charge now, and the Code of why not."""
         self._wait_ms = int(parts.config.drop_wait_s * 1000.0)
         self.groups = PlaceGroups(parts, state, self._why_closed)
         self._failures = {}  # order id -> (misses, cause) of its last failure after the pick
@@ -79,7 +79,8 @@ class DropPlaces:
         if order is None or not order.misses:
             self._failures.pop(order_id, None)
         elif order.misses != self._failures.get(order_id, (0,))[0]:
-            is_fresh = order.state == State.AT_DROP and not order.reason.startswith(NO_PLACE)
+            is_fresh = (order.state == State.AT_DROP
+                        and OrderReason.read(order.reason).code is not OrderReason.NO_PLACE)
             self._failures[order_id] = order.misses, order.reason if is_fresh else ''
 
     # Before the pick
@@ -139,7 +140,7 @@ class DropPlaces:
         for place in (leg.drop, *leg.alternates):
             why_not = (self._state.why_not_ready(order, place) or self._why_blocked(place, begin)
                        or self.out_of_order.get(place)
-                       or place in aimed and f'{place} is reserved for an earlier order')
+                       or place in aimed and OrderReason.PLACE_CLAIMED(place=place))
             if not why_not:
                 return place, ''
             first = first or why_not
@@ -153,8 +154,8 @@ class DropPlaces:
             if name not in aimed and self._can_charge(name, order):
                 aimed.add(name)
                 return ''
-        return (f'{place} {self.no_charging.get(place, "is in use")}' if place
-                else 'no charger is free')
+        return (self.no_charging.get(place, OrderReason.CHARGER_IN_USE)(place=place) if place
+                else OrderReason.NO_CHARGER())
 
     def _can_charge(self, name, order):
         """Return whether a waiting order could charge here; who stands here idle could do it."""
@@ -185,20 +186,22 @@ class DropPlaces:
         """Return why nobody can drive to a place, from the node `begin` if it is given, or ''."""
         node, keeper = self._site.places[place].node, self._state.keeper
         if node in keeper.shut_nodes:
-            return place + BY_PEOPLE
+            return OrderReason.PLACE_BLOCKED(place=place)
         if node in keeper.blocked:
-            return f'{place} is blocked by {keeper.names[keeper.blocked[node]]}'
+            return OrderReason.PLACE_OBSTRUCTED(place=place,
+                                                robot=keeper.names[keeper.blocked[node]])
         cut_off = self._reach.is_cut_off(node) or (
             begin is not None and not self._reach.leads(begin, node))
-        return place + BEHIND if cut_off else ''
+        return OrderReason.PLACE_CUT_OFF(place=place) if cut_off else ''
 
     def _wait(self, order, why_not, now_ms):
         """Return the events of an order that waits for its place."""
-        reason = NO_PLACE + why_not
+        reason = OrderReason.NO_PLACE(why=why_not)
         if not order.held_ms:
             return [events.OrderHeld(order.order_id, reason)]
-        is_passing = why_not.endswith(ALL_RESERVED)
-        if order.reason.endswith(ALL_RESERVED) and not is_passing:  # the time runs from now
+        is_passing = reason.part(OrderReason.GROUP_RESERVED)
+        was_passing = OrderReason.read(order.reason).part(OrderReason.GROUP_RESERVED)
+        if was_passing and not is_passing:  # the time runs from now
             return [events.OrderHeld(order.order_id, ''), events.OrderHeld(order.order_id, reason)]
         if (now_ms - order.held_ms >= self._wait_ms and order.leg_kind != OrderKind.CHARGE
                 and not is_passing):
@@ -255,9 +258,9 @@ class DropPlaces:
         why_not = self.why_unusable(order, place)
         if not why_not and order.misses >= MISSES:
             cause = self._failures.get(order.order_id, (0, ''))[1]
-            why_not = f'{order.robot} failed {order.misses} times to ' + (
-                f'drop at {place}: {cause}' if cause else
-                f'drop at {place}' if order.state == State.AT_DROP else f'reach {place}')
+            code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
+                    if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
+            why_not = code(robot=order.robot, misses=order.misses, place=place, why=cause)
         if not why_not:
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else []
         if order.place_group('drop'):
@@ -272,12 +275,12 @@ class DropPlaces:
     def why_unusable(self, order, place):
         """Return why an order's load can't be set down at a place, '' if it can."""
         if self._site.places[place].node in self._site.barred_to(order.robot):
-            return f'{order.robot} is not allowed at {place}'
+            return OrderReason.PLACE_FORBIDDEN(robot=order.robot, place=place)
         return (self._state.slots.why_taken(place, order.order_id)
                 or self._why_blocked(place, self._node_of(order.robot))
                 or self.out_of_order.get(place)
                 or ('' if self._site.takes_load(place, order.load_of_leg) else
-                    f'{place} does not accept this kind of load'))
+                    OrderReason.LOAD_NOT_ACCEPTED(place=place)))
 
     def _refuge(self, order, node, chosen):
         """Return where a load is set down that is to be, if its place can't be used."""
@@ -286,7 +289,7 @@ class DropPlaces:
             return []
         free = [name for name in sorted(self._state.slots.places)
                 if name not in (place, *chosen) and not self.why_unusable(order, name)]
-        return self._redirect(order, node, free, chosen, 'the nearest free place')
+        return self._redirect(order, node, free, chosen, OrderReason.NEAREST_FREE())
 
     def _charger(self, order, node, chosen):
         """Return where a robot charges that may do so anywhere."""

@@ -12,17 +12,19 @@ from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.place_groups import GroupPick
 from robot_swarm_orch.coordinator.state import bars
-from robot_swarm_orch.coordinator.state.bars import Bar
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.reasons import Code, Reason
 
 _NO_DEVICE_S = 60.0  # a robot whose payload device did not respond gets no load for this long
+_NOTHING_TO_SAY = Bar.NONE()
 
 
 class Eligibility:
     """The rules of one leadership; `charging` are the robots that charge and get no order."""
 
     def __init__(self, parts: Context, state: FleetState, forecast: Forecast, bids: BidBook,
-                 why_not_begin: Callable[[float, str], Optional[Bar]],
+                 why_not_begin: Callable[[float, str], Optional[Code]],
                  pick_nodes: Callable[[GroupPick], Tuple[int, ...]]):
         """Take why_not_begin(now_s, robot): what keeps a robot from a new command."""
         self._parts, self._state, self._forecast, self._bids = parts, state, forecast, bids
@@ -51,51 +53,51 @@ class Eligibility:
 
     def gets_on(self, now_s: float, name: str) -> bool:
         """Return whether a robot follows commands, or is between two of them."""
-        return self._why_not_begin(now_s, name) in (None, bars.JUST_ENDED)
+        return self._why_not_begin(now_s, name) in (None, Bar.JUST_ENDED)
 
-    def why_not_idle(self, now_s: float, name: str) -> Optional[Bar]:
+    def why_not_idle(self, now_s: float, name: str) -> Optional[Code]:
         """Return what keeps a robot from starting on something new now."""
-        bar: Optional[Bar] = self._state.why_not_idle(name)
+        bar: Optional[Code] = self._state.why_not_idle(name)
         return bar or self._why_not_begin(now_s, name)
 
-    def why_no_order(self, name: str) -> Optional[Bar]:
+    def why_no_order(self, name: str) -> Optional[Code]:
         """Return what keeps an idle robot from orders, though it may park and charge."""
         if name in self._state.pauses.drained:
-            return bars.DRAINED
+            return Bar.DRAINED
         report = self._forecast.report(name)
-        return bars.CARRIES if report is not None and report.carrying else None
+        return Bar.STRAY_LOAD if report is not None and report.carrying else None
 
-    def who_could(self, lane: Lane, now_s: Optional[float]) -> str:
+    def who_could(self, lane: Lane, now_s: Optional[float]) -> Reason:
         """
-        Return in words who could take a lane's orders now.
+        Return who could take a lane's orders now.
 
-        now_s: None: only say if no enrolled robot ever can, else return ''.
+        now_s: None: only say if no enrolled robot ever can, else return NONE.
         """
         keeper, never = self._state.keeper, []
         if now_s is None and not (
                 lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
-            return ''
+            return _NOTHING_TO_SAY
         names = [lane.robot] if lane.robot else [
             name for name, is_enrolled in zip(keeper.names, keeper.enrolled) if is_enrolled]
         if now_s is not None:
-            return bars.words([self._why_not(now_s, name, lane) for name in names], lane)
+            return bars.who_could([self._why_not(now_s, name, lane) for name in names], lane)
         for name in names:
             bar = self._why_never(name, lane)
             # Robots that are waited for when a fleet starts are no news.
-            if bar is None or bar is bars.UNHEARD and not lane.robot:
-                return ''
+            if bar is None or bar is Bar.NEVER_CONNECTED and not lane.robot:
+                return _NOTHING_TO_SAY
             never.append(bar)
-        return bars.words(never, lane)
+        return bars.who_could(never, lane)
 
-    def _why_never(self, name: str, lane: Lane) -> Optional[Bar]:
+    def _why_never(self, name: str, lane: Lane) -> Optional[Code]:
         """Return what keeps a robot from a lane's orders until a person acts."""
-        bar: Optional[Bar] = self._state.why_not_idle(name)
-        if bar not in (bars.NOT_ENROLLED, bars.UNHEARD):
+        bar: Optional[Code] = self._state.why_not_idle(name)
+        if bar not in (Bar.NOT_ENROLLED, Bar.NEVER_CONNECTED):
             bar = Candidate(name, -1, 0.0, True, *self._limits(name),
                             kind=self._kind_of(name)).why_not(lane)
         return bar
 
-    def _why_not(self, now_s: float, name: str, lane: Lane) -> Optional[Bar]:
+    def _why_not(self, now_s: float, name: str, lane: Lane) -> Optional[Code]:
         bar = (self._why_never(name, lane) or self.why_not_idle(now_s, name)
                or self.why_no_order(name))
         if bar is not None:
@@ -104,11 +106,11 @@ class Eligibility:
         bar = robot.why_not(lane)
         goals = self._pick_nodes(lane.pick) if lane.pick else ()
         if bar is None and goals and self._parts.site.barred_to(name).issuperset(goals):
-            bar = bars.BARRED
+            bar = Bar.NOT_ALLOWED
         if bar is None and not self.can_go(robot.node, lane):
-            bar = bars.CUT_OFF
+            bar = Bar.NO_ROUTE
         if bar is None and not robot.lasts(self.to_goal_s(robot.node, lane), lane):
-            bar = bars.CHARGES if name in self.charging else bars.BATTERY
+            bar = Bar.CHARGING if name in self.charging else Bar.LOW_BATTERY
         return bar
 
     def way_s(self, now_s: float, name: str, lane: Lane) -> Optional[float]:

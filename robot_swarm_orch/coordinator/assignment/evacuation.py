@@ -18,8 +18,8 @@ from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Option
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import commands
-from robot_swarm_orch.coordinator.state.bars import Bar
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind
 
@@ -122,7 +122,7 @@ class Evacuation:
     """For one leadership: who is sent where while there is an alarm."""
 
     def __init__(self, state: FleetState, reports: ReportBook,
-                 why_not_begin: Callable[[float, str], Optional[Bar]],
+                 why_not_begin: Callable[[float, str], Optional[Code]],
                  speed_mps: Callable[[str], float] = lambda name: inf):
         """
         Begin to watch.

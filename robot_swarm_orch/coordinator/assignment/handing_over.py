@@ -16,6 +16,7 @@ from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.site import Site
 
 
@@ -47,7 +48,6 @@ def hand_overs(state: FleetState, site: Site, forecast: Forecast, may_divert: bo
         place = next((place for _, place in nearer if not why_unusable(order, place)), '')
         if place:
             chosen.add(place)
-            decided.append(events.LoadHandedOver(order.order_id, place, (
-                f'the battery of {name}, at {100.0 * battery:.0f} %, is too low to reach '
-                f'{drop} and a charger')))
+            decided.append(events.LoadHandedOver(order.order_id, place, OrderReason.HANDED_OVER(
+                robot=name, percent=100.0 * battery, place=drop)))
     return decided

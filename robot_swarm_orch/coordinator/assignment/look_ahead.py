@@ -13,6 +13,7 @@ import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Problem
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.order_reasons import OrderReason
 
 WAIT_WEIGHT = 0.4
 """
@@ -96,12 +97,11 @@ class LookAhead:
                 continue
             robot, lane, rival = problem.robots[row], problem.lanes[column], nearest[column]
             after = self._state.robots[robot.name].order_id or before[robot.name].after
-            why = (f'it is planned for {robot.name}, which finishes order {after} in '
-                   f'{robot.free_in_s:.0f} s and is then '
-                   f'{problem.times_s[row, column]:.0f} s away')
+            why = OrderReason.PLANNED_FOR(robot=robot.name, order=after, free_in_s=robot.free_in_s,
+                                          away_s=problem.times_s[row, column])
             if problem.able_s[rival, column] < np.inf:
-                why += (f'; the nearest idle robot, {problem.robots[rival].name}, was '
-                        f'{problem.able_s[rival, column]:.0f} s away')
+                why = OrderReason.IDLE_IS_FARTHER(why=why, other=problem.robots[rival].name,
+                                                  other_s=problem.able_s[rival, column])
             self.plans[robot.name] = Plan(order_id, lane, after, why)
             self._since.setdefault(order_id, (now_s, lane))
 

@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungarian
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.order_reasons import OrderReason
 
 _REPLAN_S = 1.0  # how often plans are revised while no order or idle robot comes or goes
 
@@ -48,21 +49,22 @@ class Matching:
         busy = self._busy.free_soon(now_s, now_ms, AT_ONCE - len(idle) - len(ending))
         problem = Problem([*idle, *ending, *busy], queues, parts.travel, parts.reach)
         pairs = self._plugins.allocate(problem, now_ms)
-        by = f'chosen by {parts.config.allocator}: '
         self._is_by_plugin = pairs is not None
         if pairs is None:
-            pairs, by = problem.solve(self._strategy, ahead.costs_s(
-                now_s, parts.ros_time(), problem, topping_up, self._busy.load), has_time), ''
+            pairs = problem.solve(self._strategy, ahead.costs_s(
+                now_s, parts.ros_time(), problem, topping_up, self._busy.load), has_time)
         reasons, starts = problem.reasons(pairs), {}
         for row, _, order_id in pairs:
             if row < len(idle):
-                plan = ahead.plans.get(idle[row].name)
-                planned = (f'planned while it did order {plan.after}; '
-                           if plan is not None and plan.order_id == order_id else '')
-                starts[order_id] = idle[row].name, by + planned + reasons.of(row)
+                plan, why = ahead.plans.get(idle[row].name), reasons.of(row)
+                if plan is not None and plan.order_id == order_id:
+                    why = OrderReason.PLANNED(order=plan.after, why=why)
+                if self._is_by_plugin:
+                    why = OrderReason.BY_PLUGIN(plugin=parts.config.allocator, why=why)
+                starts[order_id] = idle[row].name, why
         ahead.revise(now_s, problem, pairs)
         self.planned = [plan.order_id for plan in ahead.plans.values()]
-        is_settled = not starts and bool(ahead.plans or by)
+        is_settled = not starts and bool(ahead.plans or self._is_by_plugin)
         self._unchanged = situation if is_settled else None
         self._unchanged_until_s = now_s + _REPLAN_S
         return starts
@@ -70,5 +72,5 @@ class Matching:
     def why_waits(self, order_id: str) -> str:
         """Return why an order did not get an idle robot that could do it, '' if unknown."""
         return self._ahead.why(order_id) or (
-            f'the allocator plugin {self._parts.config.allocator} gave it no robot'
+            OrderReason.PLUGIN_DECLINED(plugin=self._parts.config.allocator)
             if self._is_by_plugin else '')

@@ -13,9 +13,10 @@ from typing import Callable, Dict, List, Mapping, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.reports import ReportBook
-from robot_swarm_orch.coordinator.state import bars, events, saga
+from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.types import OrderKind
 
 Move = Tuple[events.OrderReleased, OrderRecord, str]
@@ -25,7 +26,7 @@ _LOOK_S = 0.5
 _NO_ROUTE_S = 5.0        # so that a brief closure changes nothing
 _OUT_OF_SERVICE_S = 30.0
 _TRY_AGAIN_S = 120.0     # a robot that gave an order up may get it again after this long
-_OUT_OF_SERVICE = (bars.STOPPED, bars.UNFIT)  # paused and manual robots keep their orders
+_OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY)  # paused and manual robots keep their orders
 
 
 class Reassignment:
@@ -69,7 +70,7 @@ class Reassignment:
             if other:
                 taken.add(other)
                 self._gave_up_s[key] = now_s
-                moves.append((events.OrderReleased(*key, f'{order.robot} {why}'), order, other))
+                moves.append((events.OrderReleased(*key, why), order, other))
         return moves
 
     def _why_unable(self, now_s: float, order: OrderRecord) -> Tuple[str, float]:
@@ -77,12 +78,12 @@ class Reassignment:
         number = self._state.keeper.numbers[order.robot]
         bar, report = self._reports.why_unfit(now_s, number), self._reports.report_of(number)
         if bar in _OUT_OF_SERVICE:
-            return bar.one, _OUT_OF_SERVICE_S
+            return bar(who=order.robot, count=1), _OUT_OF_SERVICE_S
         place = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
         if place and report is not None and report.held and (
                 'no_way' in report.errors or not self._parts.reach.leads(
                     report.held[-1], self._parts.site.places[place].node)):
-            return f'has no open route to {place}', _NO_ROUTE_S
+            return OrderReason.ROBOT_CUT_OFF(robot=order.robot, place=place), _NO_ROUTE_S
         return '', inf
 
     def _nearest(self, now_s: float, order: OrderRecord, idle: Sequence[str]) -> str:

@@ -27,7 +27,7 @@ from robot_swarm_orch.coordinator.state.earlier_rules import unfinished_rescue
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.orders import COMES_AFTER, NOT_YET
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recurrence import next_id, next_or_week_s
 
 
@@ -114,16 +114,16 @@ class ScheduledOrders:
         """Return in words why a waiting order can't begin yet, '' if it can."""
         other = self._state.live.get(self._before(order))
         if other is not None:
-            does = f'{other.robot} is executing' if other.robot else 'is also waiting'
-            return f'{COMES_AFTER}{other.order_id}, which {does}'
+            return (OrderReason.AFTER_RUNNING(order=other.order_id, robot=other.robot)
+                    if other.robot else OrderReason.AFTER_WAITING(order=other.order_id))
         other = unfinished_rescue(self._state, order)
         if other is not None:
-            return f'{COMES_AFTER}{other.order_id}, which has ended without being done'
+            return OrderReason.AFTER_UNDONE(order=other.order_id)
         begin_s = self._begin_s(order)
         if begin_s <= self._ros_time():
             return ''
-        return NOT_YET + datetime.fromtimestamp(begin_s, timezone.utc).strftime(
-            '%Y-%m-%d %H:%M:%S UTC')
+        return OrderReason.NOT_YET(time=datetime.fromtimestamp(begin_s, timezone.utc).strftime(
+            '%Y-%m-%d %H:%M:%S UTC'))
 
     def since_ms(self, order: OrderRecord) -> float:
         """Return the log time since which an order could have begun."""

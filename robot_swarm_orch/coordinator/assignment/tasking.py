@@ -33,9 +33,7 @@ from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, events, saga
-from robot_swarm_orch.domain.charging import NO_CURRENT
-from robot_swarm_orch.domain.orders import CAN_TAKE, HELD_BACK
-from robot_swarm_orch.types import NO_PLACE
+from robot_swarm_orch.domain.order_reasons import OrderReason
 
 # Orders that may take a robot from a less urgent one in one decision: those that matter most.
 _TAKERS = 32
@@ -179,19 +177,19 @@ class Tasking:
             return replace(status, reason=why_not)
         why_not = '' if now_s is None else self._drop_places.why_not(order)
         if why_not:
-            return replace(status, reason=NO_PLACE + why_not)
+            return replace(status, reason=OrderReason.NO_PLACE(why=why_not))
         why_not = '' if now_s is None else (self._why_crowded(order, self._state.time_ms)
                                             or self._schedule.reasons.get(order.order_id))
         lane = self._starts.lane_of(order)
         if why_not and not self._rules.who_could(lane, None):
-            return replace(status, reason=HELD_BACK + why_not)
+            return replace(status, reason=OrderReason.HELD_BACK(why=why_not))
         told = self._rules.who_could(lane, now_s)
-        if told.endswith(CAN_TAKE) and (why_not := self._matching.why_waits(order.order_id)):
-            return replace(status, reason=bars.with_words('', HELD_BACK + why_not))
-        if now_s is not None and order.order_id in self._backlog:
-            told += bars.behind(*self._backlog.ahead_of(
-                order.order_id, self._state.time_ms, self._parts.ros_time()))
-        return replace(status, reason=bars.with_words(status.reason, told))
+        if told.code is OrderReason.CAN_TAKE and (
+                why_not := self._matching.why_waits(order.order_id)):
+            return replace(status, reason=bars.shortened(OrderReason.HELD_BACK(why=why_not)))
+        ahead = () if now_s is None or order.order_id not in self._backlog else (
+            self._backlog.ahead_of(order.order_id, self._state.time_ms, self._parts.ros_time()))
+        return replace(status, reason=bars.in_context(told, status.reason, *ahead))
 
     def _urgency_s(self, order, now_ms):
         return self._backlog.urgency_s(order, now_ms, self._parts.ros_time())
@@ -251,8 +249,9 @@ class Tasking:
         self._rules.charging = frozenset(plan.busy)
         self._drop_places.no_charging = {
             **dict.fromkeys(self._forecast.chargers if plan.is_urgent else (),
-                            'is needed by robots with low batteries'),
-            **{name: NO_CURRENT for name in health.failed if not health.is_due(now_s, name)}}
+                            OrderReason.CHARGER_NEEDED),
+            **{name: OrderReason.CHARGER_DEAD for name in health.failed
+               if not health.is_due(now_s, name)}}
         return decided
 
     def _reassign(self, now_s, idle):
@@ -313,7 +312,7 @@ class Tasking:
             decided += self._take_over(now_s, given, whys, asked, left, round_)
         decided += round_.decided
         for name, order in given.items():
-            why = 'the order names this robot' if order.only_robot else whys[order.order_id]
+            why = OrderReason.NAMED_ROBOT() if order.only_robot else whys[order.order_id]
             decided += self._starts.begin(name, order, why, round_.drops.get(order.order_id, ''))
         # Their places can be used again, so no time runs against them while they wait for a robot.
         told = round_.waiting.union(order.order_id for order in given.values())
@@ -421,9 +420,9 @@ class Tasking:
                 self._state, takers, self._parts.config.preempt_priority_gap, way_s, given,
                 lambda order: self._drop_places.begin(order, round_)):
             if name in given:
-                whys[order.order_id] = f'ahead of the less urgent order {loser.order_id}'
+                whys[order.order_id] = OrderReason.AHEAD_OF(order=loser.order_id)
             else:
-                whys[order.order_id] = f'taken from the less urgent order {loser.order_id}'
+                whys[order.order_id] = OrderReason.TAKEN_FROM(order=loser.order_id)
                 decided.append(events.TaskPreempted(loser.order_id, name, order.order_id))
             given[name] = order
         return decided

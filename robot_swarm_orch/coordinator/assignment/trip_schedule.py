@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind
 
 _Passage = Dict[Tuple[int, int], Tuple[float, float]]
@@ -100,13 +101,11 @@ class TripSchedule:
         floor_s = self._urgency_s(order, self._now_ms) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
             if self._comes_sooner(name, order, own):
-                self.reasons[order.order_id] = (
-                    f'{name} will get there sooner than an idle robot, after order '
-                    f'{other.order_id}')
+                self.reasons[order.order_id] = OrderReason.BUSY_IS_SOONER(
+                    robot=name, order=other.order_id)
             elif self._urgency_s(other, self._now_ms) >= floor_s and own.meets(trip):
-                self.reasons[order.order_id] = (
-                    f'{robot} would meet {name} head-on in a single lane; order {other.order_id} '
-                    'goes first')
+                self.reasons[order.order_id] = OrderReason.HEAD_ON(
+                    robot=robot, other=name, order=other.order_id)
             else:
                 continue
             return True

@@ -20,6 +20,7 @@ from typing import Tuple
 from robot_swarm_orch.coordinator.replication.stored_log import StoredLog
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import Diverged
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import HardState, Members, Snapshot
 from robot_swarm_orch.types import first_seq
@@ -28,8 +29,7 @@ from robot_swarm_orch.types import first_seq
 _TERMS = 1 << 20
 _COMMANDS = 1 << 20
 _INCARNATIONS = 1 << 16
-WHY_FAILED = ('the fleet was restored from an older backup: hand it in again under a new id, if '
-              'it was not done since')
+WHY_FAILED = OrderReason.RESTORED()
 
 
 @dataclass(frozen=True)

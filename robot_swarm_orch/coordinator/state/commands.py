@@ -16,6 +16,7 @@ from typing import Optional, Tuple
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
 STEPS_AT_MOST = 250
@@ -95,7 +96,7 @@ def send(state, event, effects) -> str:
             target_seq = record.open.seq
         else:
             record.parking = event.place
-        state.tell_order(record, Event.LEFT, effects, 'there is an alarm')
+        state.tell_order(record, Event.LEFT, effects, OrderReason.IN_ALARM())
     elif event.kind == CommandKind.PARK:
         if order_id or record.open is not None or not _may_park(state, event):
             return 'the robot may not park there now'

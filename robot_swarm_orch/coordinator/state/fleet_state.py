@@ -13,7 +13,7 @@ from hashlib import blake2b
 from itertools import islice
 
 from robot_swarm_orch.coordinator.state import (
-    alarms, bars, commands, earlier_rules, events, order_acts, recalls, renaming, robot_events,
+    alarms, commands, earlier_rules, events, order_acts, recalls, renaming, robot_events,
     saga, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
@@ -25,6 +25,7 @@ from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Change, Effects
 from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.coordinator.state.slots import Slots
+from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Counters
 from robot_swarm_orch.util.codec import pack, unpack
@@ -132,16 +133,16 @@ class FleetState(OrderBook):
         """Return what keeps a robot from any order, as far as the log knows (Bar), or None."""
         record = self.robots.get(name)
         if record is None or not self.keeper.enrolled[self.keeper.numbers[name]]:
-            return bars.NOT_ENROLLED
+            return Bar.NOT_ENROLLED
         if not self._is_up(name):
-            return bars.UNHEARD
+            return Bar.NEVER_CONNECTED
         if record.lost or record.order_id:
-            return bars.LOST if record.lost else bars.WORKS
+            return Bar.LOST if record.lost else Bar.BUSY
         if self.alarms:
-            return bars.ALARM
+            return Bar.ALARM
         # What it still drives to is superseded; the work of a payload device is not.
         return (None if record.open is None or record.open.kind in commands.DRIVES
-                else bars.AT_DEVICE)
+                else Bar.AT_DEVICE)
 
     def can_leave(self, name: str) -> bool:
         """Return whether a robot could drive to a refuge now, as far as the log knows."""

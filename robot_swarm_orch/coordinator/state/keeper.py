@@ -34,6 +34,7 @@ say, so the leader sees to them (`traffic.py`).
 
 from hashlib import blake2b
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import first_seq, incarnation_of
 from robot_swarm_orch.util.codec import pack
 
@@ -187,7 +188,7 @@ class Keeper:
         """Give a boot the next incarnation of its robot."""
         number = self.numbers.get(name)
         if number is None or not self.enrolled[number]:
-            return f'{name} is not enrolled'
+            return OrderReason.NOT_ENROLLED(who=name, count=1)
         if boot_id == NOBODY:
             return 'a boot id must not be 0'
         if self.boots[number] != boot_id:
@@ -208,7 +209,7 @@ class Keeper:
             if self.owned[number] == {node}:
                 return ''
             nodes = ', '.join(f'node {one}' for one in self.nodes_of(number))
-            return f'{name} is already enrolled and has reserved {nodes}: clear it first'
+            return OrderReason.ALREADY_ENROLLED(robot=name, nodes=nodes)
         if node in self.owner:
             return f'node {node} is reserved by {self.names[self.owner[node]]}'
         if self.blocked.get(node, number) != number:
@@ -245,7 +246,7 @@ class Keeper:
         """Take all nodes of a robot that is off or gone, but block those its body occupies."""
         number = self.numbers.get(name)
         if number is None:
-            return f'{name} is unknown'
+            return OrderReason.ROBOT_UNKNOWN(robot=name)
         blocks = [node for node in occupied if node not in self.awaited.get(number, ())]
         for node in blocks:
             if not 0 <= node < self.node_count:

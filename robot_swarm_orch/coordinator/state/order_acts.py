@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.loads import LoadState
-from robot_swarm_orch.domain.orders import AT_DESTINATION
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind
 
 _CHOOSES_IN = {'pick': (State.TO_PICK,), 'drop': (State.TO_DROP, State.AT_DROP)}
@@ -28,8 +28,8 @@ _DERIVED_BY = {EARLIER_RULES: earlier_rules, RULES: derived_orders}
 def unknown_words(state, order_id) -> str:
     """Return the answer to who wants to change an order that is not known."""
     if order_id in state.ties.groups or order_id in state.ties.ended:
-        return (f'{order_id} is a group, not an order: use `--group {order_id}`')
-    return f'unknown order {order_id}: it was never accepted, or ended long ago'
+        return OrderReason.ORDER_IS_GROUP(order=order_id)
+    return OrderReason.ORDER_UNKNOWN(order=order_id)
 
 
 def place(state, event, effects) -> str:
@@ -97,8 +97,8 @@ def cancel(state, event, effects) -> str:
         return state.ended_words(order)
     if order.state in saga.TOO_LATE:
         return f'order {order.order_id} cannot be cancelled: {saga.TOO_LATE[order.state]}'
-    state.cancel(order, f'cancelled by {event.operator_id}' if event.operator_id else 'cancelled',
-                 effects)
+    state.cancel(order, OrderReason.CANCELLED_BY(operator=event.operator_id) if event.operator_id
+                 else OrderReason.CANCELLED(), effects)
     return ''
 
 
@@ -174,7 +174,8 @@ def choose_place(state, event, effects) -> str:
         slots.why_no_load if is_pick else slots.why_taken)(event.place, order.order_id)
     if why_not:
         return why_not
-    reason = event.reason and f'{event.step} at {event.place} instead: {event.reason}'
+    reason = event.reason and OrderReason.OTHER_PLACE(
+        step=event.step, place=event.place, why=event.reason)
     if is_pick:
         order.origin, order.found_load = event.place, slots.loads.get(event.place, '')
         order.reason = reason
@@ -197,8 +198,8 @@ def confirm(state, event, effects) -> str:
     why_not = _why_no_wait(state, order, event.wait)
     if not why_not:
         order.confirmed = event.wait
-        _end_wait(state, order, effects,
-                  f'confirmed by {event.operator_id}' if event.operator_id else 'confirmed')
+        _end_wait(state, order, effects, OrderReason.CONFIRMED_BY(operator=event.operator_id)
+                  if event.operator_id else OrderReason.CONFIRMED())
     return why_not
 
 
@@ -207,10 +208,10 @@ def time_out(state, event, effects) -> str:
     order = state.live.get(event.order_id)
     if order is None or _why_no_wait(state, order, event.wait):
         return 'the wait has ended'
-    reason = (f'nobody confirmed at {order.place(order.wait_step)} within '
-              f'{order.confirm.timeout_s:g} s')
+    reason = OrderReason.NOT_CONFIRMED(place=order.place(order.wait_step),
+                                       timeout_s=order.confirm.timeout_s)
     if order.confirm.on_timeout == 'continue':
-        _end_wait(state, order, effects, f'{reason}, so it continued')
+        _end_wait(state, order, effects, OrderReason.CONTINUED(why=reason))
         return ''
     order.why = reason
     state.move(order, Event.GAVE_UP if order.state == State.AT_DROP else Event.TIMED_OUT, effects,
@@ -275,7 +276,7 @@ def preempt(state, event, effects) -> str:
     if other is None or other.state != State.WAITING or other.priority <= order.priority:
         return 'no order of higher priority is waiting'
     state.move(order, Event.PREEMPTED, effects,
-               f'{event.robot} was taken away for the more urgent order {event.by}')
+               OrderReason.PREEMPTED(robot=event.robot, order=event.by))
     state.refresh_due(event.robot)
     return ''
 
@@ -289,14 +290,14 @@ def strand(state, event, effects) -> str:
     if Event.STRANDED not in saga.TRANSITIONS[order.state]:
         return (f'order {order.order_id} of {event.robot} is {State(order.state).name}: no load '
                 'of it is on the robot or in doubt. If its device hangs, clear the robot first')
-    load, reason, rescue = order.load, f'its load was left at {event.place}', None
+    load, reason, rescue = order.load, OrderReason.LOAD_LEFT(place=event.place), None
     followers = []
     if _is_to_go_on(order):
         rescue = _DERIVED_BY[event.rules].rescue_of(
             order, event.place, state.free_id(order.order_id), state.time_ms)
         if rescue is not None or event.rules == RULES:
-            reason += (AT_DESTINATION if rescue is None
-                       else f'; order {rescue.order_id} goes on from there')
+            reason = (OrderReason.LOAD_ARRIVED(place=event.place) if rescue is None
+                      else OrderReason.LOAD_RESCUED(place=event.place, rescue=rescue.order_id))
             followers = order_dependencies.dependents(state, order)
     for follower in followers:
         order_dependencies.redirect(state, follower, order.order_id,

@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.load_places import note_step
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
-from robot_swarm_orch.domain.orders import COMES_AFTER
+from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import OrderKind, OrderStatus
 
 ATTEMPTS = 5
@@ -90,7 +90,8 @@ class OrderBook:
 
     def comes_after(self, order: OrderRecord) -> str:
         """Return in words which order must be done before one, '' if none is left."""
-        return next((COMES_AFTER + other for other in order.after if other in self.live), '')
+        return next((OrderReason.COMES_AFTER(order=other) for other in order.after
+                     if other in self.live), '')
 
     def why_not_ready(self, order: OrderRecord, drop: str = '') -> str:
         """Return why an order's leg can't begin yet, '' if it can; `drop`: if not as ordered."""
@@ -102,7 +103,7 @@ class OrderBook:
         pick = order.place('pick')
         if pick in self.slots.places:
             for other in self.slots.aims_at(pick, order.order_id):
-                return f'{pick} is where order {other} sets its load down first'
+                return OrderReason.PLACE_AWAITS_LOAD(place=pick, order=other)
             why_not = self.slots.why_reserved(pick, order.order_id)
             if why_not:
                 return why_not
@@ -125,10 +126,10 @@ class OrderBook:
         """Go on after a leg: with the next one, with this robot if it can, or to the end."""
         if order.leg + 1 >= leg_count(order):
             found = order.reason if order.leg_kind == OrderKind.ACT or order.confirm else ''
-            done = ('its last step had been done' if order.leg_kind == OrderKind.ACT else
-                    'its load had been set down where it was ordered to')
+            done = (OrderReason.ALREADY_ACTED if order.leg_kind == OrderKind.ACT
+                    else OrderReason.ALREADY_DROPPED)
             self.move(order, Event.NO_LEG_LEFT, effects,
-                      f'{order.why}, but {done}' if order.is_cancelled else found)
+                      done(why=order.why) if order.is_cancelled else found)
             return
         order.leg += 1
         order.source = order.target = order.origin = order.found_load = ''
@@ -139,7 +140,7 @@ class OrderBook:
                                  if not self.why_not_ready(order, place)), '')
             why_not = '' if order.target else why_not
         if not why_not and (not self._is_up(order.robot) or self.robots[order.robot].lost):
-            why_not = f'{order.robot} is gone'
+            why_not = OrderReason.ROBOT_GONE(robot=order.robot)
         if why_not:
             self.move(order, Event.HELD_BACK, effects, why_not)
         else:
@@ -222,10 +223,10 @@ class OrderBook:
             if not changed:
                 return self.ended_words(order)
             after = sum(order_id in other.after for other in map(self.order, changed))
-            more = f', and so {"is" if after == 1 else "are"} {after} that came after it'
-            load = (f'; its load is at {order.place("pick")}'
-                    if order.leg_kind == OrderKind.MOVE and order.place('pick') else '')
-            return f'{name} is CANCELLED{more if after else ""}{load}'
+            place = order.place('pick') if order.leg_kind == OrderKind.MOVE else ''
+            return OrderReason.NOW_CANCELLED(
+                order=order_id, followers=Clause.FOLLOWERS(count=after) if after else '',
+                load=place and Clause.LOAD_AT(place=place))
         if order.state == State.SPLIT:
             return f'the parts of {name} end one by one'
         if order.state == State.DROP_IN_DOUBT:
@@ -244,7 +245,7 @@ class OrderBook:
     @staticmethod
     def ended_words(order) -> str:
         """Return how an order has ended, as an answer to who wants to change it."""
-        return f'order {order.order_id} has ended: it is {State(order.state).name}'
+        return OrderReason.ORDER_ENDED(order=order.order_id, state=State(order.state).name)
 
     def _wait(self, order, effects, reason):
         """Let an order that has lost its robot wait for another one."""
@@ -287,12 +288,12 @@ class OrderBook:
             self.touch(order, effects)
         elif order.parts_done == order.parts:
             self.move(order, Event.PARTS_DONE, effects)
+        elif order.is_cancelled:
+            self.move(order, Event.PARTS_CANCELLED, effects, OrderReason.PARTS_CANCELLED(
+                why=order.why, done=order.parts_done, parts=order.parts))
         else:
-            how = f'{order.parts_done} of its {order.parts} parts were done'
-            if order.is_cancelled:
-                self.move(order, Event.PARTS_CANCELLED, effects, f'{order.why}; {how}')
-            else:
-                self.move(order, Event.PARTS_FAILED, effects, f'{how}, the others failed')
+            self.move(order, Event.PARTS_FAILED, effects,
+                      OrderReason.PARTS_FAILED(done=order.parts_done, parts=order.parts))
 
     # Loads
 
@@ -323,5 +324,5 @@ class OrderBook:
         order.follow = 0
         if event == Event.HANDED_OVER:
             order.source, order.attempts, order.step = place, 0, 0
-        where = f'its load stands at {place}' if place else 'its load was set down'
-        self.move(order, event, effects, f'{order.why}; {where}')
+        self.move(order, event, effects, OrderReason.LOAD_PUT_BACK(why=order.why, place=place)
+                  if place else OrderReason.LOAD_SET_DOWN(why=order.why))

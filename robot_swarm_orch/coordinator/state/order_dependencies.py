@@ -19,7 +19,8 @@ from typing import Deque, Dict, Iterable, List, Optional, Protocol, Set, Tuple
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, PUBLIC, State, TRANSITIONS
-from robot_swarm_orch.domain.orders import OrderState, stranded_load
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.orders import OrderState
 
 GROUPS_KEPT = 1000
 """Groups whose orders have all ended, and of which it is still known how."""
@@ -162,9 +163,11 @@ def successor(state: Fleet, order_id: str) -> str:
     while order_id not in seen:
         seen.add(order_id)
         order = state.order(order_id)
-        load = stranded_load(order.reason) if order and order.state == State.FAILED else None
-        if load is not None and (load.rescue or load.has_arrived):
-            order_id = load.rescue
+        # By its text, which is all that a replica restored from a snapshot has.
+        reason = OrderReason.read(str(order.reason) if order and order.state == State.FAILED
+                                  else '')
+        if reason.code in (OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED):
+            order_id = reason.args.get('rescue', '')
     return order_id
 
 
@@ -202,11 +205,9 @@ def follow_end(state: Fleet, order: OrderRecord, ended: OrderRecord, effects: Ef
         for one in (order, *state.parts_of(order)):
             state.touch(one, effects)
     elif ended.state == State.CANCELLED:
-        state.cancel(order, f'order {ended.order_id}, after which it was to come, was cancelled',
-                     effects)
+        state.cancel(order, OrderReason.AFTER_CANCELLED(order=ended.order_id), effects)
     else:
-        _fail(state, order, f'order {ended.order_id}, after which it was to come, has failed',
-              effects)
+        _fail(state, order, OrderReason.AFTER_FAILED(order=ended.order_id), effects)
 
 
 def _fail(state: Fleet, order: OrderRecord, why: str, effects: Effects) -> None:

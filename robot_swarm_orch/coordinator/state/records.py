@@ -9,8 +9,9 @@ from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_fla
 from robot_swarm_orch.coordinator.state.legs import leg_under_way
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Parameters
-from robot_swarm_orch.domain.confirmations import Confirm, waiting_reason
+from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.loads import LoadPlace
+from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
 from robot_swarm_orch.util.codec import register
@@ -185,8 +186,9 @@ class OrderRecord(FlatOrder):
     def wait_reason(self) -> str:
         """Return the reason of an order that waits for a person, '' if it does not."""
         confirm = self.confirm if self.wait_ms else None
-        return '' if confirm is None else waiting_reason(
-            self.waits, self.place(self.wait_step), confirm.prompt)
+        return '' if confirm is None else OrderReason.WAITS_FOR_CONFIRMATION(
+            wait=self.waits, place=self.place(self.wait_step),
+            prompt=confirm.prompt and Clause.PROMPT(text=confirm.prompt))
 
     def said_of(self, command: OpenCommand) -> Tuple[str, Parameters]:
         """

@@ -15,6 +15,7 @@ from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
 from robot_swarm_orch.coordinator.state.saga import Event
 from robot_swarm_orch.coordinator.state.site_versions import Versions
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
 
@@ -72,7 +73,7 @@ def clear(state: _Fleet, event: events.Cleared, effects: Effects) -> str:
     record.lost, record.parking, record.open = False, '', None
     state.pauses.newcomers.discard(event.robot)
     state.pauses.manual.discard(event.robot)
-    state.tell_order(record, Event.CLEARED, effects, f'{event.robot} was cleared away')
+    state.tell_order(record, Event.CLEARED, effects, OrderReason.ROBOT_CLEARED(robot=event.robot))
     state.refresh_due(event.robot)
     return ''
 
@@ -115,7 +116,7 @@ def lose(state: _Fleet, event: events.RobotLost, effects: Effects) -> str:
     order = state.live.get(record.order_id)
     if order is not None and Event.SILENT in saga.TRANSITIONS[saga.State(order.state)]:
         record.open = None
-        state.move(order, Event.SILENT, effects, f'{event.robot} fell silent')
+        state.move(order, Event.SILENT, effects, OrderReason.ROBOT_SILENT(robot=event.robot))
         state.refresh_due(event.robot)
     elif record.open is not None and record.open.kind == CommandKind.PARK:
         # It may never get there; others need the place, such as a charger.
@@ -148,7 +149,7 @@ def unblock(state: _Fleet, event: events.WayUnblocked, effects: Effects) -> str:
 def pause(state: _Fleet, event: events.PauseSet, effects: Effects) -> str:
     """Apply a PauseSet."""
     if event.robot and event.robot not in state.robots:
-        return f'{event.robot} is unknown'
+        return OrderReason.ROBOT_UNKNOWN(robot=event.robot)
     state.pauses.set(event.robot, event.area, event.is_paused)
     effects.ways = True
     if not event.is_paused and event.robot in state.pauses.newcomers:
@@ -172,7 +173,7 @@ def take_over(state: _Fleet, event: events.ManualSet, effects: Effects) -> str:
 def _list(state: _Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
     """Put a robot on a list, or take it off."""
     if robot not in state.robots:
-        return f'{robot} is unknown'
+        return OrderReason.ROBOT_UNKNOWN(robot=robot)
     (listed.add if is_in else listed.discard)(robot)
     return ''
 

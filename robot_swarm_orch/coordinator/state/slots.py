@@ -22,7 +22,7 @@ done, and is not chosen for a second order. One that an open order has yet to us
 
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.saga import ENDED, SETTING_DOWN, State
-from robot_swarm_orch.domain.orders import HOLDS
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind
 
 _ON_THE_WAY = frozenset((
@@ -122,18 +122,19 @@ class Slots:
             return ''
         if place in self.loads:
             load = self.loads[place]
-            return place + HOLDS + (f'the load {load}' if load else 'a load')
+            return (OrderReason.PLACE_HOLDS_LOAD(place=place, load=load) if load
+                    else OrderReason.PLACE_OCCUPIED(place=place))
         for other in self.aims_at(place, order_id):
-            return f'{place} is where order {other} sets its load down'
+            return OrderReason.PLACE_AIMED_AT(place=place, order=other)
         kept = self._kept.get(place, ())
         for other in () if order_id in kept else _others(kept, order_id):
-            return f'{place} is kept for the load of order {other} until that is delivered'
+            return OrderReason.PLACE_KEPT(place=place, order=other)
         return ''
 
     def why_reserved(self, place, order_id='') -> str:
         """Return for which other order a place was chosen from a place group, '' if for none."""
         for other in _others(self._reserved.get(place, ()), order_id):
-            return f'{place} is reserved for order {other}'
+            return OrderReason.PLACE_RESERVED(place=place, order=other)
         return ''
 
     def why_no_load(self, place, order_id='') -> str:
@@ -141,9 +142,9 @@ class Slots:
         if place not in self.places:
             return ''
         if place not in self.loads:
-            return f'{place} holds no load'
+            return OrderReason.PLACE_EMPTY(place=place)
         for other in _others(self._kept.get(place, ()), order_id):
-            return f'order {other} picks up the load at {place}'
+            return OrderReason.LOAD_CLAIMED(place=place, order=other)
         return ''
 
     def is_named(self, place, step) -> bool:

@@ -15,9 +15,10 @@ from typing import Callable
 
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.reports import ReportBook
-from robot_swarm_orch.coordinator.state import bars, events
+from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.operator_commands import Unloading
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, OrderKind, Outcome
@@ -33,17 +34,17 @@ def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site:
     """
     robot, record = act.robot, state.robots.get(act.robot)
     if record is None:
-        return f'{robot} is unknown'
+        return OrderReason.ROBOT_UNKNOWN(robot=robot)
     if record.order_id:
         return (f'{robot} is executing order {record.order_id}: cancel the order to make it set '
                 'its load down')
     report, bar = reports.report_of(state.keeper.numbers[robot]), state.why_not_idle(robot)
     if bar is None and report is None:
-        bar = bars.SILENT
+        bar = Bar.OFFLINE
     if bar is None and robot in state.pauses.drained:
-        bar = bars.DRAINED
+        bar = Bar.DRAINED
     if bar is not None:
-        return f'{robot} {bar.one}'
+        return bar(who=robot, count=1)
     if not report.carrying:
         return f'{robot} reports no load'
     return why_no_load_place(act.place, site) or state.slots.why_taken(act.place)

@@ -12,6 +12,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.bulk_commands import carry_out, Misnamed, parts_now
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.order_submission import what_changes
@@ -79,7 +80,7 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """List the areas and aisles of the site, and whether they are closed or paused."""
         view = names.last_view()
         if view is None:
-            raise Problem('no-consensus', 'no leader: no recent fleet status was received', 1.0,
+            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0,
                           leader=gate.port.leader())
         return answer(ToldAreas(areas=[ToldArea(**asdict(part))
                                        for part in parts_now(names.site, view)]))

@@ -158,7 +158,7 @@ def who(request: Request) -> str:
 def rejected(gate: Gate, request: Request, reason: str, **more: Any) -> Problem:
     """Note in the audit trail that a command was rejected, and return the conflict."""
     gate.note(request.state.caller, what_of(request), f'refused: {reason}')
-    return of_reason(reason or 'rejected by the leader', 'conflict', **more)
+    return of_reason(reason, 'conflict', **more)
 
 
 async def operate(gate: Gate, request: Request, command: Any,

@@ -6,6 +6,7 @@ from typing import Annotated, Optional
 
 from fastapi import FastAPI, Path, Query
 from robot_swarm_orch.client.port import GetLog
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY, Gate, needs
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
@@ -25,8 +26,7 @@ def add_sight_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         """Return the fleet at a glance; raise Problem without a leader."""
         view = names.view()
         if view is None:
-            raise Problem('no-consensus', 'no leader: no recent fleet status was '
-                          'received', 1.0, leader=port.leader())
+            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0, leader=port.leader())
         return view
 
     @app.get('/robots', tags=['sights'], response_model=ToldRobots,

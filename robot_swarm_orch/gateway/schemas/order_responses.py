@@ -4,15 +4,17 @@
 
 from collections import Counter
 from dataclasses import asdict, replace
-from typing import Dict, List, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import wait_in
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
     Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
-from robot_swarm_orch.gateway.schemas.told import ENDED, moment, Problem, STATES, ToldStatus
+from robot_swarm_orch.gateway.schemas.told import (
+    ENDED, moment, Problem, STATES, ToldReason, ToldStatus)
 from robot_swarm_orch.types import LogLine
 from robot_swarm_orch.util.documents import Document
 
@@ -120,14 +122,13 @@ class ToldOrder(ToldWork):
     repeat: str = Field('', description='recurring schedule')
 
 
-class ToldHappening(BaseModel):
+class ToldHappening(ToldReason):
     """One entry of an order's history."""
 
     index: int
     time: Optional[str]
     state: str
     robot: Optional[str]
-    reason: str
     who: str
     kind: str = Field(description='event type, as in /audit; empty: no longer stored')
     text: str = Field(description='human-readable description')
@@ -154,9 +155,15 @@ def tell_status(status: OrderStatus) -> ToldStatus:
     """Return where an order stands."""
     return ToldStatus(
         order_id=status.order_id, trace_id=status.trace_id, state=status.state.name.lower(),
-        robot=status.robot or None, reason=status.reason, priority=status.priority,
+        robot=status.robot or None, priority=status.priority, **_tell_reason(status.reason),
         deadline=moment(status.deadline_s), missed_deadline=status.missed_deadline,
         leg=status.leg, legs=status.legs, index=status.seq, wait=wait_in(status.reason))
+
+
+def _tell_reason(text: str) -> Document:
+    reason = OrderReason.read(text)
+    return {'reason': text, 'reason_code': reason.code.name, 'reason_arguments': reason.arguments,
+            'operator_reason': reason.operator_text}
 
 
 def tell_group(page: GroupPage) -> ToldGroup:
@@ -263,7 +270,7 @@ def tell_page(page: OrderPage, lines: Sequence[LogLine] = (),
     status = status_of(page)
     assert status is not None
 
-    def words(index: int) -> Dict[str, str]:
+    def words(index: int) -> Dict[str, Any]:
         of_entry, number = told.get(index, []), seen[index]
         seen[index] += 1
         if len(of_entry) == counts[index]:
@@ -275,6 +282,6 @@ def tell_page(page: OrderPage, lines: Sequence[LogLine] = (),
         status=tell_order_line(status, now_s),
         history=[
             ToldHappening(index=one.index, time=moment(one.time_s), state=one.state.name.lower(),
-                          robot=one.robot or None, reason=one.reason, who=one.who,
+                          robot=one.robot or None, who=one.who, **_tell_reason(one.reason),
                           **words(one.index))
             for one in page.history])

@@ -24,17 +24,28 @@ class Problem(BaseModel):
     title: str
     status: int
     detail: str
+    reason_code: Optional[str] = Field(None, description='code of `detail`, if it has one')
+    operator_detail: Optional[str] = Field(
+        None, description="`detail` in an operator's words, if they differ")
 
 
-class ToldStatus(BaseModel):
+class ToldReason(BaseModel):
+    """The reason of an order; see the reference of reasons."""
+
+    reason: str = Field(description='human-readable: the problem, or else why this robot was '
+                        'chosen')
+    reason_code: str = Field('none', description='for programs; `other`: free text')
+    reason_arguments: Dict[str, Any] = Field({}, description='values in the reason, by name')
+    operator_reason: str = Field('', description="the reason in an operator's words")
+
+
+class ToldStatus(ToldReason):
     """The status of an order."""
 
     order_id: str
     trace_id: str
     state: Annotated[str, Field(json_schema_extra={'enum': list(STATES)})]
     robot: Optional[str] = Field(description='the assigned robot')
-    reason: str = Field(description='human-readable: the problem, or else why this robot was '
-                        'chosen')
     priority: int
     deadline: Optional[str]
     missed_deadline: bool

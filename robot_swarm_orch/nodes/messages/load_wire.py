@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any, Callable, Iterable, Tuple
 
 from robot_swarm_orch.domain.loads import LoadPlace, LoadSearch
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import OrderFacts, OrderSearch, OrderState, OrderStatus
 from robot_swarm_orch.msg import (
     LoadPlace as PlaceMsg, OrderFacts as FactsMsg, OrderNews, TaskStatus)
@@ -39,7 +40,9 @@ class LoadWire:
                 if one.facts.changed_s:  # here the stamp is the time of the event
                     status.header = Header(stamp=time_msg(one.facts.changed_s))
                 told.append((status, self.write_facts(one.facts)))
-        return OrderNews(orders=[status for status, _ in told], facts=[facts for _, facts in told])
+        return OrderNews(orders=[status for status, _ in told], facts=[facts for _, facts in told],
+                         reason_codes=[OrderReason.read(status.reason).code.name
+                                       for status, _ in told])
 
     def read_told(self, statuses: Iterable[TaskStatus],
                   facts: Iterable[FactsMsg]) -> Tuple[OrderStatus, ...]:

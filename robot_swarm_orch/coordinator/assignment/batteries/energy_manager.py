@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind, OrderKind
 
 Command = Callable[[str, int, str], events.CommandSent]
@@ -83,7 +84,7 @@ class EnergyManager:
             order = state.live.get(state.robots[name].order_id)
             if order is not None and name not in loaded:
                 del self.plan.leaving[name]
-                decided += self._release(order, f'{successor} needs the charger more urgently')
+                decided += self._release(order, OrderReason.CHARGER_YIELDED(robot=successor))
         return decided
 
     def moves(self, now_s: float, given: Collection[str], parking: Dict[str, str]) -> List[object]:
@@ -121,7 +122,8 @@ class EnergyManager:
                 decided += self._watch_diverted(name)
             elif order.leg_kind == OrderKind.CHARGE:
                 if self._forecast.health.is_failing(name) and order.state == saga.State.WORKING:
-                    decided += self._release(order, f'{order.place("drop")} gives no current')
+                    decided += self._release(
+                        order, OrderReason.CHARGER_DEAD(place=order.place('drop')))
             elif not self._forecast.is_carefree(name) and self._must_charge(now_s, order):
                 decided += self._recall(now_s, order)
         return decided
@@ -150,7 +152,7 @@ class EnergyManager:
                 now_s - self._moved_s[name] < 10.0 * _STANDS_S):
             return []
         released = self._release(
-            order, f'{name} has to charge: its battery is at {100 * forecast.battery(name):.0f} %')
+            order, OrderReason.MUST_CHARGE(robot=name, percent=100 * forecast.battery(name)))
         if released:
             self._released[name] = self._needs(order)
         return released
@@ -197,9 +199,9 @@ class EnergyManager:
             return [command]
         if not self.may_interrupt:
             return []
-        battery = f'{100 * self._forecast.battery(name):.0f} %'
-        reason = (f'{name} charges at {place}' if place in self._forecast.node_at else
-                  f'{name} waits at {place}') + f': its battery is at {battery}'
+        code = (OrderReason.CHARGES_AT if place in self._forecast.node_at
+                else OrderReason.WAITS_TO_CHARGE)
+        reason = code(robot=name, place=place, percent=100 * self._forecast.battery(name))
         return [events.RobotDiverted(name, place, reason), command]
 
     def _aside(self, name: str, successor: str, chosen: Sequence[str]) -> str:
