@@ -100,7 +100,7 @@ def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_pa
         runner = stack.enter_context(TutorialRunner(tmp_path))
         watcher = stack.enter_context(closing(Watcher(SimpleNamespace(
             domain=runner.domain, site=load_site(EXAMPLE.with_name('tutorial_site.yaml')),
-            plan=SimpleNamespace(fleet_keys=''), exits=runner.exits))))
+            plan=SimpleNamespace(fleet_keys='', simulation_time=False), exits=runner.exits))))
 
         def measure():
             watcher.hear()
