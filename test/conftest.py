@@ -8,6 +8,7 @@ import gc
 from importlib.util import find_spec
 import os
 from pathlib import Path
+import re
 import sys
 
 import pytest
@@ -38,7 +39,7 @@ def pytest_addoption(parser):
     """Add the options of this suite."""
     parser.addoption('--slow', action='store_true', help='run the slow tests too (an hour)')
     parser.addoption('--extended', action='store_true',
-                     help='run the further seeds and sizes of tests too, as CI does')
+                     help='run the longer tests, seeds and sizes too, as CI does')
     parser.addoption('--planted-bugs', action='store_true',
                      help='run a sample of the slow tests that plant bugs in the product')
     parser.addoption('--strict-skips', action='store_true',
@@ -59,7 +60,7 @@ def pytest_configure(config):
         settings.load_profile('steady')
     config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
     config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
-    config.addinivalue_line('markers', 'extended: more seeds or a larger size; needs --extended')
+    config.addinivalue_line('markers', 'extended(only, but): a long test; needs --extended')
     config.addinivalue_line('markers', 'dds: talks over DDS')
     config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
@@ -123,4 +124,10 @@ def _lane(file):
 
 
 def _is_extended(item):
-    return item.get_closest_marker('extended') is not None
+    """Return whether a test is extended; `only` and `but` are patterns for the ids of cases."""
+    mark = item.get_closest_marker('extended')
+    if mark is None:
+        return False
+    case = item.name.partition('[')[2]
+    return bool(re.search(mark.kwargs.get('only', ''), case)) and not (
+        'but' in mark.kwargs and re.search(mark.kwargs['but'], case))

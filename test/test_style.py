@@ -5,6 +5,8 @@
 
 import contextlib
 import gc
+from hashlib import sha256
+from importlib.metadata import distributions
 from importlib.util import find_spec
 import io
 import os
@@ -27,15 +29,31 @@ def leave_docstrings_to_pep257(monkeypatch):
                             lambda self: iter(()) if self.filename.endswith('.py') else run(self))
 
 
-@pytest.fixture
-def paths(request):
-    """Return all Python source, or that among the files of `--style-only` and this file."""
-    only = request.config.getoption('--style-only')
-    if only is None:
-        return PATHS
-    files = [ROOT / name for name in only.split(os.pathsep)]
-    return [__file__] + [str(file) for file in files if file.is_file() and (
-        str(file) in PATHS or file.suffix == '.py' and any(map(file.is_relative_to, PATHS)))]
+class Sources:
+    """The Python files to check. pytest's cache remembers the contents that have passed."""
+
+    def __init__(self, request):
+        """Find the files that have not passed this test with these rules and tools."""
+        files = [file for path in map(Path, PATHS)
+                 for file in ([path] if path.is_file() else path.rglob('*.py'))]
+        only = request.config.getoption('--style-only')
+        if only is not None:
+            files = set(files) & {ROOT / name for name in only.split(os.pathsep)}
+        tools = sorted(f'{tool.name} {tool.version}' for tool in distributions())
+        rules = f'{tools}{(ROOT / "setup.cfg").read_text()}{Path(__file__).read_text()}'.encode()
+        self._digests = {str(file): sha256(rules + file.read_bytes()).hexdigest()
+                         for file in files}
+        self._cache = getattr(request.config, 'cache', None)
+        self._key = f'style/{request.node.name}'
+        self._passed = self._cache.get(self._key, {}) if self._cache else {}
+        # This file is always there, because the tools search the current folder if given nothing.
+        self.paths = sorted({__file__} | {file for file, digest in self._digests.items()
+                                          if self._passed.get(file) != digest})
+
+    def remember(self):
+        """Note that all files have passed."""
+        if self._cache:
+            self._cache.set(self._key, {**self._passed, **self._digests})
 
 
 @pytest.fixture
@@ -46,19 +64,23 @@ def frozen_heap():
     gc.unfreeze()
 
 
-def test_code_follows_the_ros_style(paths, tmp_path, monkeypatch, frozen_heap):
+def test_code_follows_the_ros_style(request, tmp_path, monkeypatch, frozen_heap):
     """No complaint of flake8 with the plugins and rules of ament."""
     flake8 = pytest.importorskip('ament_flake8.main', reason='ament_flake8 is not installed')
+    sources = Sources(request)
     # It searches the current folder, .swarm included, and compares each file with all it finds.
     monkeypatch.chdir(tmp_path)
     leave_docstrings_to_pep257(monkeypatch)
     with contextlib.redirect_stdout(io.TextIOWrapper(io.BytesIO())):  # it lists every file
         status, errors = flake8.main_with_errors(
-            argv=['--config', str(ROOT / 'setup.cfg'), *paths])
+            argv=['--config', str(ROOT / 'setup.cfg'), *sources.paths])
     assert status == 0, '\n'.join(errors)
+    sources.remember()
 
 
-def test_docstrings_follow_pep_257(paths):
+def test_docstrings_follow_pep_257(request):
     """No complaint of pydocstyle with the rules of ament."""
     pep257 = pytest.importorskip('ament_pep257.main', reason='ament_pep257 is not installed')
-    assert pep257.main(argv=paths) == 0, 'see the lines above'
+    sources = Sources(request)
+    assert pep257.main(argv=sources.paths) == 0, 'see the lines above'
+    sources.remember()

@@ -294,6 +294,7 @@ def test_without_keeping_what_is_about_to_change_a_snapshot_in_slices_would_be_w
     assert any(packed != at_once for packed, at_once in runs)
 
 
+@pytest.mark.extended
 def test_these_walks_come_to_every_move_of_the_table(monkeypatch):
     """But for those that take hundreds of failures in a row."""
     seen, next_state = set(), saga.next_state

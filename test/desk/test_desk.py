@@ -174,6 +174,7 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         expect(page.get_by_role('button', name='Stop robot')).to_be_disabled()
 
 
+@pytest.mark.extended
 def test_a_token_that_expires_is_asked_for_anew(page, tmp_path):
     key, keys_file = key_set(tmp_path)
     with ServedFleet(keys_file=keys_file, clock_leeway_s=0.0) as served:

@@ -166,6 +166,7 @@ def test_a_hall_is_drawn_without_a_pointer(page, tmp_path):
         assert load_site(hand.path).real_count == 30
 
 
+@pytest.mark.extended
 def test_everybody_can_use_the_editor(page, small):
     """As test_for_everybody.py has it for the desk."""
     if not AXE.is_file():

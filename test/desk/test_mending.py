@@ -303,6 +303,7 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(des
     expect_leader(desk)
 
 
+@pytest.mark.extended
 def test_a_stall_needs_attention_until_the_robot_in_the_way_is_resumed(page, fresh):
     open_desk(page, fresh)
     shelf = HALL.storage[3]

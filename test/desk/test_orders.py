@@ -118,6 +118,7 @@ def place(served, order_id, **fields):
     served.until(lambda: served.state().order(order_id) is not None)
 
 
+@pytest.mark.extended
 def test_an_order_has_a_timeline(page, served):
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
     page.get_by_role('link', name='traced').click()
@@ -266,6 +267,7 @@ def test_late_orders_are_one_click_away_and_can_be_exported_and_changed_together
     assert 'early' in served.state().live
 
 
+@pytest.mark.extended
 def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice(page, served):
     def upload(data, name='monday.csv'):
         page.locator('#page-orders input[type=file]').set_input_files(

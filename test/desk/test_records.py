@@ -123,6 +123,7 @@ def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_pa
             ('local', "'" + MARKUP)]
 
 
+@pytest.mark.extended
 def test_a_report_counts_overdue_orders_and_exports_numbers_and_dates(page, served, tmp_path):
     openpyxl = pytest.importorskip('openpyxl')
     cluster = served.fleet.cluster

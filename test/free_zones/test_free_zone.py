@@ -35,6 +35,7 @@ def test_small_scenes_end_well_with_and_without_loss(scene, loss):
     all_arrive(scene, bad_network(loss), until_s=200.0)
 
 
+@pytest.mark.extended(but='0.5')
 @pytest.mark.parametrize('loss', (0.0, 0.5))
 def test_twenty_robots_swap_sides_of_a_circle(loss):
     """No contact, and all arrive, with words late by 100 ms and every other one lost."""

@@ -74,6 +74,7 @@ def test_requests_that_fit_the_document_are_answered_as_it_says(rig):
     assert rig.order('after-all').status_code == 201, 'the fleet takes orders after all that'
 
 
+@pytest.mark.extended
 def test_requests_that_do_not_fit_the_document_are_refused_as_it_says(rig):
     met = {operation.label: met_by(rig, operation, BAD) for operation in operations(rig)
            if operation.body or operation.query or operation.path_parameters}

@@ -26,13 +26,13 @@ def rig(tmp_path):
     made.close()
 
 
-@pytest.mark.parametrize('name', ['', 'editor/', *FILES])
-def test_the_page_is_served_to_anybody_and_loads_nothing_from_elsewhere(rig, name):
-    answer = rig.call('GET', f'/desk/{name}', role='')
-    assert answer.status_code == 200
-    assert "default-src 'none'" in answer.headers['content-security-policy']
-    assert not re.search(r'(?:src|href|url|import|from)\s*[=(]?\s*[\'"]?(?:https?:)?//',
-                         answer.text)
+def test_the_page_is_served_to_anybody_and_loads_nothing_from_elsewhere(rig):
+    for name in ('', 'editor/', *FILES):
+        answer = rig.call('GET', f'/desk/{name}', role='')
+        assert answer.status_code == 200, name
+        assert "default-src 'none'" in answer.headers['content-security-policy'], name
+        assert not re.search(r'(?:src|href|url|import|from)\s*[=(]?\s*[\'"]?(?:https?:)?//',
+                             answer.text), name
 
 
 def test_the_front_door_leads_people_to_the_page_and_programs_to_the_routes(rig):

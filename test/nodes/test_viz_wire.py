@@ -94,6 +94,7 @@ def hundred():
     return drawing
 
 
+@pytest.mark.extended
 def test_a_scene_of_a_hundred_robots_is_of_bounded_size(hundred):
     """A megabyte a second and a half at 5 Hz, which a wireless link still carries."""
     msg = MarkerWriter(HEADER, 2.4).write(hundred)

@@ -136,6 +136,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.extended(only='both')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_two_bodies_share_a_node_and_never_meet_when(name):
     model, shared = Model(Parts(), SEARCHES[name]), set()

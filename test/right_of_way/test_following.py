@@ -44,6 +44,7 @@ def headway_s(fleet):
     return (passed[-1] - passed[0]) / 5.0
 
 
+@pytest.mark.extended(but='network1')
 @pytest.mark.parametrize('network, most_s', [(NetworkOptions(), 2.5), (BAD, 3.0)])
 def test_a_convoy_passes_sooner_than_one_that_waits_for_whole_nodes(network, most_s):
     close_s = headway_s(convoy(6, 30, network=network))
@@ -172,6 +173,7 @@ def test_a_convoy_lets_a_robot_cross_that_cannot_follow():
     assert fleet.world.x[4] < 9 * PITCH_M
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
                                        for seed in range(2, 21))])
 def test_a_crowd_keeps_its_clearance_while_words_come_late_and_robots_start_anew(seed):

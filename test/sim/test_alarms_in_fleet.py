@@ -81,6 +81,7 @@ class Fleet(Cluster):
         return self.judges.violations()
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', (1, *(pytest.param(seed, marks=pytest.mark.slow)
                                        for seed in range(2, 8))))
 def test_escape_routes_get_clear_though_words_are_lost_and_the_leader_dies(seed, capsys):

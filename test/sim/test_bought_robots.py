@@ -40,6 +40,7 @@ def mend(fleet, name, faults):
         fleet.restart_robot(name)
 
 
+@pytest.mark.extended(but='1')
 @pytest.mark.parametrize('seed', [1, 2, *(pytest.param(seed, marks=pytest.mark.slow)
                                           for seed in range(3, 13))])
 def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
@@ -85,6 +86,7 @@ def test_a_disabled_vehicle_is_assigned_no_order():
     assert fleet.robots['r001'].report.order_id
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
                                        for seed in range(2, 8))])
 def test_verify_draws_quirks_and_faults_of_vehicles(seed):

@@ -53,6 +53,7 @@ def test_ten_robots_work_without_touching_through_a_killed_leader():
     assert {s.order_id for s in done} == set(cluster.judges.order.dropped)
 
 
+@pytest.mark.extended
 def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_it_was():
     def driven(lag_s):
         """Return (reports heard, words heard by neighbours, orders done, distance [m])."""
@@ -77,6 +78,7 @@ def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_
     assert abs(pressed[2] - calm[2]) <= 1 and pressed[3] > 0.95 * calm[3]
 
 
+@pytest.mark.extended
 def test_loss_and_delay_cost_time_and_nothing_else():
     network = NetworkOptions(delay_s_mean=0.1, loss_ratio=0.3, duplicate_ratio=0.05,
                              resend_s=0.02)
@@ -133,6 +135,7 @@ def test_one_seed_replays_everything():
     assert end() == end()
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [1, 2])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
     cluster = Cluster(SITE, 1, seed, ClusterOptions(

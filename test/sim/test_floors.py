@@ -16,6 +16,7 @@ def test_the_example_is_the_site_of_the_trial():
         'write it anew: python -m robot_swarm_orch.sim.floors --write config/two_floors_site.yaml')
 
 
+@pytest.mark.extended
 def test_orders_between_floors_end_under_faults_and_nobody_touches_anybody():
     result = run(FloorsTrial(robots=4, duration_s=90.0, across=1.0, backlog=1),
                  {**MEASURES, 'columns': 4})

@@ -133,6 +133,7 @@ def test_pause_step_and_play_are_reported_and_only_the_world_advances_the_physic
     shows(user, False, world.time_s)
 
 
+@pytest.mark.extended(but='wheels')
 def test_a_pause_from_elsewhere_is_displayed_and_changes_no_trajectory(world, user):
     expected = drive(world, 1.0)
     world.reset()
@@ -145,6 +146,7 @@ def test_a_pause_from_elsewhere_is_displayed_and_changes_no_trajectory(world, us
     assert world.poll_controls() == Requests()
 
 
+@pytest.mark.extended(but='wheels')
 def test_a_real_time_factor_is_reported_once_and_gazebo_does_not_pace(world, user):
     for factor, speed in ((2.0, 2.0), (1e6, inf), (0.05, 0.05)):
         user('set_physics', real_time_factor=factor, max_step_size=0.004)
@@ -156,6 +158,7 @@ def test_a_real_time_factor_is_reported_once_and_gazebo_does_not_pace(world, use
     assert world.poll_controls() == Requests()
 
 
+@pytest.mark.extended(but='forces-True')
 @pytest.mark.parametrize('pause', [True, False])
 def test_a_reset_in_gazebo_freezes_the_robots_until_the_world_is_reset(world, user, pause):
     process = world.bodies._gazebo._server
@@ -175,6 +178,7 @@ def test_a_reset_in_gazebo_freezes_the_robots_until_the_world_is_reset(world, us
     assert world.bodies._gazebo._server is process and world.poll_controls() == Requests()
 
 
+@pytest.mark.extended(but='wheels')
 def test_robots_continue_from_where_they_were_if_a_reset_is_ignored(world, user):
     drive(world, 2.0)
     x = world.x[0]

@@ -48,6 +48,7 @@ def verify(monkeypatch, tmp_path, capsys):
     return run
 
 
+@pytest.mark.extended(but='12|19')
 @pytest.mark.parametrize('seed', SAMPLE)
 def test_a_sample_of_seeds_passes(seed):
     outcome = run_seed(seed)

@@ -102,6 +102,7 @@ def test_without_the_fix_a_late_velocity_restarts_the_watchdog(monkeypatch):
     assert overshoot_m({TickPoint.DECIDED: 0.35}) > 0.35
 
 
+@pytest.mark.extended(but='default')
 @pytest.mark.parametrize('config', [DEFAULT, AGILE, HEAVY], ids=['default', 'agile', 'heavy'])
 @pytest.mark.parametrize('point', [TickPoint.READ, TickPoint.DECIDED, TickPoint.CHECKED,
                                    TickPoint.PUBLISHED])

@@ -68,6 +68,7 @@ def test_each_lift_of_a_lobby_is_a_passage():
     assert site.passages[ends] == ways[0]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('cabins', [pytest.param(AROUND, marks=pytest.mark.slow), IN_A_ROW])
 def test_robots_ride_up_and_down_a_tall_building(cabins):
     site = tower(cabins, floors=12)

@@ -34,6 +34,7 @@ print(json.dumps([out.digest, out.log, out.violations]))
 """
 
 
+@pytest.mark.extended(but='mixed')
 @pytest.mark.parametrize(('seed', 'profile'), [
     (3, 'mixed'), (5, 'elections'), (7, 'late_words'), (11, 'disks')])
 def test_a_seed_of_each_kind_passes(seed, profile):
@@ -42,6 +43,7 @@ def test_a_seed_of_each_kind_passes(seed, profile):
     assert outcome.faults >= 3 and outcome.orders_done + outcome.orders_cancelled >= 5
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('runs', [1, pytest.param(2, marks=pytest.mark.slow)])
 def test_a_seed_with_plugins_passes_and_replays_exactly(runs):
     first, *others = (run_trial(Trial(19, 4, QUICK)) for _ in range(runs))
@@ -72,6 +74,7 @@ def test_forty_seeds_pass_with_all_faults(seed):
     assert outcome.violations == [], failure_text(outcome, VerifyOptions(), 'test')
 
 
+@pytest.mark.extended
 def test_one_seed_replays_exactly_in_another_process():
     """Two interpreters with different hash seeds, so that no order of a set can matter."""
     def replay(hash_seed):
@@ -148,6 +151,7 @@ def test_the_summary_counts_each_fault_and_command():
     assert all(part in text for part in ('strand 4', 'alarm 0', 'Clearance 2/6', 'Pause 0/0'))
 
 
+@pytest.mark.extended
 def test_without_faults_nothing_is_hit_and_everything_ends():
     outcome = run_trial(Trial(1, 4, FaultOptions(profile='none', phase_s=(8.0, 9.0))))
     assert outcome.violations == [] and outcome.faults == 0 and outcome.leader_changes == 0
@@ -162,6 +166,7 @@ def test_a_failure_says_how_to_replay_it():
     assert '--faults my.yaml' in replay_command(1, VerifyOptions(faults_file='my.yaml'))
 
 
+@pytest.mark.extended
 def test_a_failing_seed_makes_the_exit_status_1(monkeypatch):
     bad = Outcome(1, 'none', violations=['a thing'])
     monkeypatch.setattr(
@@ -193,6 +198,7 @@ def test_impossible_faults_are_refused(wrong):
         FaultOptions(**wrong)
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_for_whom_a_ray_cluster_has_no_core_keep_nobody_waiting():
     workers = 2 * os.cpu_count()
@@ -200,6 +206,7 @@ def test_workers_for_whom_a_ray_cluster_has_no_core_keep_nobody_waiting():
     assert list(shared_out(abs, jobs, workers, 'local')) == [-job for job in jobs]
 
 
+@pytest.mark.extended
 def test_the_checkers_read_a_disk_that_is_full():
     outcome = run_trial(Trial(73, 10))
     assert 'full_disk' in outcome.schedule and not outcome.violations

@@ -116,6 +116,10 @@ def test_extended_tests_run_only_when_asked_for(run):
     test = 'import pytest\ndef test_a(): pass\n@pytest.mark.extended\ndef test_b(): pass'
     assert '1 passed, 1 deselected' in run('--strict-skips', test_a=test)[1]
     assert '2 passed' in run('--extended')[1]
+    cases = ('import pytest\n@pytest.mark.extended({})\n'
+             '@pytest.mark.parametrize("x", "abc")\ndef test_a(x): assert x != "b"')
+    assert '1 passed, 2 deselected' in run(test_a=cases.format('but="a"'))[1]
+    assert '2 passed, 1 deselected' in run(test_a=cases.format('only="b"'))[1]
 
 
 @needs_xdist
