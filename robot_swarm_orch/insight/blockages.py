@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds and names the nodes and lanes that operators have blocked."""
 
-from collections import defaultdict
 from typing import Collection, List, Optional, Set, Tuple
 
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import closed_parts, ways_in
 from robot_swarm_orch.site.node_names import lane_name, node_label, node_name
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 Edge = Tuple[int, int]
 
@@ -39,20 +39,14 @@ def cutting_off(picture: Picture, node: int) -> Tuple[Set[int], Set[Edge]]:
     site = picture.site
     if site is None or node < 0:
         return nodes, edges
+    lanes = [(a, b) for a in range(site.real_count) for b in site.successors[a]]
     regions = []
-    for is_outward in (False, True):  # on one-way lanes, the entry or the exit may be blocked
-        steps = defaultdict(list)
-        for a in range(site.real_count):
-            for b in site.successors[a]:
-                steps[a if is_outward else b].append((b if is_outward else a, (a, b)))
-        region, todo = {node}, [node]
-        while todo:
-            for other, edge in steps[todo.pop()]:
-                if other not in region and other not in nodes and edge not in edges:
-                    region.add(other)
-                    todo.append(other)
-        regions.append((len(region), [step for inside in region for step in steps[inside]
-                                      if step[0] not in region]))
+    for step in (-1, 1):  # on one-way lanes, the entry or the exit may be blocked
+        steps = [(*lane[::step], lane) for lane in lanes]
+        region = set(breadth_first([node], adjacency(
+            (a, b) for a, b, lane in steps if b not in nodes and lane not in edges).__getitem__))
+        regions.append((len(region), [(b, lane) for a, b, lane in steps
+                                      if a in region and b not in region]))
     border = min(regions)[1]
     found = nodes & {other for other, _ in border}, edges & {edge for _, edge in border}
     return found if any(found) else (nodes, edges)

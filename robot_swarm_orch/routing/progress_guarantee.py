@@ -17,7 +17,7 @@ docs/concepts/progress.md has the argument for both.
 
 from dataclasses import dataclass
 from itertools import islice
-from typing import Dict, FrozenSet, List, NamedTuple, Optional, Set, Tuple
+from typing import FrozenSet, List, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
 from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected, siding_sites
@@ -25,6 +25,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.streets import bridges
 from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.util.graphs import adjacency
 
 _ADVICE_MAX = 5
 
@@ -82,7 +83,7 @@ def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     moves = [move for node in nodes for move in graph.moves_from(node)
              if closed.isdisjoint(move.lanes)]
     plain = [move for move in moves if not _restriction(site, move, robots)]
-    lanes = _single_lanes(site, nodes, plain) if is_strongly_connected(nodes, plain) else None
+    lanes = _single_lanes(site, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots
     if lanes is not None and free >= lanes[0].needs:
         is_crowded = bool(site.chargers) and robots > _CROWDED * len(nodes)
@@ -125,13 +126,10 @@ def _restriction(site: Site, move: Move, robots: int) -> str:
     return ''
 
 
-def _single_lanes(site: Site, nodes: List[int], moves: List[Move]) -> List[_SingleLane]:
+def _single_lanes(site: Site, moves: List[Move]) -> List[_SingleLane]:
     """Return the single lanes, the most demanding first. Directions do not matter for this."""
     pairs = sorted({(min(move.start, move.end), max(move.start, move.end)) for move in moves})
-    neighbours: Dict[int, List[int]] = {node: [] for node in nodes}
-    for one, other in pairs:
-        neighbours[one].append(other)
-        neighbours[other].append(one)
+    neighbours = adjacency(pairs, both_ways=True)
     has_branches = any(len(near) > 2 for near in neighbours.values())
     lanes = [_SingleLane((), 1 + has_branches)]
     seen: Set[Tuple[int, int]] = set()

@@ -15,11 +15,11 @@ sidings than there are, but never a wrong one.
 """
 
 from collections import Counter
-from typing import (
-    AbstractSet, Collection, Dict, FrozenSet, Iterable, Iterator, List, Sequence, Set, Tuple)
+from typing import AbstractSet, Collection, Dict, FrozenSet, Iterator, List, Sequence, Set, Tuple
 
 from robot_swarm_orch.routing.move_graph import Move
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 _WORK_MAX = 1_000_000
 """Candidates are tried one by one until this many moves have been looked at."""
@@ -28,20 +28,8 @@ _WORK_MAX = 1_000_000
 def is_strongly_connected(nodes: Collection[int], moves: Sequence[Move]) -> bool:
     """Return whether some moves between some nodes lead from each of them to each."""
     pairs = [(move.start, move.end) for move in moves]
-    return all(len(_reached(min(nodes), arcs)) == len(nodes)
+    return all(len(list(breadth_first([min(nodes)], adjacency(arcs).__getitem__))) == len(nodes)
                for arcs in (pairs, [pair[::-1] for pair in pairs])) if nodes else False
-
-
-def _reached(start: int, arcs: Iterable[Tuple[int, int]]) -> Set[int]:
-    following: Dict[int, List[int]] = {}
-    for one, other in arcs:
-        following.setdefault(one, []).append(other)
-    reached, queue = {start}, [start]
-    for node in queue:  # grows while it is traversed
-        fresh = set(following.get(node, ())) - reached
-        reached |= fresh
-        queue += fresh
-    return reached
 
 
 def find_sidings(site: Site, nodes: Sequence[int], moves: Sequence[Move],
@@ -77,10 +65,7 @@ class _Roadmap:
         self._into: Dict[int, List[Move]] = {node: [] for node in nodes}
         for move in moves:
             self._into[move.end].append(move)
-        kinds = ['', *(kind.name for kind in site.robot_kinds)]
-        self._barred = list(dict.fromkeys(
-            frozenset(node for node, names in site.only.items() if kind not in names)
-            for kind in kinds))
+        self._barred = list(dict.fromkeys(site.barred_by_kind.values()))
 
     def candidates(self) -> List[int]:
         """Return the nodes that are open to all types, those that few moves lock first."""

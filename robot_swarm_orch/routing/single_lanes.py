@@ -10,11 +10,10 @@ leader knows them from a robot's position and goal alone.
 
 from typing import Dict, FrozenSet, List, Tuple
 
-import numpy as np
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.two_way_areas import parts_between_bridges
 from robot_swarm_orch.types import Nodes
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 
 class SingleLanes:
@@ -29,26 +28,22 @@ class SingleLanes:
         """Read the site once."""
         self._guards = site.guards
         self.nodes: FrozenSet[int] = site.bridge_ends
-        self._part = _parts_of(site)
-        self._up: Dict[int, Tuple[int, int]] = {}  # part -> the bridge towards the root
+        self._part: List[int] = parts_between_bridges(site).tolist()
         self._depth: Dict[int, int] = {}
-        self._grow_tree(site)
+        self._up = self._grow_tree(site)
         self.dead_ends = _dead_ends_of(site)
 
-    def _grow_tree(self, site: Site) -> None:
-        out: Dict[int, List[Tuple[int, int]]] = {}
-        for pair in site.bridges:
-            for one, other in (pair, pair[::-1]):
-                out.setdefault(self._part[one], []).append((one, other))
-        for root in out:
-            parts = [] if root in self._depth else [root]
-            self._depth.setdefault(root, 0)
-            for part in parts:  # grows while it is traversed
-                for one, other in out[part]:
-                    below = self._part[other]
-                    if below not in self._depth:
-                        self._depth[below], self._up[below] = self._depth[part] + 1, (other, one)
-                        parts.append(below)
+    def _grow_tree(self, site: Site) -> Dict[int, Tuple[int, int]]:
+        """Note the depth of each part; return the bridge from each towards the root."""
+        bridges = {(self._part[one], self._part[other]): (one, other)
+                   for pair in site.bridges for one, other in (pair, pair[::-1])}
+        beside = adjacency(bridges)
+        above: Dict[int, int] = {}
+        for root in beside:
+            for part in () if root in self._depth else breadth_first(
+                    [root], beside.__getitem__, above):
+                self._depth[part] = 0 if part == root else self._depth[above[part]] + 1
+        return {part: bridges[part, parent] for part, parent in above.items()}
 
     def between(self, start: int, goal: int) -> List[Nodes]:
         """Return the single lanes from one node to another, in driving order."""
@@ -79,22 +74,8 @@ class SingleLanes:
         return first + last[::-1]
 
 
-def _parts_of(site: Site) -> List[int]:
-    """Return for each node the part of the roadmap that it lies in once the bridges are gone."""
-    cut = {*site.bridges, *(pair[::-1] for pair in site.bridges)}
-    arcs = np.array([(one, other) for one, following in enumerate(site.successors)
-                     for other in following if (one, other) not in cut], dtype=int).reshape(-1, 2)
-    graph = csr_matrix((np.ones(len(arcs)), (arcs[:, 0], arcs[:, 1])),
-                       shape=(site.node_count, site.node_count))
-    parts: List[int] = connected_components(graph, directed=False)[1].tolist()
-    return parts
-
-
 def _dead_ends_of(site: Site) -> Dict[int, Nodes]:
-    bridged: Dict[int, List[int]] = {}
-    for one, other in site.bridges:
-        bridged.setdefault(one, []).append(other)
-        bridged.setdefault(other, []).append(one)
+    bridged = adjacency(site.bridges, both_ways=True)
     result: Dict[int, Nodes] = {}
     for last in bridged.keys() & set(site.stubs):
         lane = [last, bridged[last][0]]

@@ -16,10 +16,11 @@ end sooner if the first ones are short: `short_trips` finds them.
 from collections import deque
 from math import hypot
 import random
-from typing import Container, Optional, Sequence, Tuple
+from typing import Container, Dict, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.types import Order, OrderKind
+from robot_swarm_orch.util.graphs import breadth_first, path_to
 
 
 class OrderStream:
@@ -95,15 +96,11 @@ def short_trips(site, robots: int) -> Tuple[Tuple[str, str], ...]:
 def _first_reached(site, start: Optional[int],
                    wanted: Container[int]) -> Tuple[Optional[int], int]:
     """Return the first wanted node on the ways from another, and how many edges away it is."""
-    seen, ahead = {start}, deque([(start, 0)] if start is not None else ())
-    while ahead:
-        node, edges = ahead.popleft()
+    parents: Dict[int, int] = {}
+    for node in breadth_first(() if start is None else (start,), site.successors.__getitem__,
+                              parents):
         if node in wanted and node != start:
-            return node, edges
-        for after in site.successors[node]:
-            if after not in seen:
-                seen.add(after)
-                ahead.append((after, edges + 1))
+            return node, len(path_to(node, parents)) - 1
     return None, 0
 
 

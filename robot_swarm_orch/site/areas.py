@@ -4,9 +4,9 @@
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import rows_of, some, told_names_of
+from robot_swarm_orch.site.format import listed, rows_of, some, told_names_of
 from robot_swarm_orch.site.model import Area, with_curves
-from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
+from robot_swarm_orch.util.spelling import did_you_mean, name_before
 
 _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}; omit '
          'robots_max for no limit, and add `only: [kind, ...]` to admit only some robot types')
@@ -30,15 +30,14 @@ def areas_of(areas, names, xy, curves=()):
                  else _within(name, told['polygon'], xy))
         if not nodes:
             raise SiteError(f'area {name} contains no nodes')
-        only = told.get('only', [])
         nodes = with_curves(frozenset(nodes), curves, names)
-        result.append(Area(str(name), nodes, most, name_before(name), tuple(
-            map(as_name, only if isinstance(only, list) else [only]))))
+        result.append(Area(str(name), nodes, most, name_before(name),
+                           listed(told.get('only', []))))
     return tuple(result)
 
 
 def _named(name, nodes, number):
-    nodes = list(map(as_name, nodes if isinstance(nodes, list) else [nodes]))
+    nodes = listed(nodes)
     unknown = [node for node in nodes if node not in number]
     if unknown:
         raise SiteError(f'area {name} names unknown nodes: {some(unknown)}'

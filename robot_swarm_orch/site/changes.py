@@ -3,7 +3,8 @@
 """Compares two versions of a site, for the event log and as text for operators."""
 
 from dataclasses import dataclass
-from typing import FrozenSet, Iterable, List, Tuple
+from operator import attrgetter
+from typing import Callable, FrozenSet, Iterable, List, Mapping, Tuple
 
 import numpy as np
 from robot_swarm_orch.site.format import some
@@ -120,23 +121,18 @@ def _of_rest(changes: Changes) -> List[str]:
         ('the allowed pose error', old.pose_error_m, new.pose_error_m))
         if was != now]
 
-    def areas(site: Site) -> dict:
-        return {area.name: (area.robots_max, area.only, frozenset(
-            site.node_names[node] for node in area.nodes if site.is_point(node)))
-            for area in site.areas}
-    before, after = areas(old), areas(new)
-    lines += _line('changed areas', sorted(
-        name for name in before.keys() | after.keys() if before.get(name) != after.get(name)))
-
-    def doors(site: Site) -> dict:
-        return {device.name: (device.excludes, frozenset(
-            site.node_names[node] for node in device.nodes), tuple(
-            (level, site.node_names[node]) for level, node in device.levels))
-            for device in site.devices}
-    was, will_be = doors(old), doors(new)
-    lines += _line('changed doors', sorted(
-        name for name in was.keys() | will_be.keys() if was.get(name) != will_be.get(name)))
-
+    def changed(words: str, describe: Callable[[Site], Mapping[str, object]]) -> List[str]:
+        before, after = describe(old), describe(new)
+        return _line(words, sorted(name for name in before.keys() | after.keys()
+                                   if before.get(name) != after.get(name)))
+    lines += changed('changed areas', lambda site: {
+        area.name: (area.robots_max, area.only, {
+            site.node_names[node] for node in area.nodes if site.is_point(node)})
+        for area in site.areas})
+    lines += changed('changed doors', lambda site: {
+        device.name: (device.excludes, {site.node_names[node] for node in device.nodes},
+                      [(level, site.node_names[node]) for level, node in device.levels])
+        for device in site.devices})
     lines += _line('changed conveyors and dispensers', sorted(
         one.name for one in frozenset(old.handovers) ^ frozenset(new.handovers)))
     for words, part in (('escape routes', 'escape'), ('refuges', 'named_refuges')):
@@ -144,16 +140,9 @@ def _of_rest(changes: Changes) -> List[str]:
                          for site in (old, new))
         lines += _line(f'removed from {words}', sorted(was_in - is_in))
         lines += _line(f'added to {words}', sorted(is_in - was_in))
-
-    lines += _line('changed fire panels', sorted(
-        name for name in old.panels.keys() | new.panels.keys()
-        if old.panels.get(name) != new.panels.get(name)))
-
-    for words, one, two in (('place groups', old.place_groups, new.place_groups),
-                            ('assigned places', old.assigned, new.assigned),
-                            ('buttons', old.buttons, new.buttons)):
-        lines += _line(f'changed {words}', sorted(
-            name for name in one.keys() | two.keys() if one.get(name) != two.get(name)))
+    for words, part in (('fire panels', 'panels'), ('place groups', 'place_groups'),
+                        ('assigned places', 'assigned'), ('buttons', 'buttons')):
+        lines += changed(f'changed {words}', attrgetter(part))
 
     def speeds(site: Site) -> dict:
         return {(site.node_names[a], site.node_names[b]): speed_mps

@@ -14,8 +14,7 @@ from robot_swarm_orch.site.doorways import with_cabins
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.lock_sets import (
     BESIDE_MAX, close_nodes, rooms_of, segment_segment_m, touched)
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import components
 
 # Importers round points to 0.1 mm, so a street may be that much nearer to a rack [m].
 _RACK_ROUNDING_M = 1e-3
@@ -43,10 +42,7 @@ def check_connected(names, arcs, among=None, who='robots'):
 
     among: the nodes that count, None: all. who: what robots these are.
     """
-    heads = [a for a, _ in arcs]
-    tails = [b for _, b in arcs]
-    graph = csr_matrix((np.ones(len(arcs)), (heads, tails)), shape=(len(names), len(names)))
-    _, label = connected_components(graph, directed=True, connection='strong')
+    label = components(len(names), arcs, directed=True)
     nodes = np.arange(len(names)) if among is None else np.asarray(sorted(among), dtype=int)
     largest = np.bincount(label[nodes]).argmax() if len(nodes) else 0
     lost = [names[node] for node in nodes[label[nodes] != largest]]

@@ -11,7 +11,7 @@ from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple, TY
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
-from robot_swarm_orch.site.format import number_of, point_of, some, told_names_of
+from robot_swarm_orch.site.format import listed, number_of, point_of, some, told_names_of
 from robot_swarm_orch.types import OPEN
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
@@ -61,14 +61,14 @@ def _device(name: str, drawn: 'Json', number: Mapping[str, int]) -> Device:
         raise SiteError(f'device {name} is {drawn!r}: it must be '
                         + (_LIFT_FORM if is_lift else _FORM))
     levels = _levels(name, drawn) if is_lift else {}
-    nodes = _names(list(levels.values()) if is_lift else drawn['nodes'])
+    nodes = listed(list(levels.values()) if is_lift else drawn['nodes'])
     unknown = [node for node in nodes if node not in number]
     if unknown or not nodes:
         raise SiteError(f'device {name} has ' + (
             f'unknown nodes: {some(unknown)}{did_you_mean(unknown[0], number)}' if unknown
             else 'no nodes: list the nodes in its doorway'))
     return Device(name, frozenset(number[node] for node in nodes), kind,
-                  number_of(drawn, 'opens_s', OPENS_S), tuple(_names(drawn.get('excludes', []))),
+                  number_of(drawn, 'opens_s', OPENS_S), listed(drawn.get('excludes', [])),
                   tuple((level, number[node]) for level, node in levels.items()),
                   number_of(drawn, 'rides_s', RIDES_S) if is_lift else 0.0)
 
@@ -104,10 +104,6 @@ def origins_of(levels: Mapping['Json', 'Json'],
             raise SiteError(f'the level {name} is {drawn!r}: it must be {{at: [x, y]}}, the '
                             'origin of its map in site coordinates [m]') from error
     return result
-
-
-def _names(told: 'Json') -> List[str]:
-    return list(map(as_name, told if isinstance(told, list) else [told]))
 
 
 def check_rides(names: Sequence[str], arcs: Iterable[Tuple[int, int]],

@@ -14,6 +14,7 @@ from functools import cached_property
 from typing import Dict, FrozenSet, Iterable, Iterator, List, Sequence, Tuple
 
 from robot_swarm_orch.types import OPEN
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 Way = Tuple[int, int]
 
@@ -120,20 +121,10 @@ def levels_of(successors: Sequence[Iterable[int]], devices: Iterable[Device]) ->
     {} without lifts. A node that hangs together with two levels gets the first; that is refused.
     """
     rides = rides_of(devices)
-    near: Dict[int, List[int]] = {}
-    for a, after in enumerate(successors):
-        for b in after:
-            if (a, b) not in rides:
-                near.setdefault(a, []).append(b)
-                near.setdefault(b, []).append(a)
+    near = adjacency(((a, b) for a, after in enumerate(successors) for b in after
+                      if (a, b) not in rides), both_ways=True)
     result: Dict[int, str] = {}
-    for device in devices:
-        for level, stop in device.levels:
-            result.setdefault(stop, level)
-            nodes = [stop]
-            for node in nodes:  # it grows
-                for other in near.get(node, ()):
-                    if other not in result:
-                        result[other] = level
-                        nodes.append(other)
+    for level, stop in (pair for device in devices for pair in device.levels):
+        if stop not in result:
+            result.update(dict.fromkeys(breadth_first([stop], near.__getitem__), level))
     return result

@@ -11,10 +11,10 @@ no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble}}`.
 """
 
 from dataclasses import replace
-from typing import Dict, FrozenSet, List, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, FrozenSet, Mapping, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.format import listed, some
 from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
@@ -80,9 +80,7 @@ def with_escape(site: Site, drawn: Mapping[str, 'Json']) -> Site:
 def _nodes_of(key: str, drawn: Mapping[str, 'Json'],
               known: Mapping[str, FrozenSet[int]]) -> FrozenSet[int]:
     """Return all nodes that one list names."""
-    told = drawn.get(key)
-    told = [] if told is None else told if isinstance(told, list) else [told]
-    named: List[str] = list(map(as_name, told))
+    named = () if drawn.get(key) is None else listed(drawn[key])
     unknown = [name for name in named if name not in known]
     if unknown:
         raise SiteError(f'escape: {key} has names that are not in this site: {some(unknown)}'

@@ -56,6 +56,19 @@ def told_names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
     return names
 
 
+def listed(told) -> Tuple[str, ...]:
+    """Return the names in a list, or the single name that stands in its place."""
+    return tuple(map(as_name, told if isinstance(told, list) else [told]))
+
+
+def number_or_nan(value) -> float:
+    """Return a value as a number; NaN, which fails every comparison, if it is none."""
+    try:
+        return as_number(value)
+    except (TypeError, ValueError):
+        return nan
+
+
 def check_node_count(count: int) -> None:
     """Raise SiteError for a site with too many nodes."""
     if count > NODES_MAX:
@@ -116,10 +129,7 @@ def speeds_of(edges, names) -> Dict[Tuple[int, int], float]:
 
 def _speed_of(words, drawn) -> float:
     """Return how fast one drives on an edge [m/s]."""
-    try:
-        speed_mps = as_number(drawn)
-    except (TypeError, ValueError):
-        speed_mps = nan
+    speed_mps = number_or_nan(drawn)
     if not 0.05 <= speed_mps < 100.0:
         raise SiteError(f'edge {words[:2]}: its speed limit is {drawn!r}: it must be at least '
                         '0.05 [m/s], with a decimal point')
@@ -179,10 +189,7 @@ def rows_of(drawn, width: int, words: str) -> np.ndarray:
 def number_of(drawing, key, default, least=0) -> float:
     """Return a number of the drawing that is not below `least`, itself not negative."""
     value = drawing.get(key, default)
-    try:
-        number = as_number(value)
-    except (TypeError, ValueError):
-        number = nan
+    number = number_or_nan(value)
     if not least <= number < 1e6:
         comma = ', with a decimal point' if ',' in str(value) else ''
         raise SiteError(f'{key} is {value!r}: it must be a number that is not '

@@ -13,9 +13,9 @@ from fnmatch import fnmatchcase
 from typing import Dict, Iterable, List, Mapping, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import number_of, rows_of, some, told_names_of
+from robot_swarm_orch.site.format import listed, number_of, rows_of, some, told_names_of
 from robot_swarm_orch.site.model import LoadKind
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
@@ -65,8 +65,7 @@ def _kind(name: str, told: 'Json', known: Tuple[str, ...], rooms: Mapping[str, S
     if not isinstance(told, dict) or 'names' not in told or not set(told) <= set(_KEYS):
         raise SiteError(f'load type {name} is {told!r}: it must be like {_FORM}; only names is '
                         'required')
-    texts = {key: tuple(map(as_name, value if isinstance(value, list) else [value]))
-             for key, value in told.items() if key not in ('mass_kg', 'size_m')}
+    texts = {key: listed(value) for key, value in told.items() if key not in ('mass_kg', 'size_m')}
     size_m = _size(f'load type {name}: size_m', told['size_m']) if 'size_m' in told else ()
     allowed = None
     if 'places' in texts:

@@ -32,8 +32,7 @@ from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_
 from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
 from robot_swarm_orch.site.robot_kinds import (
     check_kinds, clearance_of, only_of, robot_kinds_of)
-from robot_swarm_orch.site.streets import (
-    against_streets, bridges, junctions_of, neighbours_of, with_doorways)
+from robot_swarm_orch.site.streets import against_streets, segments_of, topology_of, with_doorways
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.descriptions import with_own_footprints
 from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
@@ -48,11 +47,6 @@ from robot_swarm_orch.util.spelling import did_you_mean, is_ros_name, name_befor
 from robot_swarm_orch.util.text_files import read_text, TEXT_BYTES_MAX
 from robot_swarm_orch.util.yaml_files import read_yaml, told_yaml
 
-_KEYS = {'docking',
-         'name', 'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s',
-         'against_cost_s', 'warehouse', 'nodes', 'edges', 'places', 'racks',
-         'areas', 'free_zones', 'loads', 'largest_loads', 'robots', 'devices', 'levels',
-         'escape', 'place_groups', 'buttons', 'assigned', *DRIVING_FORM}
 # Where names stand in a site file; see util/yaml_files.py.
 SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str)},
              'areas': {...: {'nodes': str, 'only': str}}, 'free_zones': {...: {'doors': str}},
@@ -62,6 +56,8 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
+_KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
+         'warehouse', 'racks', 'levels', *SITE_FORM}
 
 
 def load_site(source, site_id: str = '') -> Site:
@@ -199,7 +195,7 @@ def _build(drawing, site_id) -> Site:
     rides = rides_of(devices)
     check_rides(names, arcs, rides)
     ways = sorted({*arcs, *rides})
-    segments = sorted({(min(arc), max(arc)) for arc in arcs})
+    segments = segments_of(arcs)
     robots = robot_kinds_of(part(drawing, 'robots', dict), radius)
     only = only_of(areas, robots)
     untyped_m, radius = radius, max([radius, *(kind.footprint_radius_m for kind in robots)])
@@ -226,8 +222,8 @@ def _build(drawing, site_id) -> Site:
     locks = with_cabins(locks, devices)
     site = _assemble(drawing, (names, xy, arcs, places, racks, areas),
                      (segments, locks, conflicts), (radius, error), clearance, rides)
-    if curves:
-        site = replace(site, curves=curves)
+    site = replace(site, curves=curves, panels=panels, speeds={
+        arc: speed_mps for arc, speed_mps in speeds.items() if speed_mps < inf})
     if robots:
         site = replace(site, robot_kinds=robots, only=only,
                        hash=_hash_with(site.hash, robots, only) if only else site.hash)
@@ -239,19 +235,12 @@ def _build(drawing, site_id) -> Site:
         sizes = tuple(astuple(kind)[:4] for kind in robots)  # without the description
         site = replace(site, body_yaws=bodies.yaws, untyped_radius_m=untyped_m, hash=bits_of((
             site.hash, untyped_m, sizes)))
-    limited = {arc: speed_mps for arc, speed_mps in speeds.items() if speed_mps < inf}
-    if limited:
-        site = replace(site, speeds=limited)
     if drawn_zones:
         zones = zones_of(drawn_zones, spots, names, xy, (radius, error))
         site = _with_zones(site, drawing, zones, spots)
-    if panels:
-        site = replace(site, panels=panels)
     if devices:
         site = _with_devices(site, devices)
-    drawn_levels = part(drawing, 'levels', dict)
-    if drawn_levels:
-        site = replace(site, origins=origins_of(drawn_levels, devices))
+    site = replace(site, origins=origins_of(part(drawing, 'levels', dict), devices))
     handovers = handovers_of(drawn_devices, site.places)
     if handovers:
         site = replace(site, handovers=handovers, hash=bits_of((site.hash, tuple(
@@ -263,16 +252,13 @@ def _build(drawing, site_id) -> Site:
     escape = part(drawing, 'escape', dict)
     if escape:
         site = with_escape(site, escape)
-    groups, buttons = part(drawing, 'place_groups', dict), part(drawing, 'buttons', dict)
-    if groups:
-        site = replace(site, place_groups=place_groups_of(groups, site.places))
-    if assigned := part(drawing, 'assigned', dict):
-        site = replace(site, assigned=assigned_of(assigned, site.places))
-    if buttons:
+    site = replace(site, place_groups=place_groups_of(part(drawing, 'place_groups', dict),
+                                                      site.places),
+                   assigned=assigned_of(part(drawing, 'assigned', dict), site.places))
+    if buttons := part(drawing, 'buttons', dict):
         site = replace(site, buttons=buttons_of(buttons, site, {*panels, *drawn_devices}))
-    kinds, largest = part(drawing, 'loads', dict), part(drawing, 'largest_loads', dict)
-    return (replace(site, load_kinds=load_kinds_of(kinds, largest, site.places))
-            if kinds or largest else site)
+    return replace(site, load_kinds=load_kinds_of(
+        part(drawing, 'loads', dict), part(drawing, 'largest_loads', dict), site.places))
 
 
 def _with_devices(site, devices) -> Site:
@@ -299,8 +285,7 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     check_apart(names, xy, clearance_of(site.robot_kinds, site.only, len(xy), [], (
         site.footprint_radius_m, site.pose_error_m)))
     streets = [(a, b) for a in range(count) for b in site.successors[a]]
-    check_zones(zones, names, xy, sorted({(min(arc), max(arc)) for arc in streets
-                                          if arc not in site.rides}))
+    check_zones(zones, names, xy, segments_of(arc for arc in streets if arc not in site.rides))
 
     def moved(node):
         return node if node < count else node + more
@@ -318,28 +303,19 @@ def _with_zones(site, drawing, zones, spots) -> Site:
                   for index, spot in enumerate(spots))
     full = np.vstack([xy, site.xy[count:]])
     full.setflags(write=False)
-    arcs = sorted(streets + free)
-    successors, neighbours = neighbours_of(len(full), arcs)
-    stubs = tuple(node for node in range(len(xy)) if len(neighbours[node]) == 1)
     place_at = {place.node: place for place in places.values()}
     passing = _pass_costs(len(full), place_at, drawing).copy()
     passing[count:len(xy)] = number_of(drawing, 'pass_cost_s', 30.0)
     passing.setflags(write=False)
-    junctions = list(junctions_of(successors, neighbours, set(stubs)))
-    for zone in zones:
-        for node in zone.doors + zone.spots:
-            junctions[node] = node in zone.doors  # nobody waits in a door
     x, y = zip(*(corner for zone in zones for corner in zone.polygon))
     low_x, low_y, high_x, high_y = site.bounds
     content = site.hash, _place_content(places), zone_content(zones)
     return replace(
         site, hash=bits_of(content), node_names=names, xy=full, real_count=len(xy),
-        successors=successors, places=places, pass_cost_s=passing, stubs=stubs,
-        bridges=tuple(sorted(bridges(len(xy), sorted({(min(arc), max(arc)) for arc in arcs})))),
+        places=places, pass_cost_s=passing,
         bounds=(min(low_x, *x), min(low_y, *y), max(high_x, *x), max(high_y, *y)),
-        _locks=locks, _releases=releases, _lengths=lengths, _junctions=tuple(junctions),
-        _place_at=place_at, free_zones=zones,
-        _free_zone_at={spot: zone for zone in zones for spot in zone.spots})
+        _locks=locks, _releases=releases, _lengths=lengths, _place_at=place_at,
+        **topology_of(len(full), sorted(streets + free), zones))
 
 
 def _assemble(drawing, parts, locked, sizes, clearance, rides) -> Site:
@@ -357,27 +333,23 @@ def _assemble(drawing, parts, locked, sizes, clearance, rides) -> Site:
     full = np.vstack([xy, conflicts])
     full.setflags(write=False)
     racks.setflags(write=False)
-    successors, neighbours = neighbours_of(len(full), sorted({*arcs, *rides}))
-    stubs = tuple(node for node in range(len(xy)) if len(neighbours[node]) == 1)
     place_at = {place.node: place for place in places.values()}
     lifted = {(a, b): float(np.hypot(*(xy[b] - xy[a]))) for a, b in rides}
     return Site(
         name=str(drawing.get('name') or 'site'), node_names=names, xy=full, real_count=len(xy),
-        hash=_hash_of(xy, arcs, locks, places, sizes), successors=successors, places=places,
+        hash=_hash_of(xy, arcs, locks, places, sizes), places=places,
         racks=racks, pass_cost_s=_pass_costs(len(full), place_at, drawing),
         against=against_streets(xy, arcs),
         against_cost_s=number_of(drawing, 'against_cost_s', 20.0),
         footprint_radius_m=radius, pose_error_m=error,
-        zone_size_m=number_of(drawing, 'zone_size_m', 25.0, 0.1), stubs=stubs,
-        bridges=tuple(sorted(bridges(len(xy), sorted(
-            {*segments, *(ride for ride in rides if ride[0] < ride[1])})))),
+        zone_size_m=number_of(drawing, 'zone_size_m', 25.0, 0.1),
         bounds=(float(low[0]), float(low[1]), float(high[0]), float(high[1])),
         _locks={**_both_ways(segments, locks),
                 **{ride: (min(ride), max(ride)) for ride in rides}},
         _lengths={**_both_ways(segments, lengths), **lifted}, rides=rides,
         _releases={**release_distances(xy, segments, locks, clearance),
                    **{ride: {ride[0]: length_m} for ride, length_m in lifted.items()}},
-        _junctions=junctions_of(successors, neighbours, set(stubs)), _place_at=place_at,
+        **topology_of(len(full), sorted({*arcs, *rides})), _place_at=place_at,
         areas=areas, _in_area=frozenset().union(
             *(area.nodes for area in areas if area.robots_max)))
 

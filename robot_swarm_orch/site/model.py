@@ -303,7 +303,7 @@ class Site:
         if not self.only:
             return frozenset()
         kind = self.kind_of_robot(robot)
-        return self._barred[kind.name if kind else '']
+        return self.barred_by_kind[kind.name if kind else '']
 
     def kinds_at(self, *nodes: int) -> Optional[FrozenSet[str]]:
         """Return the kinds of robots that may be at all of some nodes, None if all may."""
@@ -322,7 +322,7 @@ class Site:
             self.robot_kinds, self.only, self.footprint_radius_m, nodes)
 
     @cached_property
-    def _barred(self) -> Dict[str, FrozenSet[int]]:
+    def barred_by_kind(self) -> Dict[str, FrozenSet[int]]:
         """Return the nodes where each kind of robot may not be; '' for robots of no kind."""
         return {name: frozenset(node for node, kinds in self.only.items() if name not in kinds)
                 for name in ('', *(kind.name for kind in self.robot_kinds))}

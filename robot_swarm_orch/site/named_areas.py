@@ -14,12 +14,13 @@ and dead ends beside it included.
 """
 
 from functools import lru_cache
-from heapq import heappop, heappush
-from math import hypot
+from math import dist
 from os.path import commonprefix
 from typing import Dict, FrozenSet, Iterable, List, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.site.model import Area, PlaceKind, Site
+from robot_swarm_orch.site.streets import neighbours_of
+from robot_swarm_orch.util.graphs import breadth_first, cheapest_first, path_to
 from robot_swarm_orch.util.spelling import composed, words_and_numbers
 
 BETWEEN = ' - '
@@ -138,15 +139,8 @@ def _stretches(site: Site) -> List[FrozenSet[int]]:
             if beside and len(beside - ends) <= 2 and site.free_zone_at(node) is None}
     result = []
     for first in sorted(left):
-        if first not in left:
-            continue
-        left.remove(first)
-        stretch = [first]
-        for node in stretch:  # it grows
-            more = near[node] & left
-            left -= more
-            stretch += sorted(more)
-        nodes = frozenset(stretch)
+        nodes = frozenset(breadth_first({first} & left, lambda node: near[node] & left))
+        left -= nodes
         if any(near[node] - nodes for node in nodes):  # else it is a ring, without crossings
             result.append(nodes)
     return result
@@ -154,29 +148,19 @@ def _stretches(site: Site) -> List[FrozenSet[int]]:
 
 def _neighbours(site: Site) -> List[Set[int]]:
     """Return the nodes next to each node, in whichever direction one may drive."""
-    near: List[Set[int]] = [set() for _ in range(site.real_count)]
-    for a, after in enumerate(site.successors[:site.real_count]):
-        for b in after:
-            near[a].add(b)
-            near[b].add(a)
+    near: List[Set[int]] = neighbours_of(site.real_count, (
+        (a, b) for a in site.points for b in site.successors[a]))[1]
     return near
 
 
 def _between(site: Site, start: int, goal: int) -> FrozenSet[int]:
     """Return two nodes, the shortest way between them and the dead ends beside it."""
     near, x_y = _neighbours(site), site.xy.tolist()
-    came: Dict[int, int] = {}
-    queue = [(0.0, start, start)]
-    while queue and goal not in came:
-        way_m, node, before = heappop(queue)
-        if node in came:
-            continue
-        came[node] = before
-        for after in near[node] - came.keys():
-            (ax, ay), (bx, by) = x_y[node], x_y[after]
-            heappush(queue, (way_m + hypot(bx - ax, by - ay), after, node))
-    way = [goal]
-    while way[-1] != start:
-        way.append(came[way[-1]])
+    parents: Dict[int, int] = {}
+    for node, _ in cheapest_first(start, lambda node: (
+            (after, dist(x_y[node], x_y[after])) for after in near[node]), parents):
+        if node == goal:
+            break
+    way = path_to(goal, parents)
     beside = {after for node in way[1:-1] for after in near[node] if len(near[after]) == 1}
     return frozenset(beside.union(way))

@@ -13,12 +13,12 @@ from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple, TY
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.checks import check_connected
-from robot_swarm_orch.site.format import number_of, some, told_names_of
+from robot_swarm_orch.site.format import listed, number_of, some, told_names_of
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
 from robot_swarm_orch.site.vehicles.descriptions import description_in, with_bundled_footprint
 from robot_swarm_orch.site.vehicles.footprint_format import footprint_in, KEYS
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
+from robot_swarm_orch.util.spelling import did_you_mean
 
 if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
@@ -42,19 +42,18 @@ def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[
         if not isinstance(told, dict) or 'names' not in told:
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
-        names = told['names'] if isinstance(told['names'], list) else [told['names']]
+        names = listed(told['names'])
         description = description_in(name, told)
         footprint = footprint_in(name, with_bundled_footprint(name, told))
         if footprint is not None:
-            result.append(RobotKind(name, tuple(map(as_name, names)), footprint.radius_m,
-                                    footprint, description))
+            result.append(RobotKind(name, names, footprint.radius_m, footprint, description))
             continue
         radius_m = number_of(told, 'footprint_radius_m', footprint_m)
         if not 0.0 < radius_m <= footprint_m:
             raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
-        result.append(RobotKind(name, tuple(map(as_name, names)), radius_m, None, description))
+        result.append(RobotKind(name, names, radius_m, None, description))
     return tuple(result)
 
 

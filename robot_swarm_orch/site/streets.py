@@ -25,6 +25,25 @@ from math import atan2, cos, hypot, pi, sin
 _STRAIGHT_RAD = pi / 9.0
 
 
+def topology_of(count, arcs, zones=(), devices=()):
+    """Return the fields of a Site that follow from its sorted arcs, free zones and devices."""
+    successors, neighbours = neighbours_of(count, arcs)
+    stubs = tuple(node for node, near in enumerate(neighbours) if len(near) == 1)
+    junctions = list(junctions_of(successors, neighbours, set(stubs)))
+    for zone in zones:
+        for node in zone.doors + zone.spots:
+            junctions[node] = node in zone.doors  # nobody waits in a door
+    return {'successors': successors, 'stubs': stubs,
+            'bridges': tuple(sorted(bridges(count, segments_of(arcs)))),
+            '_junctions': with_doorways(junctions, devices), 'free_zones': zones,
+            '_free_zone_at': {spot: zone for zone in zones for spot in zone.spots}}
+
+
+def segments_of(arcs):
+    """Return the lanes of some arcs regardless of direction, sorted, the smaller node first."""
+    return sorted({(min(arc), max(arc)) for arc in arcs})
+
+
 def neighbours_of(count, arcs):
     """Return the successors of each node (sorted), and its neighbours in either direction."""
     successors = [[] for _ in range(count)]
@@ -38,8 +57,7 @@ def neighbours_of(count, arcs):
 
 def junctions_of(successors, neighbours, stubs):
     """Return for each node whether streets part there, stubs and open ground aside."""
-    both_ways = [near.intersection(after)
-                 for after, near in zip(successors, _predecessors(successors))]
+    both_ways = [{b for b in after if a in successors[b]} for a, after in enumerate(successors)]
     return tuple(len(near - stubs) >= 3 and sum(n not in stubs for n in after) >= 2
                  and not _is_open(sorted(two_way), both_ways)
                  for after, near, two_way in zip(successors, neighbours, both_ways))
@@ -58,14 +76,6 @@ def _is_open(near, both_ways):
     """Return whether two of a node's neighbours have another neighbour in common: a square."""
     return any(len(both_ways[a] & both_ways[b]) > 1
                for index, a in enumerate(near) for b in near[index + 1:])
-
-
-def _predecessors(successors):
-    result = [set() for _ in successors]
-    for a, after in enumerate(successors):
-        for b in after:
-            result[b].add(a)
-    return result
 
 
 def bridges(count, segments):
@@ -115,7 +125,7 @@ def against_streets(xy, arcs):
     xy: (N, 2) [m]. arcs: directed edges as pairs of nodes. Only two-way edges get a direction.
     """
     there = set(arcs)
-    segments = sorted({(min(arc), max(arc)) for arc in arcs})
+    segments = segments_of(arcs)
     single = bridges(len(xy), segments)
     points = [tuple(map(float, point)) for point in xy]
     streets = _streets(points, [pair for pair in segments

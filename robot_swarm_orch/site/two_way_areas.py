@@ -13,8 +13,7 @@ from typing import Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.site.model import Site
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import components
 
 _ROOM = 12
 """So many nodes make more than a room."""
@@ -24,10 +23,13 @@ def against_outside_rooms(site: Site) -> Set[Tuple[int, int]]:
     """Return the edges against a street that are in no room."""
     if not site.against:
         return set()
-    bridges = {tuple(sorted(bridge)) for bridge in site.bridges}
-    ends = np.array([(a, b) for a in range(site.real_count) for b in site.successors[a]
-                     if tuple(sorted((a, b))) not in bridges])
-    ways = csr_matrix((np.ones(len(ends)), ends.T), shape=(site.real_count, site.real_count))
-    _, part = connected_components(ways, directed=False)
+    part = parts_between_bridges(site)
     is_room = np.bincount(part)[part] < _ROOM
     return {(a, b) for a, b in site.against if not is_room[a]}
+
+
+def parts_between_bridges(site: Site) -> np.ndarray:
+    """Return for each node the part of the roadmap that it lies in once the bridges are gone."""
+    cut = {*site.bridges, *(pair[::-1] for pair in site.bridges)}
+    return components(site.node_count, [(a, b) for a, following in enumerate(site.successors)
+                                        for b in following if (a, b) not in cut])

@@ -35,7 +35,7 @@ from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.lock_sets import Clearance, release_distances, Rooms
 from robot_swarm_orch.site.model import Place, RobotKind, Site
-from robot_swarm_orch.site.streets import bridges, junctions_of, neighbours_of, with_doorways
+from robot_swarm_orch.site.streets import segments_of, topology_of
 from robot_swarm_orch.site.vehicles.docks import with_docking_space
 from robot_swarm_orch.site.vehicles.driving_rules import angle_between, STEERED_RAD
 from robot_swarm_orch.util.codec import register
@@ -251,7 +251,7 @@ def _check_turning(old: Site, new: Site) -> None:
 def _crossings_of(site: Site, nodes: Tuple[int, ...]) -> Dict[int, Tuple[int, int, int, int]]:
     """Return {conflict node of a plain site: the ends of its two streets under their ids}."""
     streets: Dict[int, List[Street]] = {}
-    for a, b in sorted({_street(*arc) for arc in _arcs_of(site)}):
+    for a, b in segments_of(_arcs_of(site)):
         for node in site.lock_set(a, b):
             if node >= site.real_count:
                 streets.setdefault(node, []).append(_street(nodes[a], nodes[b]))
@@ -331,12 +331,6 @@ class _Merged:
                 if node in points:
                     names[node] = name
         places = self._places(drawn, ways)
-        successors, neighbours = neighbours_of(count, arcs)
-        stubs = tuple(node for node in sorted(points) if len(neighbours[node]) == 1)
-        junctions = list(junctions_of(successors, neighbours, set(stubs)))
-        for zone in plain.free_zones:
-            for node in zone.doors + zone.spots:
-                junctions[drawn.ids[node]] = node in zone.doors
         free_zones = tuple(_moved(zone, drawn.ids) for zone in plain.free_zones)
         lengths, locks, releases = self._geometry(arcs)
         passing = np.zeros(count)
@@ -352,20 +346,16 @@ class _Merged:
         ruling = self._old if ways is Ways.BOTH else self._new
         return replace(
             plain, hash=self._hash(), node_names=tuple(names), xy=self._xy, real_count=real_count,
-            successors=successors, places=places, pass_cost_s=passing,
+            places=places, pass_cost_s=passing,
             against=frozenset(drawn.named(plain.against)).intersection(arcs),
             footprint_radius_m=sizes.footprint_radius_m, pose_error_m=sizes.pose_error_m,
             zone_size_m=self._drawing.zones[4], zone_bounds=self._drawing.zones[:4],
-            stubs=stubs, bridges=tuple(sorted(bridges(count, sorted(
-                {_street(*arc) for arc in arcs})))), areas=areas,
-            _locks=locks, _releases=releases, _lengths=lengths,
-            _junctions=with_doorways(junctions, devices), devices=devices,
+            areas=areas, devices=devices, _locks=locks, _releases=releases, _lengths=lengths,
+            **topology_of(count, arcs, free_zones, devices),
             rides={(drawn.ids[a], drawn.ids[b]): time_s
                    for (a, b), time_s in plain.rides.items()},
             _place_at={place.node: place for place in places.values()},
             _in_area=frozenset().union(*(area.nodes for area in areas if area.robots_max)),
-            free_zones=free_zones,
-            _free_zone_at={spot: zone for zone in free_zones for spot in zone.spots},
             speeds={(one.ids[a], one.ids[b]): speed_mps for one in (self._old, self._new)
                     for (a, b), speed_mps in one.plain.speeds.items()
                     if one is drawn or (one.ids[a], one.ids[b]) not in drawn.arcs},

@@ -21,6 +21,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.doorways import Device
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.types import Report
+from robot_swarm_orch.util.graphs import adjacency
 
 _IN_IT_M = 0.3
 """Who stands nearer than this to the node of a cabin is in it, clear of its door [m]."""
@@ -67,14 +68,9 @@ def _level_of(site: Site, report: Report) -> str:
 @lru_cache(maxsize=4)
 def _lanes_at(site: Site) -> Dict[int, List[int]]:
     """Return the other ends of the lanes that begin at each node, or that end in a cabin."""
-    lanes: Dict[int, List[int]] = {}
-    for a, after in enumerate(site.successors):
-        for b in after:
-            if (a, b) not in site.rides:
-                lanes.setdefault(a, []).append(b)
-                if b in site.guards:
-                    lanes.setdefault(b, []).append(a)
-    return lanes
+    lanes = [(a, b) for a, after in enumerate(site.successors) for b in after
+             if (a, b) not in site.rides]
+    return adjacency([*lanes, *((b, a) for a, b in lanes if b in site.guards)])
 
 
 def level_for_comers(lift: Device, now_s: float, stands_at: str,

@@ -9,6 +9,7 @@ find out which of them are steps of the route and which are only locked beside i
 
 from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site.lock_sets import BESIDE_MAX
+from robot_swarm_orch.util.graphs import breadth_first
 
 _CROSSING = 4
 """Nodes of an escape route that a robot passes in one go, if its way leads out behind them."""
@@ -96,14 +97,13 @@ class Units:
         """
         least = wanted.index(goal) + 1 if goal in wanted[start:] else len(wanted)
         for stop in range(least, len(wanted) + 1):
-            left, later, reached = {*wanted[:stop], goal}, frozenset(wanted[stop:]), [begin]
-            for node in reached:  # grows while it is traversed
-                onward = [after for after in left if (node, after) in self.edges
-                          and later.isdisjoint(self.edges[node, after][1])]
-                if goal in onward:
-                    return stop
-                left.difference_update(onward)
-                reached += onward
+            nodes, later = {*wanted[:stop], goal}, frozenset(wanted[stop:])
+
+            def onward(node):
+                return [after for after in nodes if (node, after) in self.edges
+                        and later.isdisjoint(self.edges[node, after][1])]
+            if goal in breadth_first(onward(begin), onward):
+                return stop
         return 0
 
     def _is_extra(self, end, wanted, index):

@@ -15,7 +15,6 @@ A lane that the type cannot drive with that yaw is closed to it. What remains mu
 nodes where the type may be, so that no route, push or plan can strand a robot.
 """
 
-from collections import deque
 from math import atan2, degrees, pi
 from typing import (
     Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, TYPE_CHECKING)
@@ -27,6 +26,7 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.vehicles.driving_format import Declared, declared_in, Layout
 from robot_swarm_orch.site.vehicles.driving_rules import (
     angle_between, Driving, DrivingRules, Lane, OFFSETS_RAD, STEERED_RAD)
+from robot_swarm_orch.util.graphs import breadth_first
 
 if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
@@ -150,9 +150,8 @@ class _Derivation:
 
     def _spread(self, starts: Iterable[int]) -> None:
         """Pass the yaw of some nodes on to the no-turn nodes that robots drive to from them."""
-        queue = deque(starts)
-        while queue:
-            node = queue.popleft()
+        queue = list(starts)
+        for node in queue:  # grows while it is traversed
             reached = {b: self._yaws[node] for a, b in self._rides if a == node}
             for lane in self._lanes_at[node]:
                 offset = self._offset_for(lane, self._yaws[node])
@@ -183,15 +182,13 @@ class _Derivation:
 
     def _choose_default(self, start: int) -> None:
         """Give a yaw to the connected no-turn nodes around one that no rule has reached."""
-        group = [start]
-        seen = {start}
-        for node in group:  # grows while it is traversed
+        def beside(node: int) -> List[int]:
             ways = [*(lane for lane in self._lanes_at[node] if lane not in self._closed),
                     *(ride for ride in self._rides if node in ride)]
-            more = {end for way in ways for end in way
-                    if end in self._no_turn and end not in self._yaws} - seen
-            seen |= more
-            group += sorted(more)
+            return sorted(end for way in ways for end in way
+                          if end in self._no_turn and end not in self._yaws)
+        group = list(breadth_first([start], beside))
+        seen = set(group)
         lanes = sorted({lane for node in group for lane in self._lanes_at[node]
                         if lane not in self._closed})
         usable = set(lanes)

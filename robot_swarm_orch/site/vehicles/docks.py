@@ -9,18 +9,17 @@ deadlock resolution need to know nothing of docking.
 """
 
 from dataclasses import replace
-from math import atan2, cos, degrees, nan, pi, radians, sin
+from math import atan2, cos, degrees, pi, radians, sin
 from typing import Dict, List, Mapping, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.format import number_or_nan, some
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M, segment_segment_m
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.site.vehicles.driving_rules import angle_between, OFFSETS_RAD
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
-from robot_swarm_orch.util.text_files import as_number
 
 if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
@@ -80,10 +79,7 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
 
 def _number(place: str, entry: Mapping[str, 'Json'], key: str) -> float:
     default, least, most = _NUMBERS[key]
-    try:
-        number = float(as_number(entry.get(key, default)))
-    except (TypeError, ValueError):
-        number = nan
+    number = float(number_or_nan(entry.get(key, default)))
     if not least <= number <= most:
         raise SiteError(f'docking at {place}: {key} is {entry[key]!r}: it must be a number from '
                         f'{least:g} to {most:g}'

@@ -8,11 +8,10 @@ from typing import (
     Collection, Dict, Iterator, List, Mapping, NamedTuple, Optional, Set, Tuple, TYPE_CHECKING)
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import part, some
+from robot_swarm_orch.site.format import number_or_nan, part, some
 from robot_swarm_orch.site.model import Area, Curve, Place
 from robot_swarm_orch.site.vehicles.driving_rules import BACKWARDS_MPS, Heading, Lane, OFFSETS_RAD
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
-from robot_swarm_orch.util.text_files import as_number
 
 if TYPE_CHECKING:
     from robot_swarm_orch.util.documents import Json
@@ -91,7 +90,7 @@ class _Entry:
     def angle_rad(self, key: str, default: float, low: float, high: float) -> float:
         """Return an angle that is given in degrees."""
         value = self.item.get(key, default)
-        degrees = _number(value)
+        degrees = number_or_nan(value)
         if not low <= degrees <= high:
             raise self.error(f'{key} is {value!r}: it must be a number from {low:g} to {high:g} '
                              '[degrees]' + ', with a decimal point' * (',' in str(value)))
@@ -133,17 +132,10 @@ def declared_in(drawing: Mapping[str, 'Json'], layout: Layout) -> Dict[str, Decl
     return everybody
 
 
-def _number(value: 'Json') -> float:
-    try:
-        return as_number(value)
-    except (TypeError, ValueError):
-        return nan
-
-
 def _with_speeds(name: str, item: Mapping[str, 'Json']) -> Declared:
     """Return a robot type with its speeds, and no rules yet."""
     def speed_mps(key: str, default: float) -> float:
-        value = _number(item.get(key, default))
+        value = number_or_nan(item.get(key, default))
         if not (value == 0.0 or _SLOWEST_MPS <= value < 100.0):
             raise SiteError(f'robot type {name}: {key} is {item[key]!r}: it must be 0 (it cannot '
                             f'drive that way) or at least {_SLOWEST_MPS} [m/s], with a decimal '
