@@ -74,7 +74,8 @@ _MODULES = {
         'chronicle chronicle_file chronicle_writer notes replay wording',
     ('coordinator', 'coordinator.replication'): 'disk_watch group presence restore snapshots',
     ('coordinator', 'coordinator.right_of_way'):
-        'advice areas pushing traffic units untangling wish=reservation_request',
+        'advice areas pushing traffic units untangling=deadlock_resolution '
+        'wish=reservation_request',
     ('coordinator', 'coordinator.state'):
         'bars commands ended=ended_orders events fleet_state frozen keeper legs operating '
         'order_acts order_book pauses records saga saga_diagram slots',
@@ -85,7 +86,7 @@ _MODULES = {
     ('coordinator.right_of_way', 'coordinator.right_of_way'):
         'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
         'rings=wait_graph street_loads=congestion survey=next_units '
-        'ways=planned_routes wish=reservation_request',
+        'untangling=deadlock_resolution ways=planned_routes wish=reservation_request',
     ('coordinator.right_of_way', 'routing'): 'reach=reachability',
     ('coordinator.state', 'coordinator.state'):
         'ended=ended_orders memory=id_retention robot_acts=robot_events ties=order_dependencies '

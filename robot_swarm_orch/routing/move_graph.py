@@ -5,7 +5,7 @@ The roadmap as deadlock resolution sees it: nodes where robots can wait, and mov
 
 A move is one lane, or the whole passage through a door or a lift, because nobody waits in a
 doorway. It is possible while no other robot is on a node that it locks, and every area that it
-enters has room. Free zones have no moves: robots steer freely there.
+enters has room. In a free zone, moves lead between its entrances and places.
 """
 
 from typing import Dict, FrozenSet, Iterator, List, NamedTuple, Tuple
@@ -67,8 +67,6 @@ class MoveGraph:
             paths: List[Nodes] = [(start, first)]
             seen = {start, first}
             for path in paths:  # grows while it is traversed
-                if site.free_zone_on(*path[-2:]) is not None:
-                    continue
                 if path[-1] not in site.guards:
                     yield path
                     continue

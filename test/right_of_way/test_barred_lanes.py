@@ -3,6 +3,7 @@
 """What people are told that keeps a robot is what keeps it."""
 
 from dataclasses import dataclass, field
+from types import SimpleNamespace
 
 from floor_rig import Floor
 from hypothesis import given, settings, strategies as st
@@ -50,7 +51,9 @@ class Scene:
                       pauses=Pauses(robots={f'r{one}' for one in self.paused},
                                     areas=self.paused_areas))
         keeper = floor.keeper
-        floor.traffic._making_way.advisor.holds_back = self.planned.__contains__
+        floor.traffic._hindrances._resolution = SimpleNamespace(
+            is_active=True, involves=lambda robot: False, refusal=lambda robot, nodes: (
+                (floor.traffic._wishes[robot].needs[0], None) if robot in self.planned else None))
         for other in self.gone | self.bodies:
             keeper.clear(f'r{other}', () if other in self.gone else self.ways[other][:1])
         drivers = [one for one in range(len(self.ways)) if one not in self.gone | self.bodies]

@@ -3,12 +3,16 @@
 """Whole fleets in which robots have to let each other pass, with real agents and coordinators."""
 
 import pytest
+from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
 from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.site import load_site
 
 # west - n1 - n2 - n3 - n4 - n5 - east, with a bay beside n3
 CORRIDOR = {
@@ -108,6 +112,21 @@ def test_a_robot_with_a_low_battery_goes_first(plans):
                  [go('r1', 'east')])
     assert result.passed, result.summary()
     assert plans[0][1] == 1
+
+
+def test_robots_on_their_way_into_and_out_of_a_free_zone_pass_in_its_only_corridor(plans):
+    site = load_site({**CORRIDOR, 'free_zones': {'hall': {
+        'polygon': [[12.9, -4], [20, -4], [20, 4], [12.9, 4]], 'doors': ['n6']}},
+        'places': {'west': ['station', 'n0'], 'pad': ['station', 'hall', 18, 2],
+                   'spare': ['parking', 'hall', 18, -2]}})
+    node = site.node_named
+    errands = Errands({'r1': iter([node('pad')]), 'r2': iter([node('west')])})
+    cluster = Cluster(site, 2, 1, ClusterOptions(
+        coordinator=CoordinatorConfig(voters=('c1',)), orders=False, step_s=0.05),
+        leader=errands.lead, placement=[('r1', node('n4')), ('r2', node('n5'))])
+    cluster.run(120.0, until=lambda: len(errands.reached) == 2)
+    assert len(errands.reached) == 2 and not cluster.judges.violations()
+    assert plans
 
 
 def occupied_goal():

@@ -1,13 +1,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Who waits for ever, who is pushed where, and plans for a few robots; without any motion."""
+"""Who waits for ever, and who is pushed where; without any motion."""
 
 import random
 
 import pytest
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.pushing import hopeless, Pusher, Stander
-from robot_swarm_orch.coordinator.right_of_way.untangling import untangle
 from robot_swarm_orch.site import load_site
 
 
@@ -116,39 +115,6 @@ def test_an_idle_robot_does_not_make_way_into_the_way_of_who_pushes_it():
     floor.put(2, '2,0')
     pusher = Pusher(*floor.world())
     assert pusher.push(1) and floor.names(pusher.advice) == {1: '2,0', 2: '2,1'}
-
-
-def test_a_robot_in_a_dead_end_is_planned_past_where_pushing_would_leave_it_in_the_way():
-    floor = Floor('.....', '##.##')
-    floor.put(1, '3,0', '4,0', ['4,0'])
-    floor.put(2, '4,0', '0,0', ['3,0'], since_s=1.0)
-    moves = untangle(1, *floor.world())
-    at = {1: floor.node('3,0'), 2: floor.node('4,0')}
-    for number, node in moves:
-        assert node in floor.site.successors[at[number]] and node not in at.values()
-        at[number] = node
-    assert at[1] == floor.node('4,0')
-
-
-def test_what_cannot_be_planned_is_not():
-    floor = Floor('..')
-    floor.put(1, '0,0', '1,0', ['1,0'])
-    floor.put(2, '1,0', '0,0', ['0,0'])
-    assert untangle(1, *floor.world()) == ()
-
-
-def test_the_moves_of_a_plan_are_told_one_after_another_and_others_of_it_are_held_back():
-    floor = Floor('.....', '##.##')
-    floor.put(1, '3,0', '4,0', ['4,0'])
-    floor.put(2, '4,0', '0,0', ['3,0'], since_s=1.0)
-    advisor, told = Advisor(floor.site, floor.site.successors.__getitem__, floor.hops), []
-    advisor.advise(0.0, floor.standers, floor.waits(), floor.at.get)
-    while advisor.to:
-        (number, node), = advisor.to.items()
-        assert advisor.holds_back(3 - number) and not advisor.holds_back(number)
-        told.append((number, node))
-        advisor.hear(1.0, number, (node,))
-    assert told == list(untangle(1, *floor.world())) and not advisor.is_involved(1)
 
 
 def test_advice_that_nobody_follows_is_forgotten():

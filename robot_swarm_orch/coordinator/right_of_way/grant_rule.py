@@ -40,8 +40,6 @@ class GrantRule:
         first = wish.report.wanted[wish.count]
         if self._limits.is_paused(number) or self._limits.is_in_paused_area(unit):
             return Obstacle(first, 'paused')
-        if self._advisor.holds_back(number):
-            return Obstacle(first, 'plan')
         if self._resolution.is_active and (refusal := self._resolution.refusal(number, unit)):
             return Obstacle(refusal[0], 'plan', refusal[1])
         if not unit:

@@ -46,8 +46,7 @@ class MakingWay:
         self._situation = situation
         self._watch = ProgressWatch(requests, waits, situation.waits_for_device)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to,
-                               searches=bool(graph.site.free_zones),
-                               closed_to=restrictions.closed_to)
+                               restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0
         self._advice: List[Tuple[int, int]] = []
@@ -128,7 +127,9 @@ class MakingWay:
                   waits_for: Mapping[int, List[int]]) -> List[int]:
         """Return who is in a deadlock at a bridge, makes no progress, or cannot wait to charge."""
         robots = {robot for robot in deadlocked(waits_for, standers.keys() - waits_for.keys())
-                  if self.advisor.is_near_a_bridge(standers[robot], waits_for, standers)}
+                  if standers[robot].goal >= 0 and any(
+                      standers[one].node in self._graph.site.bridge_ends
+                      for one in (robot, *waits_for[robot]) if one in standers)}
         robots.update(self._watch.stalled(now_s, self._move_s))
         robots.update(
             robot for robot, request in self._requests.items() if self._situation.is_urgent(robot)

@@ -83,15 +83,6 @@ class Pusher:
         self._tried = set()
         self._taken = set()
 
-    def has_tried(self, number):
-        """Return whether a robot was pushed in this round, or is to be left alone."""
-        return number in self._tried
-
-    def leave(self, number):
-        """Leave a robot alone in this round."""
-        self._tried.add(number)
-        self._taken.add(self._standers[number].node)
-
     def push(self, number, ahead=frozenset()):
         """
         Find a next node for a robot at rest; return whether there is one.

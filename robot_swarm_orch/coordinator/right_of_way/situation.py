@@ -43,7 +43,8 @@ class Situation:
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
         self._obstacles = obstacles
         self._unwelcome = graph.site.escape.union(
-            graph.site.places[name].node for name in graph.site.stations)
+            (graph.site.places[name].node for name in graph.site.stations),
+            *(zone.doors for zone in graph.site.free_zones))
         self._urgent_below = 0.5 * (config.battery_reserve + config.charge_below)
 
     def rests_at(self, robot: int) -> Optional[int]:

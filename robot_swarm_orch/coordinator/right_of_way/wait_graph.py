@@ -64,7 +64,8 @@ class WaitGraph:
         """Return who leads a robot's queue; None for a cycle, or if no robot is the obstacle."""
         def holder(one: int) -> List[int]:
             obstacle = self._requests[one].obstacle
-            return [obstacle.holder] if obstacle and obstacle.holder in self._requests else []
+            other = obstacle.holder if obstacle else None
+            return [other] if other is not None and other in self._requests else []
         *_, last = breadth_first([robot], holder)
         return None if self._requests[last].obstacle else self._requests[last]
 

@@ -26,8 +26,8 @@ def stalls_of(now_s: float, site: Site, names: Sequence[str], trips: Mapping[int
     for first in sorted(trips, key=lambda number: (since_s[number], number)):
         if first in seen:
             continue
-        numbers = [one for one in breadth_first([first], links.__getitem__)
-                   if isinstance(one, int) and one in trips]
+        linked: Iterator[Hashable] = breadth_first([first], links.__getitem__)
+        numbers = [one for one in linked if isinstance(one, int) and one in trips]
         seen.update(numbers)
         stalls.append(_stall(site, {names[one]: trips[one] for one in numbers},
                              now_s - since_s[first]))

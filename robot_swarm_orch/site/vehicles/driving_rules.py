@@ -73,10 +73,6 @@ class DrivingRules:
         """Return whether the type may turn at a node."""
         return node not in self.fixed_yaws
 
-    def may_follow(self, z: int, a: int, b: int) -> bool:
-        """Return whether the lane a->b may follow z->a."""
-        return self.is_open(z, a) and self.is_open(a, b)
-
     def heading_at(self, node: int) -> Optional[Heading]:
         """Return the heading of the place at a node, None if any will do."""
         return self.headings.get(node)
