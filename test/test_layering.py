@@ -47,7 +47,7 @@ ALLOWED = {
             'routing', 'vda5050', 'viz'},
     'sizing': {'client', 'maps', 'sheets', 'sim'},
     'site_editor': {'maps', 'sim', 'sizing'},
-    'order_sheets': {'coordinator', 'gateway', 'sheets'},
+    'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
     'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
               'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
               'vda5050', 'viz'},

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts orders, statuses, log pages and errors to and from the JSON of the HTTP API."""
 
-from dataclasses import asdict, fields, is_dataclass
+from dataclasses import asdict, fields
 from datetime import datetime, timezone
 import json
-from typing import Any, Optional, Union
+from typing import Any, Callable, Optional, Union
 
 from robot_swarm_orch.client.errors import (
     ClientError, NotAuthorized, OrderIdReused, Rejected)
@@ -13,41 +13,47 @@ from robot_swarm_orch.client.log_pages import state_named
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import Fault, Refusal
-from robot_swarm_orch.domain.orders import Leg, LogLine, Order, OrderStatus
+from robot_swarm_orch.domain.orders import Leg, LogLine, MOMENTS, Order, OrderStatus
 from robot_swarm_orch.util.documents import Document
 
-_TIMES = {'deadline_s': 'deadline', 'created_s': 'created_at', 'not_before_s': 'not_before',
-          'appointment_s': 'appointment'}
 _SET_BY_GATEWAY = ('trace_id', 'client')
+_NULL_IF_EMPTY = ('robot', 'group', 'action', 'confirm')
 _CODES = {'malformed': Refusal.MALFORMED, 'too-large': Refusal.MALFORMED,
           'invalid': Refusal.INVALID, 'key-reused': Refusal.ID_REUSED, 'too-old': Refusal.TOO_OLD,
           'conflict': None}
 
 
-def write_order(part: Union[Order, Leg, Work]) -> Document:
-    """
-    Return the request body of an order, or of a part of it.
+def _timestamp(time_s: float) -> str:
+    return datetime.fromtimestamp(time_s, timezone.utc).isoformat()
 
-    Fields have the same names in both, except for times. Defaults are left out, so that an older
-    gateway accepts every order that it can execute.
+
+def write_order(part: Union[Order, Leg, Work], is_full: bool = False,
+                write_time: Callable[[float], Optional[str]] = _timestamp) -> Document:
+    """
+    Return the JSON of an order, or of a part of it; is_full: with every field, as in a response.
+
+    Fields have the same names in both, except for times. A request leaves out defaults, so that an
+    older gateway accepts every order that it can execute.
     """
     body: Document = {}
     for field in fields(part):
         name, value = field.name, getattr(part, field.name)
-        if value == field.default or name in _SET_BY_GATEWAY:
+        if not is_full and (value == field.default or name in _SET_BY_GATEWAY):
             continue
-        if name in _TIMES:
-            body[_TIMES[name]] = datetime.fromtimestamp(value, timezone.utc).isoformat()
+        if name in MOMENTS:
+            body[MOMENTS[name]] = write_time(value)
         elif name == 'kind':
             body[name] = value.name.lower()
         elif name == 'work':
-            body.update(write_order(value))
+            body.update(write_order(value, is_full))
         elif name == 'legs':
-            body[name] = [write_order(leg) for leg in value]
-        elif is_dataclass(value) and not isinstance(value, type):
-            body[name] = asdict(value)
+            body[name] = [write_order(leg, is_full) for leg in value]
+        elif name in _NULL_IF_EMPTY:
+            body[name] = asdict(value) if value and name == 'confirm' else value or None
+        elif isinstance(value, tuple):
+            body[name] = dict(value) if name.endswith('parameters') else list(value)
         else:
-            body[name] = dict(value) if name.endswith('parameters') else value
+            body[name] = value
     return body
 
 

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orders as they are handed in, and what the world is told of them."""
 
-from dataclasses import astuple, dataclass, field, replace
+from dataclasses import astuple, dataclass, field, fields, replace
 from enum import IntEnum
 from hashlib import blake2b
 import re
-from typing import Any, Iterable, Optional, Tuple
+from typing import Any, Dict, Iterable, Optional, Tuple
 
-from robot_swarm_orch.domain.action_parameters import PLAIN, Work
+from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import composed_fields
@@ -120,6 +120,7 @@ class OrderSpec:
     appointment_s: float = 0.0
     repeat: str = ''
     work: Work = PLAIN
+    # New fields go here, each a bool, int, float or str with a default: see `ADDED_FIELDS`.
 
     @property
     def only_asks(self) -> bool:
@@ -127,15 +128,26 @@ class OrderSpec:
         return self.kind in (OrderKind.MOVE, OrderKind.GO) and not self.drop
 
     @property
+    def added(self) -> Parameters:
+        """Return (name, value) of the `ADDED_FIELDS` that differ from their defaults."""
+        return tuple([(name, type(default)(getattr(self, name)))
+                      for name, default in ADDED_FIELDS.items() if getattr(self, name) != default])
+
+    @property
     def terms(self) -> tuple:
         """Return what it says of others, of time and of its steps, () if nothing."""
         terms = self.group, self.after, float(self.not_before_s), float(self.appointment_s)
         works = tuple(_plain(part.work) for part in (self, *self.legs))
-        if any(works):
-            terms += self.repeat, works
+        if any(works) or ADDED_FIELDS and self.added:
+            terms += self.repeat, works, *self.added
         elif self.repeat:
             terms += self.repeat,
         return terms if any(terms) else ()
+
+
+_DEFAULTS = {one.name: one.default for one in fields(OrderSpec)}
+ADDED_FIELDS: Dict[str, Any] = dict(list(_DEFAULTS.items())[list(_DEFAULTS).index('work') + 1:])
+"""Defaults of the fields behind `work`, which messages, HTTP and the log carry by name."""
 
 
 @dataclass(frozen=True, slots=True)

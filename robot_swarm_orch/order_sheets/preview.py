@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Turns an uploaded spreadsheet into request bodies, and finds what the fleet would reject."""
 
-from dataclasses import asdict, replace
-from datetime import datetime, timezone
+from dataclasses import replace
+from datetime import datetime
 from functools import lru_cache
 import json
-from typing import Any, Callable, Dict, List, Optional, Sequence, Tuple
+from typing import Callable, Dict, Optional, Sequence, Tuple
 
 from pydantic import ValidationError
+from robot_swarm_orch.client.http_json import write_order
 from robot_swarm_orch.coordinator.intake import why_refused
 from robot_swarm_orch.domain.error_codes import faults_of
 from robot_swarm_orch.domain.orders import content_digest, Order
@@ -79,7 +80,8 @@ def _place_finder(site: Site) -> Callable[[str], str]:
 
 
 def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Document:
-    body = _body(order)
+    body = {name: value for name, value in write_order(order).items() if value}
+    body['priority'] = order.priority
     try:
         submitted = GivenOrder.model_validate(body).value(order.order_id, '', '')
     except ValidationError as error:
@@ -94,25 +96,3 @@ def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Docum
 def _error(where: str, words: str) -> Document:
     field = where.partition('/')[0]
     return {'column': _COLUMNS.get(field, field.replace('_', ' ')), 'detail': words}
-
-
-def _body(order: Order) -> Dict[str, Any]:
-    """Return an order as `POST /orders` takes it."""
-    work = order.work
-    lists: Dict[str, List[str]] = {
-        name: list(getattr(order, name)) for name in ('alternates', 'places', 'tools', 'after')}
-    fields = {
-        'order_id': order.order_id, 'kind': order.kind.name.lower(), **lists,
-        **{name: getattr(order, name) for name in (
-            'pick', 'drop', 'load_id', 'load_mass_kg', 'robot', 'group', 'repeat')},
-        **{name: _timestamp(getattr(order, f'{name}_s'))
-           for name in ('deadline', 'not_before', 'appointment')},
-        **{name: dict(getattr(work, name))
-           for name in ('parameters', 'pick_parameters', 'drop_parameters')},
-        'action': work.action, 'repeatable': work.repeatable,
-        'confirm': work.confirm and asdict(work.confirm)}
-    return {**{name: value for name, value in fields.items() if value}, 'priority': order.priority}
-
-
-def _timestamp(time_s: float) -> str:
-    return datetime.fromtimestamp(time_s, timezone.utc).isoformat() if time_s else ''

@@ -9,7 +9,8 @@ from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainVal
 from robot_swarm_orch.domain.action_parameters import (
     PARAMETERS_MAX, parameters_of, why_no_value, Work)
 from robot_swarm_orch.domain.confirmations import Confirm, PROMPT_MAX, TIMEOUT_MAX_S, TIMEOUT_S
-from robot_swarm_orch.domain.orders import AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind
+from robot_swarm_orch.domain.orders import (
+    ADDED_FIELDS, AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind)
 from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.gateway.schemas.given import (
     ACTION, AnyOrderId, Choices, Given, Group, MANY_MAX, Moment, ORDER_ID, Places, Priority,
@@ -154,7 +155,8 @@ class GivenOrder(GivenWork):
             tuple(self.places), tuple(leg.value() for leg in self.legs), self.robot or '',
             _SINGLE.unpack(_SINGLE.pack(self.load_mass_kg))[0], tuple(self.tools), client,
             self.created_at or 0.0, self.group or '', tuple(self.after), self.not_before or 0.0,
-            self.appointment or 0.0, self.repeat, self.work())
+            self.appointment or 0.0, self.repeat, self.work(),
+            **{name: getattr(self, name) for name in ADDED_FIELDS})
 
 
 class GivenOrders(Given):

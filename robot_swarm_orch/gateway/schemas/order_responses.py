@@ -3,16 +3,16 @@
 """Response models for orders."""
 
 from collections import Counter
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, create_model, Field
+from robot_swarm_orch.client.http_json import write_order
 from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
-from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
-    Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
+    ADDED_FIELDS, Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, moment, Problem, STATES, ToldReason, ToldStatus)
 from robot_swarm_orch.types import LogLine
@@ -98,18 +98,16 @@ class ToldLeg(ToldWork):
     load_id: str
 
 
-class ToldOrder(ToldWork):
+_Added: Any = create_model('_Added', **{  # type: ignore[call-overload]
+    name: (type(default), default) for name, default in ADDED_FIELDS.items()})
+
+
+class ToldOrder(_Added, ToldLeg):
     """An order as submitted, including later changes."""
 
     order_id: str
-    kind: str
-    pick: str
-    drop: str
-    alternates: List[str]
-    places: List[str]
     legs: List[ToldLeg]
     robot: Optional[str]
-    load_id: str
     load_mass_kg: float
     tools: List[str]
     priority: int
@@ -200,25 +198,7 @@ def _tell_facts(facts: OrderFacts) -> Document:
 
 def tell_order(order: Order) -> ToldOrder:
     """Return an order."""
-    return ToldOrder(
-        order_id=order.order_id, kind=order.kind.name.lower(), pick=order.pick, drop=order.drop,
-        alternates=list(order.alternates), places=list(order.places), legs=[
-            ToldLeg(kind=leg.kind.name.lower(), pick=leg.pick, drop=leg.drop,
-                    alternates=list(leg.alternates), places=list(leg.places), load_id=leg.load_id,
-                    **_tell_work(leg.work))
-            for leg in order.legs],
-        robot=order.robot or None, load_id=order.load_id, load_mass_kg=order.load_mass_kg,
-        tools=list(order.tools), priority=order.priority, deadline=moment(order.deadline_s),
-        client=order.client, group=order.group or None, after=list(order.after),
-        not_before=moment(order.not_before_s), appointment=moment(order.appointment_s),
-        repeat=order.repeat, **_tell_work(order.work))
-
-
-def _tell_work(work: Work) -> Document:
-    return {'action': work.action or None, 'repeatable': work.repeatable,
-            'parameters': dict(work.parameters), 'pick_parameters': dict(work.pick_parameters),
-            'drop_parameters': dict(work.drop_parameters),
-            'confirm': asdict(work.confirm) if work.confirm else None}
+    return ToldOrder(**write_order(order, True, moment))
 
 
 def _facts_of(page: OrderPage) -> Optional[OrderFacts]:

@@ -3,13 +3,13 @@
 """Converts the action parameters of an order between messages and values."""
 
 from dataclasses import asdict
-from typing import Any, List, Sequence, Tuple, Union
+from typing import Any, Dict, List, Sequence, Tuple, Union
 
 from rcl_interfaces.msg import Parameter, ParameterType, ParameterValue
 from robot_swarm_orch.domain.action_parameters import (
     Parameters, PARAMETERS_MAX, PLAIN, why_no_value, Work)
 from robot_swarm_orch.domain.confirmations import confirm_of
-from robot_swarm_orch.domain.orders import Leg, LEGS_MAX, Order
+from robot_swarm_orch.domain.orders import ADDED_FIELDS, Leg, LEGS_MAX, Order
 from robot_swarm_orch.msg import OrderWork
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, short_text
 
@@ -21,6 +21,9 @@ _BY_TYPE = dict(_FIELDS.values())
 # OrderWork is part of arrays and services, so it cannot gain fields. A confirmation travels in
 # parameters with this prefix, which no other parameter may have, and earlier releases reject.
 _CONFIRM = 'confirm/'
+# Nor can OrderTerms. The `ADDED_FIELDS` of an order are the parameters of a leg with this number,
+# which earlier releases reject too.
+_ADDED = -2
 
 
 def write_parameters(parameters: Parameters) -> List[Parameter]:
@@ -51,7 +54,8 @@ def read_parameters(msg: Any, field: str, told: Sequence[Parameter]) -> Paramete
 def write_work(order: Order) -> List[OrderWork]:
     """Return the messages of how an order and its legs are done, of those that say something."""
     parts: Tuple[Union[Order, Leg], ...] = (order, *order.legs)
-    return [OrderWork(
+    more = [OrderWork(leg=_ADDED, parameters=write_parameters(order.added))] if order.added else []
+    return more + [OrderWork(
         leg=number, action=part.work.action, repeatable=part.work.repeatable,
         parameters=write_parameters(part.work.parameters + _of_confirm(part.work)),
         pick_parameters=write_parameters(part.work.pick_parameters),
@@ -77,9 +81,13 @@ def _work_of(msg: Any, one: OrderWork) -> Work:
                 read_parameters(msg, 'work', one.drop_parameters), confirm if of_confirm else None)
 
 
-def read_work(msg: Any, told: Sequence[OrderWork]) -> Tuple[Tuple[int, Work], ...]:
-    """Return (number of the leg, or -1, and its work) for each of the messages in `msg.work`."""
-    found = {one.leg: _work_of(msg, one) for one in told[:LEGS_MAX + 2]}
-    if len(found) < len(told) or not all(-1 <= leg < LEGS_MAX for leg in found):
+def read_work(msg: Any, told: Sequence[OrderWork]) -> Dict[str, Any]:
+    """Return `works` and the added fields in the messages of `msg.work`, for `with_terms`."""
+    found = {one.leg: _work_of(msg, one) for one in told[:LEGS_MAX + 3]}
+    if len(found) < len(told) or not all(_ADDED <= leg < LEGS_MAX for leg in found):
         refuse(msg, 'work', 'it names a leg twice, or a leg that does not exist')
-    return tuple(found.items())
+    added = found.pop(_ADDED, None)
+    if added and not (added.parameters and all(
+            type(value) is type(ADDED_FIELDS.get(name)) for name, value in added.parameters)):
+        refuse(msg, 'work', f'leg {_ADDED} must have fields of an order, with their types')
+    return dict(added.parameters if added else (), works=tuple(found.items()))

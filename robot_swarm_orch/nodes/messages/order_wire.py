@@ -117,7 +117,7 @@ class OrderWire:
                 'not_before_s': seconds_of(msg.not_before),
                 'appointment_s': seconds_of(msg.appointment),
                 'repeat': short_text(msg, 'repeat', msg.repeat),
-                'works': read_work(msg, msg.work)}
+                **read_work(msg, msg.work)}
 
     @staticmethod
     def _read_leg(msg, number):
