@@ -25,13 +25,14 @@ from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.routes import add_login_routes
-from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes.acts import add_act_routes
 from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.audit import add_audit_routes
 from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
@@ -118,11 +119,7 @@ class Gateway:
             with self.film:
                 yield
             await self.close()
-        app = FastAPI(openapi_url=None, docs_url=None, redoc_url=None, lifespan=life,
-                      redirect_slashes=False,
-                      generate_unique_id_function=lambda route: route.name)
-        app.router.route_class = GuardedRoute
-        app.state.gate = self.gate
+        app = Api(self.gate, life)
         names = Names(site, self.gate.port)
         add_order_routes(app, self.gate, names)
         add_group_routes(app, self.gate)

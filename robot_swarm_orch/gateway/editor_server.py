@@ -12,17 +12,18 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import AsyncIterator, Tuple
 
-from fastapi import FastAPI
 from fastapi.responses import JSONResponse, Response
 from robot_swarm_orch.gateway.app import add_refusals
-from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.site_editor import (
     add_draft_routes, GivenFile, PATH, SiteFile, SizingCompute)
 from robot_swarm_orch.gateway.routes.web_ui import add_page
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.text_files import read_text
 
@@ -55,20 +56,17 @@ class EditorServer:
         text = read_text(self._path, 'site file') if self._path.exists() else ''
         return SiteFile(self._path.name, text, can_save=True)
 
-    def _application(self) -> FastAPI:
+    def _application(self) -> Api:
         @asynccontextmanager
-        async def life(app: FastAPI) -> AsyncIterator[None]:
+        async def life(app: Api) -> AsyncIterator[None]:
             yield
             self._studio.close()
-        app = FastAPI(openapi_url=None, docs_url=None, redoc_url=None, lifespan=life,
-                      redirect_slashes=False)
-        app.router.route_class = GuardedRoute
-        app.state.gate = Gate(self.config, None, _NoFleet())
+        app = Api(Gate(self.config, None, _NoFleet()), life)
         add_page(app)
         add_draft_routes(app, self._studio, self._file, EditorFiles.beside(self._path),
                          self._compute)
 
-        @app.post(f'{PATH}/save', include_in_schema=False, openapi_extra=needs('admin'))
+        @app.serve(f'POST {PATH}/save', 'admin')
         async def save(given: GivenFile) -> Response:
             """Write the drawing into its file, and return the text."""
             answer = await self._studio.ask(do='write', **dict(given))
@@ -79,13 +77,10 @@ class EditorServer:
 
     def _write(self, text: str) -> None:
         """Write the file whole, or leave it as it is; raise Problem."""
-        new = self._path.with_name(f'{self._path.name}.new')
         try:
-            new.write_text(text, encoding='utf-8', newline='')
-            new.replace(self._path)
+            write_whole(self._path, text.encode())
         except OSError as error:
-            raise Problem('conflict', f'cannot write {self._path}: {error.strerror}'
-                          ) from error
+            raise Problem('conflict', f'cannot write {self._path}: {error.strerror}') from error
 
     def turn_away(self) -> None:
         """Refuse what comes from now on, and end what is tried."""

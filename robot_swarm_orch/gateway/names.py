@@ -28,6 +28,14 @@ class Names:
         """Return the fleet as a leader told it last, however long ago; None if none ever did."""
         return self._port.last_view()
 
+    def seen(self) -> FleetView:
+        """Return the fleet at a glance; raise Problem without a leader."""
+        view = self._port.view()
+        if view is None:
+            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0,
+                          leader=self._port.leader())
+        return view
+
     def node(self, name: str, where: str) -> int:
         """
         Return the node of a place, or of a node's own name; raise Problem.
@@ -77,10 +85,7 @@ class Names:
 
     def check_robot(self, name: str) -> FleetView:
         """Return the fleet at a glance; raise Problem for a robot that is not enrolled there."""
-        view = self._port.view()
-        if view is None:
-            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0,
-                          leader=self._port.leader())
+        view = self.seen()
         if name not in view.robots:
             raise Problem('not-found', f'there is no robot {name!r}'
                           + did_you_mean(name, view.robots))

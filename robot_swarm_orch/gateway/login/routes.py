@@ -12,16 +12,17 @@ import secrets
 from typing import Annotated, Optional, TYPE_CHECKING
 from urllib.parse import quote, unquote
 
-from fastapi import FastAPI, Request
+from fastapi import Request
 from fastapi.responses import RedirectResponse, Response
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.users import PASSWORD_MAX
-from robot_swarm_orch.gateway.middleware.gate import address_of, ANYBODY, Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import address_of, ANYBODY, Gate
 from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.middleware.shield import CALLBACK_PATH
 from robot_swarm_orch.gateway.middleware.tokens import Caller
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.supervision import LOG
 
 if TYPE_CHECKING:
@@ -52,11 +53,11 @@ class SessionStatus(BaseModel):
     provider_url: Optional[str] = Field(description='where single sign-on starts')
 
 
-def add_login_routes(app: FastAPI, gate: Gate, login: Authenticator) -> None:
+def add_login_routes(app: Api, gate: Gate, login: Authenticator) -> None:
     """Add the routes to an application."""
     config = gate.config
 
-    @app.get(SESSION_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'GET {SESSION_PATH}', ANYBODY)
     async def get_session(request: Request) -> SessionStatus:
         login.check_csrf(request)
         cookie = request.cookies.get(login.cookie_name, '')
@@ -67,7 +68,7 @@ def add_login_routes(app: FastAPI, gate: Gate, login: Authenticator) -> None:
             tokens=bool(config.keys_file or login.provider),
             provider_url=config.public_url + START_PATH if login.openid else None)
 
-    @app.post(SESSION_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'POST {SESSION_PATH}', ANYBODY)
     async def sign_in(given: GivenPassword, request: Request) -> Response:
         name, address = given.name.strip(), address_of(request)
         user = login.users.get(name)
@@ -82,7 +83,7 @@ def add_login_routes(app: FastAPI, gate: Gate, login: Authenticator) -> None:
         gate.note(caller, 'sign in', f'as {caller.role}, from {address}')
         return response
 
-    @app.delete(SESSION_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'DELETE {SESSION_PATH}', ANYBODY)
     async def sign_out(request: Request) -> Response:
         login.check_csrf(request)
         cookie, response = request.cookies.get(login.cookie_name, ''), Response(status_code=204)
@@ -97,7 +98,7 @@ def add_login_routes(app: FastAPI, gate: Gate, login: Authenticator) -> None:
         _add_openid_routes(app, gate, login, login.openid)
 
 
-def _add_openid_routes(app: FastAPI, gate: Gate, login: Authenticator, openid: 'OpenIdClient'
+def _add_openid_routes(app: Api, gate: Gate, login: Authenticator, openid: 'OpenIdClient'
                        ) -> None:
     from robot_swarm_orch.gateway.login.openid import Rejected
     from robot_swarm_orch.gateway.login.provider import ProviderError
@@ -111,7 +112,7 @@ def _add_openid_routes(app: FastAPI, gate: Gate, login: Authenticator, openid: '
         query = f'?login={failure}' if failure else ''
         return RedirectResponse(f'/{path}{query}{mark}{fragment}', 303)
 
-    @app.get(START_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'GET {START_PATH}', ANYBODY)
     async def start_openid(request: Request, page: str = '', fresh: bool = False) -> Response:
         secret = secrets.token_urlsafe(32)
         try:
@@ -122,7 +123,7 @@ def _add_openid_routes(app: FastAPI, gate: Gate, login: Authenticator, openid: '
                     f'{secret}.{quote(page if _PAGE(page) else "", safe="")}', _ATTEMPT_S, 'Lax')
         return response
 
-    @app.get(CALLBACK_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'GET {CALLBACK_PATH}', ANYBODY)
     async def finish_openid(request: Request) -> Response:
         wait_s = callbacks.wait_s(gate.wall_clock(), address_of(request))
         if wait_s:

@@ -15,7 +15,7 @@ import json
 import re
 import secrets
 import time
-from typing import Annotated, Any, Callable, Optional, Protocol
+from typing import Annotated, Any, Callable, get_origin, Optional, Protocol
 
 from fastapi import Request
 from fastapi.exceptions import RequestValidationError
@@ -150,7 +150,7 @@ class Gate:
         if self._verifier is not None and is_limited and route.openapi_extra['x-role'] != ANYBODY:
             await self._verifier.fetch_key(token_of(request))
         caller = self.admit(request, route.openapi_extra['x-role'], is_limited,
-                            _STATIC_COST if 'x-static' in (route.openapi_extra or {}) else 1.0)
+                            _STATIC_COST if 'x-static' in route.openapi_extra else 1.0)
         request.state.caller = caller
         strict = _StrictRequest(request.scope, request.receive)
         if not is_limited:  # an emergency stop fails neither for its form nor for their number
@@ -173,7 +173,7 @@ class Gate:
     async def _read_and_handle(self, request: '_StrictRequest', route: 'GuardedRoute', handler):
         """Check the body of a request and call its handler; a large body waits for its turn."""
         body = await request.body()
-        if (route.openapi_extra or {}).get('x-file'):  # not JSON: the handler reads the bytes
+        if route.openapi_extra.get('x-file'):  # not JSON: the handler reads the bytes
             return await handler(request)
         if len(body) <= LARGE_BYTES:
             await route.check_body(request)
@@ -274,13 +274,12 @@ class GuardedRoute(APIRoute):
         given = request.query_params
         if not given:
             return
-        known = {field.alias for field in self.dependant.query_params}
-        many = (self.openapi_extra or {}).get('x-many', ())
+        known = {field.alias: field.field_info.annotation for field in self.dependant.query_params}
         for name in given:
             if name not in known:
                 raise Problem('invalid', f'unknown query parameter: {name[:80]!r}; accepted: '
                               f'{", ".join(sorted(known)) or "none"}')
-            if len(given.getlist(name)) > 1 and name not in many:
+            if len(given.getlist(name)) > 1 and get_origin(known[name]) is not list:
                 raise Problem('invalid', f'duplicate query parameter: {name}')
 
     async def check_body(self, request: Request) -> None:

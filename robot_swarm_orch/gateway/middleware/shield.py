@@ -69,7 +69,7 @@ class Shield:
             allow_headers=['Authorization', 'Content-Type', 'Idempotency-Key', 'Last-Event-ID'],
             expose_headers=['Location', 'Retry-After', 'WWW-Authenticate', 'X-Request-Id']
         ) if config.origins else self._serve
-        # Routes that read a file of any media type: `needs(ROLE, **{'x-file': True})`.
+        # Routes that read a file of any media type: `Api.serve(..., file=True)`.
         self._file_paths = {route.path for route in getattr(app, 'routes', ())
                             if (getattr(route, 'openapi_extra', None) or {}).get('x-file')}
         self._waiting = set()  # tasks of requests that have no answer yet

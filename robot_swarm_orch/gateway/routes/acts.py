@@ -5,7 +5,7 @@
 import re
 from typing import Annotated
 
-from fastapi import Body, FastAPI, Request
+from fastapi import Body, Request
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.domain.command_descriptor import Interface
 from robot_swarm_orch.domain.operator_commands import (
@@ -14,6 +14,7 @@ from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import (  # noqa: F401: Area is a released name
     add_command_routes, Area, operate, Place, Robot, route, who)
 from robot_swarm_orch.gateway.schemas.given import (
@@ -28,7 +29,7 @@ _RELEASED = {'settle': {'body': GivenOutcome}, 'unload': {'body': GivenPlace, 'n
 HEARD_NOW_S = 2.0  # ten reports of a robot
 
 
-def add_act_routes(app: FastAPI, gate: Gate, names: Names) -> None:
+def add_act_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     for one in generated_for(Interface.HTTP):
         add_command_routes(app, gate, names, one, **_RELEASED.get(one.name, {}))

@@ -4,19 +4,18 @@
 
 from typing import Annotated, Iterable, List, Sequence
 
-from fastapi import FastAPI, Path, Query, Request
-from fastapi.responses import Response
+from fastapi import Path, Query, Request
 from robot_swarm_orch.gateway.alerts.book import Alert
 from robot_swarm_orch.gateway.alerts.conditions import STOP
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
-from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.alerts import (
     ALERT_ID, EXAMPLE_ID, GivenAlerts, GivenStopReason, ToldAlert, ToldAlerts)
-from robot_swarm_orch.gateway.schemas.told import answer, moment
+from robot_swarm_orch.gateway.schemas.told import moment
 
 
-def add_alert_routes(app: FastAPI, monitor: AlertMonitor) -> None:
+def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
     """Add the routes to an application."""
     def find(alert_ids: Sequence[str]) -> List[Alert]:
         monitor.check()
@@ -26,10 +25,10 @@ def add_alert_routes(app: FastAPI, monitor: AlertMonitor) -> None:
                           'current list from /alerts')
         return [one for one in alerts if one is not None]
 
-    @app.get('/alerts', tags=['sights'], response_model=ToldAlerts, openapi_extra=needs('viewer'))
+    @app.serve('GET /alerts', 'viewer', 'sights')
     async def list_alerts(ended: Annotated[bool, Query(
             description='whether to include the last 1000 alerts that ended')] = False
-    ) -> Response:
+    ) -> ToldAlerts:
         """
         List the active alerts, or the history too. Needs no leader.
 
@@ -39,11 +38,10 @@ def add_alert_routes(app: FastAPI, monitor: AlertMonitor) -> None:
         """
         monitor.check()
         book = monitor.book
-        return answer(tell_alerts(monitor, book.alerts() if ended else book.active.values()))
+        return tell_alerts(monitor, book.alerts() if ended else book.active.values())
 
-    @app.post('/alerts/acknowledge', tags=['acts'], response_model=ToldAlerts,
-              openapi_extra=needs('operator', **{'x-may-be-gone': True}))
-    async def acknowledge_alerts(request: Request, given: GivenAlerts) -> Response:
+    @app.serve('POST /alerts/acknowledge', 'operator', 'acts', may_be_gone=True)
+    async def acknowledge_alerts(request: Request, given: GivenAlerts) -> ToldAlerts:
         """
         Record that you have seen some alerts. This ends no alert and releases no stop.
 
@@ -52,19 +50,18 @@ def add_alert_routes(app: FastAPI, monitor: AlertMonitor) -> None:
         """
         alerts = find(given.alerts)
         await monitor.acknowledge(alerts, request.state.caller)
-        return answer(tell_alerts(monitor, alerts))
+        return tell_alerts(monitor, alerts)
 
-    @app.post('/alerts/{alert_id}/reason', tags=['acts'], response_model=ToldAlerts,
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @app.serve('POST /alerts/{alert_id}/reason', 'operator', 'acts', conflicts=True)
     async def add_stop_reason(
             request: Request, given: GivenStopReason,
-            alert_id: Annotated[str, Path(pattern=ALERT_ID, examples=[EXAMPLE_ID])]) -> Response:
+            alert_id: Annotated[str, Path(pattern=ALERT_ID, examples=[EXAMPLE_ID])]) -> ToldAlerts:
         """Add the reason for an emergency stop afterwards. The audit log keeps every version."""
         (alert,) = find([alert_id])
         if alert.condition.kind != STOP:
             raise Problem('conflict', 'a reason can be added only to the alert of a stop')
         await monitor.give_reason(alert, given.reason, request.state.caller)
-        return answer(tell_alerts(monitor, [alert]))
+        return tell_alerts(monitor, [alert])
 
 
 def tell_alerts(monitor: AlertMonitor, alerts: Iterable[Alert]) -> ToldAlerts:

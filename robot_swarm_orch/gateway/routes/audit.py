@@ -2,24 +2,24 @@
 # SPDX-License-Identifier: Apache-2.0
 """The routes of the audit trail: who did what, when and why."""
 
-from dataclasses import dataclass
 from typing import Annotated, List, Literal, Optional
 
-from fastapi import FastAPI, Query, Request
+from fastapi import Query, Request
 from fastapi.responses import Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, COMMANDS, END_OF_TIME_MS, PAGE_MAX, record_subject, ROUTINE,
     stop_subject)
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
 from robot_swarm_orch.gateway.audit.trail import Found, read_trail
 from robot_swarm_orch.gateway.audit.wording import reason_of, Wording
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import notes_of
-from robot_swarm_orch.gateway.schemas.given import Given, Name, ROBOT_ID, STOP_ID, TEXT
+from robot_swarm_orch.gateway.routes.api import Api, in_query
+from robot_swarm_orch.gateway.routes.commands import notes_of, told_done
+from robot_swarm_orch.gateway.schemas.given import examples, Given, Name, ROBOT_ID, STOP_ID, TEXT
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
-from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
+from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 from robot_swarm_orch.site import Site
 
 EXPORT_MAX = 20_000
@@ -69,28 +69,16 @@ class ToldTrail(BaseModel):
 class GivenLaterReason(Given):
     """A reason for an earlier action: give either `record` or `stop`."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'stop': 'fleet-0123456789ab', 'reason': 'oil spill in aisle 4'}]})
+    model_config = examples({'stop': 'fleet-0123456789ab', 'reason': 'oil spill in aisle 4'})
 
     record: Optional[str] = Field(None, pattern=_RECORD_ID, description='from GET /audit/trail')
     stop: Optional[str] = Field(None, pattern=STOP_ID, description='from GET /emergency-stop')
     reason: Name
 
 
-@dataclass(frozen=True)
-class _Filter:
-    since_s: Optional[float]
-    until_s: Optional[float]
-    categories: List[str]
-    robot: Optional[str]
-    who: str
-    search: str
-
-
-def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
+def add_audit_routes(app: Api, gate: Gate, site: Site) -> None:
     """Add the routes to an application."""
     wording, notes = Wording(site), notes_of(gate)
-    viewer = needs('viewer', **{'x-many': ['category']})
 
     def tell(record: AuditRecord) -> ToldRecord:
         return ToldRecord(
@@ -101,32 +89,31 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
                    if site.is_point(node)],
             stop=record.details.get('stop_id') or None, **wording.of(record)._asdict())
 
-    async def find(wanted: _Filter, before: Optional[str], limit: int) -> Found:
-        since_ms = round(1000 * (wanted.since_s or 0.0))
-        end = END_OF_TIME_MS if wanted.until_s is None else round(1000 * wanted.until_s), 0, 0
+    async def find(since_s: Optional[float], until_s: Optional[float], categories: List[str],
+                   robot: Optional[str], who: str, search: str, before: Optional[str],
+                   limit: int) -> Found:
+        since_ms = round(1000 * (since_s or 0.0))
+        end = END_OF_TIME_MS if until_s is None else round(1000 * until_s), 0, 0
         if since_ms >= end[0]:
             raise Problem('invalid', 'since must be before until')
         if before:
             time_ms, index, position = map(int, before.split('.'))
             end = min(end, (time_ms, index, position))
-        words = _plain(wanted.search).split()
+        words = _plain(search).split()
 
         def matches(record: AuditRecord) -> bool:
             text = _plain(f'{record.who} {wording.of(record).text} {reason_of(record)}')
             return all(word in text for word in words)
-        return await read_trail(
-            gate.port, AuditQuery(since_ms, end, tuple(wanted.categories) or COMMANDS,
-                                  wanted.robot or '', wanted.who, limit),
-            notes.unwritten(), matches if words else None)
+        query = AuditQuery(since_ms, end, tuple(categories) or COMMANDS, robot or '', who, limit)
+        return await read_trail(gate.port, query, notes.unwritten(), matches if words else None)
 
-    @app.get('/audit/trail', tags=['sights'], response_model=ToldTrail, openapi_extra=viewer)
+    @app.serve('GET /audit/trail', 'viewer', 'sights')
     async def read_audit_trail(
             since: Since = None, until: Until = None, category: Categories = [],  # noqa: B006
             robot: OfRobot = None, who: Who = '', search: Search = '',
-            before: Annotated[Optional[str], Query(
-                pattern=_CURSOR, description='`next` of the previous page',
-                examples=['2000000000000.1.0'])] = None,
-            limit: Annotated[int, Query(ge=1, le=PAGE_MAX)] = 100) -> Response:
+            before: Optional[str] = in_query(
+                _CURSOR, '2000000000000.1.0', '`next` of the previous page'),
+            limit: Annotated[int, Query(ge=1, le=PAGE_MAX)] = 100) -> ToldTrail:
         """
         Read the audit trail, newest first: who did what, when and why.
 
@@ -136,20 +123,20 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         name. Without a leader the answer has only the stops that wait to be logged, and a
         `warning`.
         """
-        found = await find(_Filter(since, until, category, robot, who, search), before, limit)
-        return answer(ToldTrail(
+        found = await find(since, until, category, robot, who, search, before, limit)
+        return ToldTrail(
             records=[tell(record) for record in found.records], warning=found.trouble,
-            next='.'.join(map(str, found.before)) if found.before else None))
+            next='.'.join(map(str, found.before)) if found.before else None)
 
-    @app.get('/audit/trail/export', tags=['sights'], response_class=Response, responses=RESPONSES,
-             openapi_extra=viewer)
+    @app.serve('GET /audit/trail/export', 'viewer', 'sights', response_class=Response,
+               responses=RESPONSES)
     async def export_audit_trail(
             since: Since = None, until: Until = None, category: Categories = [],  # noqa: B006
             robot: OfRobot = None, who: Who = '', search: Search = '', zone: QueryZone = 'UTC',
             form: Format = 'csv') -> Response:
         """Download up to 20,000 records of the audit trail as a spreadsheet."""
         place = zone_named(zone)
-        found = await find(_Filter(since, until, category, robot, who, search), None, EXPORT_MAX)
+        found = await find(since, until, category, robot, who, search, None, EXPORT_MAX)
         if found.trouble:
             raise Problem('no-consensus', found.trouble, 1.0, leader=gate.port.leader())
         if found.before:
@@ -163,8 +150,7 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
             ((local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
               reason_of(one), one.category, one.robot) for one in found.records))
 
-    @app.post('/audit/reasons', tags=['acts'], response_model=ToldAct,
-              openapi_extra=needs('operator'))
+    @app.serve('POST /audit/reasons', 'operator', 'acts')
     async def add_reason(request: Request, given: GivenLaterReason) -> ToldAct:
         """
         Add a reason to an emergency stop or another record. Earlier reasons are kept.
@@ -177,7 +163,7 @@ def add_audit_routes(app: FastAPI, gate: Gate, site: Site) -> None:
         if not await notes.add_reason(request.state.caller.subject, subject, given.reason.strip()):
             raise Problem('too-many-requests', 'too many records are waiting for the fleet: add '
                           'the reason when it is available again', 5.0)
-        return ToldAct(done=True, text='Reason added', order_id=None, order=None)
+        return told_done('Reason added')
 
 
 def _plain(text: str) -> str:

@@ -6,20 +6,18 @@ import asyncio
 from dataclasses import asdict
 from typing import Annotated, Dict, List, Optional
 
-from fastapi import FastAPI, Request
-from fastapi.responses import Response
-from pydantic import BaseModel, ConfigDict, Field
+from fastapi import Request
+from pydantic import BaseModel, Field
 from robot_swarm_orch.client.bulk_commands import carry_out, Misnamed, parts_now
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
-from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.order_submission import what_changes
-from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import rejected, who, WithReason
-from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, GivenAct, GivenChange
-from robot_swarm_orch.gateway.schemas.told import answer
+from robot_swarm_orch.gateway.schemas.given import (
+    AnyOrderId, examples, Given, GivenAct, GivenChange)
 
 ORDERS_MAX = 200
 _ORDERS_AT_ONCE = 8  # the queues of the coordinators' services hold ten requests
@@ -58,8 +56,7 @@ class ToldPlaceGroups(BaseModel):
 class GivenOrderCommand(Given):
     """One command for several orders: either `cancel` or `change`."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
-        {'order_ids': ['wms-1', 'wms-2'], 'change': {'priority': 200}}]})
+    model_config = examples({'order_ids': ['wms-1', 'wms-2'], 'change': {'priority': 200}})
 
     order_ids: Annotated[List[AnyOrderId], Field(min_length=1, max_length=ORDERS_MAX)]
     cancel: bool = False
@@ -73,28 +70,22 @@ class ToldOrderCommand(BaseModel):
     refused: Dict[str, str] = Field(description='the other orders, each with the reason')
 
 
-def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
+def add_at_once_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
-    @app.get('/areas', tags=['sights'], response_model=ToldAreas, openapi_extra=needs('viewer'))
-    async def list_areas() -> Response:
+    @app.serve('GET /areas', 'viewer', 'sights')
+    async def list_areas() -> ToldAreas:
         """List the areas and aisles of the site, and whether they are closed or paused."""
-        view = names.last_view()
-        if view is None:
-            raise Problem('no-consensus', OrderReason.NO_FLEET_STATUS(), 1.0,
-                          leader=gate.port.leader())
-        return answer(ToldAreas(areas=[ToldArea(**asdict(part))
-                                       for part in parts_now(names.site, view)]))
+        parts = parts_now(names.site, names.last_view() or names.seen())
+        return ToldAreas(areas=[ToldArea(**asdict(part)) for part in parts])
 
-    @app.get('/place-groups', tags=['sights'], response_model=ToldPlaceGroups,
-             openapi_extra=needs('viewer'))
-    async def list_place_groups() -> Response:
+    @app.serve('GET /place-groups', 'viewer', 'sights')
+    async def list_place_groups() -> ToldPlaceGroups:
         """List the place groups, which a move order may name as its pick or drop."""
-        return answer(ToldPlaceGroups(place_groups={
-            name: list(places) for name, places in names.site.place_groups.items()}))
+        return ToldPlaceGroups(place_groups={
+            name: list(places) for name, places in names.site.place_groups.items()})
 
-    @app.post('/order-commands', tags=['orders'], response_model=ToldOrderCommand,
-              openapi_extra=needs('operator'))
-    async def command_orders(request: Request, given: GivenOrderCommand) -> Response:
+    @app.serve('POST /order-commands', 'operator', 'orders')
+    async def command_orders(request: Request, given: GivenOrderCommand) -> ToldOrderCommand:
         """Cancel or change several orders. Each has its own result, and a retry is safe."""
         if given.cancel == (given.change is not None):
             raise invalid('give either cancel or change', 'body')
@@ -115,11 +106,10 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         if told.refused:
             gate.note(request.state.caller, what_of(request),
                       f'refused for {", ".join(told.refused)}')
-        return answer(told)
+        return told
 
-    @app.post('/acts', tags=['acts'], response_model=ToldAtOnce, summary='Send a bulk command',
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
-    async def act_at_once(request: Request, given: GivenAct) -> Response:
+    @app.serve('POST /acts', 'operator', 'acts', conflicts=True, summary='Send a bulk command')
+    async def act_at_once(request: Request, given: GivenAct) -> ToldAtOnce:
         """
         Close or open part of the site; pause, drain or switch the mode of several robots.
 
@@ -134,5 +124,5 @@ def add_at_once_routes(app: FastAPI, gate: Gate, names: Names) -> None:
             raise invalid(str(error), 'body/' + error.where.replace('is_all', 'all')) from error
         if not outcome.done:
             raise rejected(gate, request, outcome.text)
-        return answer(ToldAtOnce(done=True, text=outcome.text, places=list(outcome.places),
-                                 robots=list(outcome.robots)))
+        return ToldAtOnce(done=True, text=outcome.text, places=list(outcome.places),
+                          robots=list(outcome.robots))

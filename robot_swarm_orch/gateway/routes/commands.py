@@ -11,28 +11,25 @@ from dataclasses import MISSING
 from inspect import Parameter, Signature
 from typing import Annotated, Any, Callable, Dict, Optional, Tuple, Type
 
-from fastapi import Body, FastAPI, Path, Request
-from fastapi.types import DecoratedCallable
+from fastapi import Body, Request
 from pydantic import create_model, Field
 from robot_swarm_orch.domain.audit import subject_of
 from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Kind, PLACE_KINDS, ROBOT_KINDS)
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, make_command
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import of_reason, Problem
+from robot_swarm_orch.gateway.routes.api import Api, Handler, in_path
 from robot_swarm_orch.gateway.schemas.given import (
     ANY_ORDER_ID, AnyOrderId, Given, GivenReason, NAME, Name, ROBOT_ID, RobotId, Text)
 from robot_swarm_orch.gateway.schemas.told import ToldAct
 
-Robot = Annotated[str, Path(pattern=ROBOT_ID, description='id of the robot', examples=['r001'])]
-Area = Annotated[str, Path(
-    pattern=NAME, description='name of an area in the site file', examples=['packing'])]
-Place = Annotated[str, Path(
-    pattern=NAME, description='name of the place', examples=['storage_01_1_01'])]
-OrderId = Annotated[str, Path(pattern=ANY_ORDER_ID, description='id of the order',
-                              examples=['wms-4711'])]
+Robot = Annotated[str, in_path(ROBOT_ID, 'r001', 'id of the robot')]
+Area = Annotated[str, in_path(NAME, 'packing', 'name of an area in the site file')]
+Place = Annotated[str, in_path(NAME, 'storage_01_1_01', 'name of the place')]
+OrderId = Annotated[str, in_path(ANY_ORDER_ID, 'wms-4711', 'id of the order')]
 
 # What a kind of argument is called in paths, and its type there and in a body.
 _KINDS: Dict[Kind, Tuple[str, Any, Any]] = {
@@ -41,15 +38,14 @@ _KINDS: Dict[Kind, Tuple[str, Any, Any]] = {
     Kind.ORDER: ('order', OrderId, AnyOrderId), Kind.TEXT: ('', None, Text)}
 
 
-def route(app: FastAPI, name: str, path: str, /, method: str = 'POST', tag: str = 'acts',
-          **more: Any) -> Callable[[DecoratedCallable], DecoratedCallable]:
+def route(app: Api, name: str, path: str, /, method: str = 'POST', tag: str = 'acts',
+          **more: Any) -> Callable[[Handler], Handler]:
     """Return the decorator of a route that gives the command of a name, for its role."""
-    return app.api_route(
-        path, methods=[method], tags=[tag], **{'response_model': ToldAct, **more},
-        openapi_extra=needs(DESCRIPTORS[name].role, **{'x-conflicts': True}))
+    return app.serve(f'{method} {path}', DESCRIPTORS[name].role, tag, conflicts=True,
+                     **{'response_model': ToldAct, **more})
 
 
-def add_command_routes(app: FastAPI, gate: Gate, names: Optional[Names], descriptor: Descriptor,
+def add_command_routes(app: Api, gate: Gate, names: Optional[Names], descriptor: Descriptor,
                        body: Optional[Type[Given]] = None, path: str = '', name: str = '') -> None:
     """
     Add `POST /robots/{robot}/NAME` or its like for each target, and `/fleet/NAME` for none.
@@ -161,6 +157,11 @@ def rejected(gate: Gate, request: Request, reason: str, **more: Any) -> Problem:
     return of_reason(reason, 'conflict', **more)
 
 
+def told_done(text: str) -> ToldAct:
+    """Return the answer to a command that is done."""
+    return ToldAct(done=True, text=text or 'done', order_id=None, order=None)
+
+
 async def operate(gate: Gate, request: Request, command: Any,
                   given: Optional[GivenReason] = None) -> ToldAct:
     """Carry a command out, for the reason in a body; raise Problem if it is rejected."""
@@ -169,4 +170,4 @@ async def operate(gate: Gate, request: Request, command: Any,
     done, reason = await WithReason(gate, given.reason if given else '').operate(command)
     if not done:
         raise rejected(gate, request, reason)
-    return ToldAct(done=True, text=reason or 'done', order_id=None, order=None)
+    return told_done(reason)

@@ -4,21 +4,17 @@
 
 from typing import Dict
 
-from fastapi import FastAPI
-from fastapi.responses import Response
 from robot_swarm_orch.domain.fault_requests import FaultRequests
-from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
+from robot_swarm_orch.gateway.routes.commands import told_done
 from robot_swarm_orch.gateway.schemas.given import GivenFault
-from robot_swarm_orch.gateway.schemas.told import answer, ToldAct, ToldFault, ToldFaults
-from robot_swarm_orch.gateway.settings import ROLES
+from robot_swarm_orch.gateway.schemas.told import ToldAct, ToldFault, ToldFaults
 
 PATH = '/demo/faults'
-_VIEWER, _, _ADMIN = ROLES
-_REFUSES = {'x-conflicts': True}
 
 
-def add_demo_routes(app: FastAPI, folder: str) -> None:
+def add_demo_routes(app: Api, folder: str) -> None:
     """Add the routes to an application; folder: where the demo reads wishes, '' without one."""
     wishes = FaultRequests(folder)
 
@@ -28,16 +24,14 @@ def add_demo_routes(app: FastAPI, folder: str) -> None:
             raise Problem('not-found', 'fault injection is available only in `swarm demo`')
         return wishes.offered()
 
-    @app.get(PATH, tags=['demo'], response_model=ToldFaults,
-             openapi_extra=needs(_VIEWER, **_REFUSES))
-    async def list_faults() -> Response:
+    @app.serve(f'GET {PATH}', 'viewer', 'demo', conflicts=True)
+    async def list_faults() -> ToldFaults:
         """List the faults that can be injected now; none before the demo's first order."""
-        return answer(ToldFaults(faults=[
-            ToldFault(fault=kind, text=text) for kind, text in offered().items()]))
+        return ToldFaults(faults=[
+            ToldFault(fault=kind, text=text) for kind, text in offered().items()])
 
-    @app.post(PATH, tags=['demo'], response_model=ToldAct, summary='Inject a fault',
-              openapi_extra=needs(_ADMIN, **_REFUSES))
-    async def cause_fault(given: GivenFault) -> Response:
+    @app.serve(f'POST {PATH}', 'admin', 'demo', conflicts=True, summary='Inject a fault')
+    async def cause_fault(given: GivenFault) -> ToldAct:
         """
         Inject a fault into the demo fleet: real processes are killed or frozen, then restarted.
 
@@ -48,5 +42,4 @@ def add_demo_routes(app: FastAPI, folder: str) -> None:
             raise Problem('conflict', f'{given.fault!r} is not available now; available faults: '
                           + (', '.join(known) or 'none, because no orders are in progress'))
         wishes.add(given.fault)
-        return answer(ToldAct(done=True, text=f'Requested: {known[given.fault]}',
-                              order_id=None, order=None))
+        return told_done(f'Requested: {known[given.fault]}')

@@ -10,19 +10,19 @@ however many look.
 import asyncio
 from typing import Annotated, Callable, Dict, List, Optional
 
-from fastapi import FastAPI, Path, Query, Request
-from fastapi.responses import Response
+from fastapi import Query, Request
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs, what_of
+from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.routes.commands import route
 from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (
     tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldLoadSearch, ToldSlots, ToldStock)
-from robot_swarm_orch.gateway.schemas.told import answer, tell_places, ToldPlaces
+from robot_swarm_orch.gateway.schemas.told import tell_places, ToldPlaces
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 SHELF_S = 1.0
@@ -57,30 +57,26 @@ class Shelf:
         self._until_s = float('-inf')
 
 
-def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], float]) -> None:
+def add_load_routes(app: Api, gate: Gate, names: Names, clock: Callable[[], float]) -> None:
     """Add the routes to an application."""
     port, shelf = gate.port, Shelf(gate.port, clock)
 
-    @app.get('/places', tags=['sights'], response_model=ToldPlaces, openapi_extra=needs('viewer'))
-    async def list_places() -> Response:
+    @app.serve('GET /places', 'viewer', 'sights')
+    async def list_places() -> ToldPlaces:
         """List the places of the site, which orders refer to, and their loads."""
-        return answer(tell_places(names.site, await shelf.held()))
+        return tell_places(names.site, await shelf.held())
 
-    @app.get('/loads', tags=['loads'], response_model=ToldLoads, openapi_extra=needs('viewer'))
+    @app.serve('GET /loads', 'viewer', 'loads')
     async def list_loads(
-            after: Annotated[Optional[str], Query(
-                pattern=NAME, description='`next` of the previous page',
-                examples=['pallet 4711'])] = None,
-            limit: Annotated[int, Query(ge=1, le=500)] = 100) -> Response:
+            after: Optional[str] = in_query(NAME, 'pallet 4711', '`next` of the previous page'),
+            limit: Annotated[int, Query(ge=1, le=500)] = 100) -> ToldLoads:
         """List the loads that are in storage, on robots or waiting to be moved, by name."""
         page = await port.ask(LoadSearch(after=after or '', limit=limit))
-        return answer(ToldLoads(loads=[tell_load(one, names.site) for one in page.loads],
-                                next=page.next or None))
+        return ToldLoads(loads=[tell_load(one, names.site) for one in page.loads],
+                         next=page.next or None)
 
-    @app.get('/loads/{load_id}', tags=['loads'], response_model=ToldLoadPage,
-             openapi_extra=needs('viewer'))
-    async def get_load(load_id: Annotated[str, Path(
-            pattern=NAME, examples=['pallet 4711'])]) -> Response:
+    @app.serve('GET /loads/{load_id}', 'viewer', 'loads')
+    async def get_load(load_id: str = in_path(NAME, 'pallet 4711')) -> ToldLoadPage:
         """
         Get the location and history of a load.
 
@@ -90,24 +86,22 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
         if not page.loads:
             raise Problem('not-found', f'unknown load {load_id!r}'
                           + did_you_mean(load_id, page.near))
-        return answer(tell_load_page(page.loads[0], page.history, names.site))
+        return tell_load_page(page.loads[0], page.history, names.site)
 
-    @app.get('/stock', tags=['loads'], response_model=ToldStock, openapi_extra=needs('viewer'))
-    async def get_stock() -> Response:
+    @app.serve('GET /stock', 'viewer', 'loads')
+    async def get_stock() -> ToldStock:
         """Get the occupied storage places and their loads; shorter than /places."""
-        return answer(ToldStock(occupied=await shelf.held()))
+        return ToldStock(occupied=await shelf.held())
 
-    @app.get('/stock/search', tags=['loads'], response_model=ToldLoadSearch,
-             openapi_extra=needs('viewer'))
-    async def search_load(load_id: Annotated[str, Query(
-            pattern=NAME, examples=['A/B 12'])]) -> Response:
+    @app.serve('GET /stock/search', 'viewer', 'loads')
+    async def search_load(load_id: str = in_query(NAME, 'A/B 12', default=...)) -> ToldLoadSearch:
         """Find a load by any name, also one with `/` or `%`, or else similar names."""
         page = await port.ask(LoadSearch(composed(load_id)))
-        return answer(ToldLoadSearch(similar=list(page.near), load=tell_load_page(
-            page.loads[0], page.history, names.site) if page.loads else None))
+        return ToldLoadSearch(similar=list(page.near), load=tell_load_page(
+            page.loads[0], page.history, names.site) if page.loads else None)
 
     @route(app, 'occupy', '/places/slots', response_model=ToldSlots, summary='Update stock')
-    async def take_stock(request: Request, given: GivenSlots) -> Response:
+    async def take_stock(request: Request, given: GivenSlots) -> ToldSlots:
         """
         Set the contents of many storage places, for example after a stock count.
 
@@ -130,4 +124,4 @@ def add_load_routes(app: FastAPI, gate: Gate, names: Names, clock: Callable[[], 
             shelf.forget()
         if missed:
             gate.note(request.state.caller, what_of(request), f'refused: {missed[0]}')
-        return answer(ToldSlots(done=len(given.slots) - len(missed), missed=missed))
+        return ToldSlots(done=len(given.slots) - len(missed), missed=missed)

@@ -6,15 +6,15 @@ import json
 import math
 from typing import Annotated, Optional
 
-from fastapi import FastAPI, Query, Request
+from fastapi import Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.fleet_history import recall
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
-from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.told import (
-    answer, moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
+    moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
 from robot_swarm_orch.gateway.site_map import tell_site
 from robot_swarm_orch.gateway.static_content import StaticContent
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
@@ -24,19 +24,19 @@ from robot_swarm_orch.site import Site
 PIECE_MAX_S = 60.0
 
 
-def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap, port: FleetPort,
+def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, port: FleetPort,
                    is_demo: bool = False) -> None:
     """Add the routes to an application."""
     plan = StaticContent.of(json.dumps(tell_site(site), separators=(',', ':')).encode(),
                             'application/json')
 
-    @app.get('/me', tags=['sights'], response_model=ToldCaller, openapi_extra=needs('viewer'))
-    async def get_me(request: Request) -> Response:
+    @app.serve('GET /me', 'viewer', 'sights')
+    async def get_me(request: Request) -> ToldCaller:
         """Get the caller's identity and role."""
         caller = request.state.caller
-        return answer(ToldCaller(name=caller.subject, role=caller.role, demo=is_demo))
+        return ToldCaller(name=caller.subject, role=caller.role, demo=is_demo)
 
-    @app.get('/site', tags=['sights'], openapi_extra=needs('viewer'))
+    @app.serve('GET /site', 'viewer', 'sights')
     async def get_site(request: Request) -> Response:
         """
         Get the site for drawing a map: nodes, lanes, places, racks, areas and free zones.
@@ -46,7 +46,7 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
         """
         return plan.answer(request)
 
-    @app.get('/frames', tags=['sights'], openapi_extra=needs('viewer'))
+    @app.serve('GET /frames', 'viewer', 'sights')
     async def get_frames(
             since: Annotated[Optional[float], Query(
                 ge=0.0, description='fleet time [s]; default: now')] = None,
@@ -80,10 +80,9 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
                         f'{",".join(frame.text for frame in frames)}]}}',
                         media_type='application/json')
 
-    @app.get('/moment', tags=['sights'], response_model=ToldMoment,
-             openapi_extra=needs('viewer', **{'x-may-be-gone': True}))
+    @app.serve('GET /moment', 'viewer', 'sights', may_be_gone=True)
     async def get_moment(time: Annotated[float, Query(
-            ge=0.0, description='fleet time [s]', examples=[1777900811.0])]) -> Response:
+            ge=0.0, description='fleet time [s]', examples=[1777900811.0])]) -> ToldMoment:
         """
         Get robot positions at any time covered by the event log, one day by default.
 
@@ -95,18 +94,18 @@ def add_map_routes(app: FastAPI, site: Site, film: FrameProducer, heat: Heatmap,
         if not then.entry:
             raise Problem('not-found', 'the event log does not cover that time; its oldest entry '
                           f'is from {moment(then.time_s) or "an unknown time"}')
-        return answer(ToldMoment(index=then.entry, time=moment(then.time_s), frame=then.frame))
+        return ToldMoment(index=then.entry, time=moment(then.time_s), frame=then.frame)
 
-    @app.get('/heat', tags=['sights'], response_model=ToldHeat, openapi_extra=needs('viewer'))
+    @app.serve('GET /heat', 'viewer', 'sights')
     async def get_heat(
-            minutes: Annotated[float, Query(ge=5.0, le=1440.0)] = 60.0) -> Response:
+            minutes: Annotated[float, Query(ge=5.0, le=1440.0)] = 60.0) -> ToldHeat:
         """
         Get the congestion heat map: the total time that robots waited at each node.
 
         The gateway counts only while it records: `covers_s` is the time covered.
         """
         film.watch()
-        return answer(ToldHeat(covers_s=round(heat.covers_s(60.0 * minutes)), nodes=[
+        return ToldHeat(covers_s=round(heat.covers_s(60.0 * minutes)), nodes=[
             ToldWait(node=node, waited_s=round(waited_s, 1))
             for node, waited_s in heat.since(60.0 * minutes).most_common()
-            if site.is_point(node)]))
+            if site.is_point(node)])

@@ -6,12 +6,13 @@ from copy import copy
 from html import escape
 import json
 
-from fastapi import FastAPI, Request
+from fastapi import Request
 from fastapi.openapi.utils import get_openapi
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse
-from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH, VERSION
 from robot_swarm_orch.gateway.problems import KINDS, MEDIA_TYPE
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.told import Problem
 
 TITLE = 'robot_swarm_orch gateway'
@@ -34,7 +35,7 @@ code,pre{background:#eee;color:#111}pre{padding:.5rem;overflow:auto}h2{margin-to
 td,th{text-align:left;padding:.1rem 1rem .1rem 0;vertical-align:top}"""
 
 
-def describe(app: FastAPI) -> dict:
+def describe(app: Api) -> dict:
     """Return the OpenAPI document: what routes say, and what the gate and the shield add."""
     if app.openapi_schema is None:
         root = app.state.gate.config.public_url
@@ -77,7 +78,6 @@ def _complete(path, method, operation):
         statuses |= {404, 409}
     if operation.pop('x-may-be-gone', False):
         statuses.add(404)
-    operation.pop('x-many', None)
     for status in statuses:
         response = operation['responses'].setdefault(str(status), {'description': '; '.join(
             title for number, title in KINDS.values() if number == status)})
@@ -101,23 +101,23 @@ def _exemplify(operation, schemas):
                             for number, example in enumerate(examples, 1)}
 
 
-def add_pages(app: FastAPI, page_path: str = '') -> None:
+def add_pages(app: Api, page_path: str = '') -> None:
     """Serve the description; `page_path`: where people are led instead, if there is a page."""
-    @app.get('/openapi.json', include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve('GET /openapi.json', ANYBODY)
     async def document():
         return JSONResponse(app.openapi())
 
-    @app.get('/', include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve('GET /', ANYBODY)
     async def front(request: Request):
         is_person = 'text/html' in request.headers.get('accept', '')
         return RedirectResponse(page_path if page_path and is_person else '/docs', 307)
 
-    @app.get('/docs', include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve('GET /docs', ANYBODY)
     async def page():
         return HTMLResponse(docs_page(app))
 
 
-def docs_page(app: FastAPI) -> str:
+def docs_page(app: Api) -> str:
     """Return the page for people; the first call builds the document, which takes some 0.2 s."""
     if not hasattr(app.state, 'page'):
         app.state.page = render(app.openapi())

@@ -4,28 +4,27 @@
 
 from typing import Annotated, Union
 
-from fastapi import FastAPI, Path, Request
-from fastapi.responses import Response
+from fastapi import Request
 from robot_swarm_orch.client.port import GetGroup, GroupPage
 from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import rejected, route, who
+from robot_swarm_orch.gateway.routes.api import Api, in_path
+from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
 from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
 from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup
-from robot_swarm_orch.gateway.schemas.told import answer, ToldAct
+from robot_swarm_orch.gateway.schemas.told import ToldAct
 
-GroupName = Annotated[str, Path(pattern=GROUP, description='name of the group', examples=['W1'])]
+GroupName = Annotated[str, in_path(GROUP, 'W1', 'name of the group')]
 
 
-def add_group_routes(app: FastAPI, gate: Gate) -> None:
+def add_group_routes(app: Api, gate: Gate) -> None:
     """Add the routes to an application."""
-    @app.get('/groups/{group}', tags=['orders'], response_model=ToldGroup,
-             openapi_extra=needs('viewer'))
-    async def get_group(group: GroupName) -> Response:
+    @app.serve('GET /groups/{group}', 'viewer', 'orders')
+    async def get_group(group: GroupName) -> ToldGroup:
         """Count the orders of a group by state."""
-        return answer(tell_group(await _known(gate, group)))
+        return tell_group(await _known(gate, group))
 
     @route(app, 'amend_group', '/groups/{group}', 'PATCH', 'orders')
     async def change_group(request: Request, group: GroupName, given: GivenChange) -> ToldAct:
@@ -55,4 +54,4 @@ async def _act(gate: Gate, request: Request,
         problem = rejected(gate, request, reason)
         await _known(gate, act.group)
         raise problem
-    return ToldAct(done=True, text=reason or 'done', order_id=None, order=None)
+    return told_done(reason)

@@ -10,24 +10,25 @@ it does not depend on any gateway.
 import asyncio
 from typing import Annotated, Any, Dict, List, Optional
 
-from fastapi import FastAPI, Path, Query, Request
-from fastapi.responses import Response
-from pydantic import BaseModel, ConfigDict, Field
+from fastapi import Request
+from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.operator_commands import Cancellation
 from robot_swarm_orch.domain.recurrence import next_s
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.order_tools.lookup import (
     next_occurrences, PLAIN_IDS_MAX, repeating_orders, series_of)
 from robot_swarm_orch.gateway.order_tools.templates import TemplateFile
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, Given, GROUP, NAME
+from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
+from robot_swarm_orch.gateway.routes.commands import told_done, who
+from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, examples, Given, GROUP, NAME
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
 from robot_swarm_orch.gateway.schemas.order_responses import tell_order, ToldOrder
-from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
+from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 
-TemplateName = Annotated[str, Path(pattern=GROUP, description='name of the template',
-                                   examples=['Empties to dock'])]
+TemplateName = Annotated[str, in_path(GROUP, 'Empties to dock', 'name of the template')]
+_Schedule = Annotated[str, in_path(ANY_ORDER_ID, 'patrol', 'name from GET /schedules')]
 _ONE_USE = ('order_id', 'deadline', 'created_at', 'after', 'not_before', 'appointment', 'repeat')
 _TIMES_SHOWN = 3
 _END_ATTEMPTS = 4
@@ -36,8 +37,7 @@ _END_ATTEMPTS = 4
 class GivenTemplate(Given):
     """A named, possibly incomplete order from which people start a new one."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
-        {'order': {'kind': 'move', 'drop': 'station_03'}, 'due_in_s': 1800}]})
+    model_config = examples({'order': {'kind': 'move', 'drop': 'station_03'}, 'due_in_s': 1800})
 
     order: Annotated[GivenOrder, Field(description=f'without {", ".join(_ONE_USE)}')]
     due_in_s: Annotated[Optional[int], Field(
@@ -81,24 +81,18 @@ class ToldTimes(BaseModel):
     times: List[str]
 
 
-def _done(text: str) -> ToldAct:
-    return ToldAct(done=True, text=text, order_id=None, order=None)
-
-
-def add_template_routes(app: FastAPI, gate: Gate) -> None:
+def add_template_routes(app: Api, gate: Gate) -> None:
     """Add the routes of templates to an application."""
     file = TemplateFile(gate.config.data_dir)
 
-    @app.get('/order-templates', tags=['orders'], response_model=ToldTemplates,
-             openapi_extra=needs('viewer'))
-    async def list_templates() -> Response:
+    @app.serve('GET /order-templates', 'viewer', 'orders')
+    async def list_templates() -> ToldTemplates:
         """List the order templates. They are stored in the gateway's `data_dir`."""
         stored = await asyncio.to_thread(file.read)
-        return answer(ToldTemplates(templates=[
-            ToldTemplate(name=name, **stored[name]) for name in sorted(stored, key=str.casefold)]))
+        return ToldTemplates(templates=[
+            ToldTemplate(name=name, **stored[name]) for name in sorted(stored, key=str.casefold)])
 
-    @app.put('/order-templates/{name}', tags=['orders'], response_model=ToldAct,
-             openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @app.serve('PUT /order-templates/{name}', 'operator', 'orders', conflicts=True)
     async def save_template(request: Request, name: TemplateName, given: GivenTemplate) -> ToldAct:
         """Save an order template, replacing one of the same name."""
         for field in _ONE_USE:
@@ -108,34 +102,30 @@ def add_template_routes(app: FastAPI, gate: Gate) -> None:
             'order': given.order.model_dump(exclude_unset=True, exclude=set(_ONE_USE)),
             'due_in_s': given.due_in_s, 'saved_by': request.state.caller.subject})
         gate.keep_note(request.state.caller, f'saved the order template {name}', 'done')
-        return _done(f'template {name} is saved')
+        return told_done(f'template {name} is saved')
 
-    @app.delete('/order-templates/{name}', tags=['orders'], response_model=ToldAct,
-                openapi_extra=needs('operator'))
+    @app.serve('DELETE /order-templates/{name}', 'operator', 'orders')
     async def delete_template(request: Request, name: TemplateName) -> ToldAct:
         """Delete an order template."""
         if not await asyncio.to_thread(file.replace, name, None):
             raise Problem('not-found', f'there is no template {name!r}')
         gate.keep_note(request.state.caller, f'deleted the order template {name}', 'done')
-        return _done(f'template {name} is deleted')
+        return told_done(f'template {name} is deleted')
 
 
-def add_schedule_routes(app: FastAPI, gate: Gate) -> None:
+def add_schedule_routes(app: Api, gate: Gate) -> None:
     """Add the routes of schedules to an application."""
-    @app.get('/schedules', tags=['orders'], response_model=ToldSchedules,
-             openapi_extra=needs('viewer'))
-    async def list_schedules() -> Response:
+    @app.serve('GET /schedules', 'viewer', 'orders')
+    async def list_schedules() -> ToldSchedules:
         """List the schedules. To create one, submit an order with `repeat`."""
         orders, is_complete = await repeating_orders(gate.port)
-        return answer(ToldSchedules(is_complete=is_complete, schedules=[
+        return ToldSchedules(is_complete=is_complete, schedules=[
             ToldSchedule(schedule=series_of(one.order_id), order=tell_order(one))
-            for one in orders]))
+            for one in orders])
 
-    @app.get('/schedule-times', tags=['orders'], response_model=ToldTimes,
-             openapi_extra=needs('viewer'))
-    async def list_schedule_times(repeat: Annotated[str, Query(
-            pattern=NAME, examples=['mon-fri 06:00 Europe/Berlin'])] = 'daily 00:00 UTC'
-            ) -> Response:
+    @app.serve('GET /schedule-times', 'viewer', 'orders')
+    async def list_schedule_times(repeat: str = in_query(
+            NAME, 'mon-fri 06:00 Europe/Berlin', default='daily 00:00 UTC')) -> ToldTimes:
         """Check a repeat rule, and list the next times at which it falls due."""
         times_s = [gate.port.time_s()]
         try:
@@ -143,13 +133,10 @@ def add_schedule_routes(app: FastAPI, gate: Gate) -> None:
                 times_s.append(next_s(repeat, times_s[-1]))
         except ValueError as error:
             raise invalid(str(error), 'query/repeat') from error
-        return answer(ToldTimes(times=[moment(one) or '' for one in times_s[1:]]))
+        return ToldTimes(times=[moment(one) or '' for one in times_s[1:]])
 
-    @app.delete('/schedules/{schedule}', tags=['orders'], response_model=ToldAct,
-                openapi_extra=needs('operator', **{'x-conflicts': True}))
-    async def end_schedule(request: Request, schedule: Annotated[str, Path(
-            pattern=ANY_ORDER_ID, description='name from GET /schedules', examples=['patrol'])]
-            ) -> ToldAct:
+    @app.serve('DELETE /schedules/{schedule}', 'operator', 'orders', conflicts=True)
+    async def end_schedule(request: Request, schedule: _Schedule) -> ToldAct:
         """End a schedule by canceling its next occurrence. Earlier occurrences continue."""
         reason = ''
         for attempt in range(_END_ATTEMPTS):  # one that falls due meanwhile has a successor
@@ -157,8 +144,7 @@ def add_schedule_routes(app: FastAPI, gate: Gate) -> None:
             if not orders and not attempt:
                 raise Problem('not-found', f'there is no schedule {schedule!r}')
             if not orders:
-                return _done(f'schedule {schedule} has ended')
+                return told_done(f'schedule {schedule} has ended')
             for order in orders:
-                _, reason = await gate.port.operate(
-                    Cancellation(order.order_id, request.state.caller.subject))
+                _, reason = await gate.port.operate(Cancellation(order.order_id, who(request)))
         raise of_reason(reason or 'the schedule is still active: try again', 'conflict')

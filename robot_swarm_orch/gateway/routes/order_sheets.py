@@ -10,12 +10,13 @@ to that page and may change with it, so the description of the interface leaves 
 from typing import Annotated, List, Literal, Optional
 from zoneinfo import ZoneInfo
 
-from fastapi import FastAPI, Query, Request
+from fastapi import Query, Request
 from fastapi.responses import JSONResponse, Response
 from pydantic import AfterValidator, Field
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, NAME, ORDER_ID, TEXT
 from robot_swarm_orch.site import PlaceKind
 
@@ -50,12 +51,11 @@ class GivenExport(GivenIds):
     time_zone: Zone = 'UTC'
 
 
-def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
+def add_sheet_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     worker = gate.sheets
 
-    @app.post(f'{PATH}/preview', include_in_schema=False,
-              openapi_extra=needs('operator', **{'x-file': True}))
+    @app.serve(f'POST {PATH}/preview', 'operator', file=True)
     async def preview_sheet(
             request: Request, name: Annotated[str, Query(pattern=NAME)], time_zone: Zone = 'UTC',
             sheet: Annotated[str, Query(pattern=TEXT)] = '',
@@ -71,7 +71,7 @@ def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
             settings=(sheet, encoding, {'dmy': True, 'mdy': False}.get(dates), ids or '')),
             media_type='application/json')
 
-    @app.post(f'{PATH}/known', include_in_schema=False, openapi_extra=needs('operator'))
+    @app.serve(f'POST {PATH}/known', 'operator')
     async def find_known(given: GivenIds) -> Response:
         """Return those of some orders that exist already, with the digest of their content."""
         found = await find_orders(gate.port, given.order_ids)
@@ -79,7 +79,7 @@ def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
             {'order_id': one.order_id, 'state': one.state.name.lower(),
              'content': str(one.content) if one.content else None} for one in found.values()]})
 
-    @app.get(f'{PATH}/example', include_in_schema=False, openapi_extra=needs('viewer'))
+    @app.serve(f'GET {PATH}/example', 'viewer')
     async def get_example(file_type: Format = 'xlsx') -> Response:
         """Get a spreadsheet to fill in, with one order between places of this site."""
         places = [name for kind in (PlaceKind.STORAGE, PlaceKind.STATION)
@@ -87,7 +87,7 @@ def add_sheet_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         return Response(await worker.run('example', 'UTC', file_type=file_type, places=places),
                         media_type=_MEDIA_TYPES[file_type])
 
-    @app.post(f'{PATH}/export', include_in_schema=False, openapi_extra=needs('viewer'))
+    @app.serve(f'POST {PATH}/export', 'viewer')
     async def export_orders(given: GivenExport) -> Response:
         """Get some orders as a spreadsheet."""
         found = await find_orders(gate.port, given.order_ids)

@@ -4,18 +4,20 @@
 
 from typing import Annotated, List, Literal, Optional
 
-from fastapi import Body, FastAPI, Header, Path, Query, Request
+from fastapi import Body, Header, Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_submission import (
     check_order, hand_in_many, judge, places_for, what_changes)
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import operate, OrderId, rejected, route, who
+from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
+from robot_swarm_orch.gateway.routes.commands import (
+    operate, OrderId, rejected, route, told_done, who)
 from robot_swarm_orch.gateway.routes.order_plans import add_schedule_routes, add_template_routes
 from robot_swarm_orch.gateway.routes.order_sheets import add_sheet_routes
 from robot_swarm_orch.gateway.schemas.given import (
@@ -24,7 +26,7 @@ from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders, GivenWa
 from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
-from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldAct, ToldStatus
+from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldStatus
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 KeyHeader = Annotated[Optional[str], Header(
@@ -33,7 +35,7 @@ KeyHeader = Annotated[Optional[str], Header(
 _LOG_PAGE, _LOG_PAGES_MAX = 500, 10  # of the lines about one order
 
 
-def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
+def add_order_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     _add_hand_in(app, gate)
     _add_list(app, gate.port, names)
@@ -45,14 +47,13 @@ def add_order_routes(app: FastAPI, gate: Gate, names: Names) -> None:
 
 
 def _add_hand_in(app, gate):
-    @app.post('/orders', tags=['orders'], status_code=201, response_model=ToldStatus,
-              summary='Submit orders',
-              responses={200: {'model': ToldStatus, 'description': 'Already accepted'},
-                         201: {'description': 'Accepted: stored on a quorum of coordinators',
-                               'headers': {'Location': {'schema': {'type': 'string'}}}},
-                         207: {'model': ToldAnswers,
-                               'description': 'Batch: one result per order'}},
-              openapi_extra=needs('operator', **{'x-conflicts': True}))
+    @app.serve('POST /orders', 'operator', 'orders', conflicts=True, status_code=201,
+               response_model=ToldStatus, summary='Submit orders',
+               responses={200: {'model': ToldStatus, 'description': 'Already accepted'},
+                          201: {'description': 'Accepted: stored on a quorum of coordinators',
+                                'headers': {'Location': {'schema': {'type': 'string'}}}},
+                          207: {'model': ToldAnswers,
+                                'description': 'Batch: one result per order'}})
     async def hand_in_order(request: Request, given: Annotated[OneOrMany, Body()],
                             idempotency_key: KeyHeader = None):
         """
@@ -76,21 +77,16 @@ def _add_hand_in(app, gate):
 
 
 def _add_list(app, port, names):
-    @app.get('/orders', tags=['orders'], response_model=ToldOrders,
-             openapi_extra=needs('viewer', **{'x-many': ['state']}))
+    @app.serve('GET /orders', 'viewer', 'orders', response_model=ToldOrders)
     async def list_orders(
-            state: Annotated[List[Literal[STATES]], Query(
-                max_length=len(STATES), description='only orders in these '
-                'states')] = [],  # noqa: B006,E501
-            robot: Annotated[Optional[str], Query(pattern=ROBOT_ID, examples=['r001'])] = None,
-            client: Annotated[Optional[str], Query(pattern=NAME, examples=['wms'])] = None,
-            load: Annotated[Optional[str], Query(
-                pattern=NAME, description='only orders that move this load',
-                examples=['pallet 4711'])] = None,
-            place: Annotated[Optional[str], Query(
-                pattern=NAME, description='only orders that refer to this place',
-                examples=['station_03'])] = None,
-            group: Annotated[Optional[str], Query(pattern=NAME, examples=['wave 7'])] = None,
+            state: List[Literal[STATES]] = Query(
+                [], max_length=len(STATES), description='only orders in these states'),
+            robot: Optional[str] = in_query(ROBOT_ID, 'r001'),
+            client: Optional[str] = in_query(NAME, 'wms'),
+            load: Optional[str] = in_query(NAME, 'pallet 4711', 'only orders that move this load'),
+            place: Optional[str] = in_query(
+                NAME, 'station_03', 'only orders that refer to this place'),
+            group: Optional[str] = in_query(NAME, 'wave 7'),
             since: Annotated[Moment, Query(
                 description='only orders that had not ended by this time')] = None,
             until: Annotated[Moment, Query(
@@ -100,9 +96,8 @@ def _add_list(app, port, names):
             fields: Annotated[Optional[str], Query(
                 pattern=r'^[a-z_]+(,[a-z_]+)*$', examples=['state,robot'],
                 description='return only these fields of each order, plus `order_id`')] = None,
-            after: Annotated[Optional[str], Query(
-                pattern=ANY_ORDER_ID, description='`next` of the previous page',
-                examples=['wms-4711'])] = None,
+            after: Optional[str] = in_query(
+                ANY_ORDER_ID, 'wms-4711', '`next` of the previous page'),
             limit: Annotated[int, Query(ge=1, le=500)] = 100):
         """List open and recently ended orders."""
         wanted = _fields(fields)
@@ -129,16 +124,15 @@ def _fields(text):
 
 
 def _add_look(app, port, names):
-    @app.get('/orders/{order_id}', tags=['orders'], response_model=ToldOrderPage,
-             openapi_extra=needs('viewer'))
-    async def get_order(order_id: OrderId):
+    @app.serve('GET /orders/{order_id}', 'viewer', 'orders')
+    async def get_order(order_id: OrderId) -> ToldOrderPage:
         """Get one order and its history."""
         page = await with_order_terms(port, await _known(port, order_id))
         lines = await _lines_of(port, order_id, page.history)
         told = tell_page(page, lines, port.time_s())
         if not names.site.place_groups.keys().isdisjoint((told.status.pick, told.status.drop)):
             await _add_chosen_places(port, page.status, told.status)
-        return answer(told)
+        return told
 
 
 async def _add_chosen_places(port, status, line):
@@ -171,8 +165,7 @@ def _add_commands(app, gate, names):
     @route(app, 'press', '/buttons/{button}/press', tag='orders')
     async def press_button(
             request: Request, idempotency_key: KeyHeader = None,
-            button: str = Path(pattern=NAME, description='name of a call button in the site file',
-                               examples=['more_parts'])):
+            button: str = in_path(NAME, 'more_parts', 'name of a call button in the site file')):
         """Submit the order of a call button; the Idempotency-Key becomes its id."""
         if button not in names.site.buttons:
             raise Problem('not-found', f'there is no button {button!r} on this site'
@@ -211,7 +204,7 @@ async def _act(gate, request, act):
         told = {'order': tell_status(page.status).model_dump()} if page.status else {}
         conflict = rejected(gate, request, reason, **told)
         raise conflict if told else Problem('not-found', f'there is no order {act.order_id!r}')
-    return ToldAct(done=True, text=reason or 'done')
+    return told_done(reason)
 
 
 def _order_id(given, header):

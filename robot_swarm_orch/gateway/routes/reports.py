@@ -7,7 +7,7 @@ from itertools import chain
 import re
 from typing import Annotated, Any, Dict, List, Literal, NamedTuple, Optional, Sequence
 
-from fastapi import FastAPI, Query
+from fastapi import Query
 from fastapi.responses import Response
 from pydantic import BaseModel, create_model, Field
 from robot_swarm_orch.client.port import FleetPort, GetReport
@@ -16,10 +16,10 @@ from robot_swarm_orch.domain.report_fields import (
     SPANS_MAX, TITLES, told, WORDS)
 from robot_swarm_orch.domain.shifts import DailyShift, read_shifts, shifts_between
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
-from robot_swarm_orch.gateway.schemas.told import answer
 from robot_swarm_orch.sheets.writing import Cell
 
 _DAY_S = 24 * HOUR_S
@@ -88,17 +88,16 @@ class _Table(NamedTuple):
     rows: List[_Row]
 
 
-def add_report_routes(app: FastAPI, gate: Gate, shifts: Sequence[str]) -> None:
+def add_report_routes(app: Api, gate: Gate, shifts: Sequence[str]) -> None:
     """Add the routes to an application; shifts: as in the gateway's settings."""
     port, daily = gate.port, read_shifts(shifts)
-    viewer = needs('viewer', **{'x-many': ['by']})
 
-    @app.get('/reports', tags=['sights'], response_model=ToldReport, openapi_extra=viewer)
+    @app.serve('GET /reports', 'viewer', 'sights')
     async def get_report(
             since: Since = None, until: Until = None, by: By = [],  # noqa: B006
             zone: QueryZone = 'UTC', exact: Annotated[bool, Query(
                 description='round times of the last 35 days to quarter hours instead of hours; '
-                'shifts always are')] = False) -> Response:
+                'shifts always are')] = False) -> ToldReport:
         """
         Get a report on orders, waiting times, lateness and robot utilization.
 
@@ -106,28 +105,27 @@ def add_report_routes(app: FastAPI, gate: Gate, shifts: Sequence[str]) -> None:
         """
         place = zone_named(zone)
         table = await _read(port, daily, since, until, by, place, exact)
-        return answer(ToldReport(
+        return ToldReport(
             zone=zone, since=_when(table.since_s, place), until=_when(table.until_s, place),
             newest=_when(table.newest_s, place),
             rows=[ToldRow(since=_when(row.since_s, place), until=_when(row.until_s, place),
                           name=row.name, shift=row.shift, figures=ToldFigures(**row.figures))
-                  for row in table.rows]))
+                  for row in table.rows])
 
-    @app.get('/reports/shifts', tags=['sights'], response_model=ToldShifts,
-             openapi_extra=needs('viewer'))
+    @app.serve('GET /reports/shifts', 'viewer', 'sights')
     async def list_shifts(since: Since = None, until: Until = None,
-                          zone: QueryZone = 'UTC') -> Response:
+                          zone: QueryZone = 'UTC') -> ToldShifts:
         """List the shifts of a time range, according to the gateway's parameter `shifts`."""
         place = zone_named(zone)
         until_s = port.time_s() if until is None else until
         since_s = _midnight_s(until_s, place) if since is None else since
         _check_shift_range(since_s, until_s)
-        return answer(ToldShifts(shifts=[
+        return ToldShifts(shifts=[
             ToldShift(name=name, since=_when(begin_s, place), until=_when(end_s, place))
-            for name, begin_s, end_s in shifts_between(daily, since_s, until_s, place)]))
+            for name, begin_s, end_s in shifts_between(daily, since_s, until_s, place)])
 
-    @app.get('/reports/export', tags=['sights'], response_class=Response, responses=RESPONSES,
-             openapi_extra=viewer)
+    @app.serve('GET /reports/export', 'viewer', 'sights', response_class=Response,
+               responses=RESPONSES)
     async def export_report(since: Since = None, until: Until = None, by: By = [],  # noqa: B006
                             zone: QueryZone = 'UTC', form: Format = 'csv') -> Response:
         """

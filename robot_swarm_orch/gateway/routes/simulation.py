@@ -5,27 +5,23 @@
 from math import inf
 from typing import Annotated, Literal, Optional, Union
 
-from fastapi import FastAPI
-from fastapi.responses import Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 from robot_swarm_orch.client.simulation import NOT_SIMULATED
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
+from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.schemas.given import Given
-from robot_swarm_orch.gateway.schemas.told import answer, moment
-from robot_swarm_orch.gateway.settings import ROLES
+from robot_swarm_orch.gateway.routes.api import Api
+from robot_swarm_orch.gateway.schemas.given import examples, Given
+from robot_swarm_orch.gateway.schemas.told import moment
 from robot_swarm_orch.simtime.state import ClockState, Command, SPEED_MAX, SPEED_MIN
 
 PATH = '/simulation'
-_VIEWER, _OPERATOR, _ = ROLES
-_MAY_BE_ABSENT = {'x-may-be-gone': True}
 
 
 class GivenSimulationCommand(Given):
     """A command to the simulator."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'command': 'speed', 'speed': 2}]})
+    model_config = examples({'command': 'speed', 'speed': 2})
 
     command: Literal['pause', 'resume', 'speed']
     speed: Union[Annotated[float, Field(ge=SPEED_MIN, le=SPEED_MAX)], Literal['max'], None] = (
@@ -48,7 +44,7 @@ def tell_simulation(state: ClockState, time_s: float) -> ToldSimulation:
                           real_time_factor=round(state.real_time_factor, 3), time=moment(time_s))
 
 
-def add_simulation_routes(app: FastAPI, gate: Gate) -> None:
+def add_simulation_routes(app: Api, gate: Gate) -> None:
     """Add the routes to an application."""
     port = gate.port
 
@@ -58,24 +54,21 @@ def add_simulation_routes(app: FastAPI, gate: Gate) -> None:
             raise Problem('not-found', NOT_SIMULATED)
         return state
 
-    @app.get(PATH, tags=['demo'], response_model=ToldSimulation,
-             openapi_extra=needs(_VIEWER, **_MAY_BE_ABSENT))
-    async def get_simulation() -> Response:
+    @app.serve(f'GET {PATH}', 'viewer', 'demo', may_be_gone=True)
+    async def get_simulation() -> ToldSimulation:
         """Return the clock of a simulated fleet; 404 for a fleet that runs in real time."""
-        return answer(tell_simulation(current(), port.time_s()))
+        return tell_simulation(current(), port.time_s())
 
-    @app.post(PATH, tags=['demo'], response_model=ToldSimulation,
-              openapi_extra=needs(_OPERATOR, **_MAY_BE_ABSENT))
-    async def control_simulation(given: GivenSimulationCommand) -> Response:
+    @app.serve(f'POST {PATH}', 'operator', 'demo', may_be_gone=True)
+    async def control_simulation(given: GivenSimulationCommand) -> ToldSimulation:
         """Pause or resume the simulation, or set its speed; the simulator confirms it."""
         if (given.command == 'speed') != (given.speed is not None):
-            detail = 'required for the command `speed`, and not allowed for other commands'
-            raise Problem('invalid', f'body/speed: {detail}',
-                          errors=[{'where': 'body/speed', 'detail': detail}])
+            raise invalid('required for the command `speed`, and not allowed for other commands',
+                          'body/speed')
         current()
         speed = inf if given.speed == 'max' else float(given.speed or 0.0)
         state = await port.control_simulation(Command[given.command.upper()], speed)
         if state is None:
             raise Problem('no-simulator', 'the simulator has not confirmed the command: check '
                           'that it is running. It is safe to retry', 1.0)
-        return answer(tell_simulation(state, port.time_s()))
+        return tell_simulation(state, port.time_s())

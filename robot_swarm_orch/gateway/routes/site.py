@@ -4,16 +4,16 @@
 
 from typing import Callable, List, Optional
 
-from fastapi import FastAPI, Request
-from fastapi.responses import Response
+from fastapi import Request
 from pydantic import BaseModel, Field
 from robot_swarm_orch.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.domain.operator_commands import SiteChange
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
-from robot_swarm_orch.gateway.routes.commands import rejected, route, who
+from robot_swarm_orch.gateway.routes.api import Api
+from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
 from robot_swarm_orch.gateway.schemas.given import GivenSite
-from robot_swarm_orch.gateway.schemas.told import answer, moment, ToldAct
+from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import unpacked
@@ -55,7 +55,7 @@ class ToldPlan(BaseModel):
     places: List[str] = Field(description='those that are removed or moved')
 
 
-def add_site_routes(app: FastAPI, gate: Gate, site: Site,
+def add_site_routes(app: Api, gate: Gate, site: Site,
                     heard: Callable[[], Optional[SiteWord]],
                     studio: Optional[SiteWorkers] = None) -> None:
     """
@@ -69,37 +69,33 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
     def word() -> SiteWord:
         return heard() or SiteWord(0, site.hash, first_drawing(site))
 
-    @app.get('/site/versions', tags=['sights'], response_model=ToldVersions,
-             openapi_extra=needs('viewer'))
-    async def get_site_versions() -> Response:
+    @app.serve('GET /site/versions', 'viewer', 'sights')
+    async def get_site_versions() -> ToldVersions:
         """Get the active site version, what a change is waiting for, and the history."""
         told = word()
-        return answer(ToldVersions(
+        return ToldVersions(
             version=told.number, is_changing=told.is_changing, in_the_way=list(told.in_the_way),
             history=[ToldVersion(version=number, time=moment(time_s), operator=who, note=note)
-                     for number, time_s, who, note in reversed(told.history)]))
+                     for number, time_s, who, note in reversed(told.history)])
 
-    @app.get('/site/file', tags=['sights'], response_model=ToldFile,
-             openapi_extra=needs('viewer'))
-    async def get_site_file() -> Response:
+    @app.serve('GET /site/file', 'viewer', 'sights')
+    async def get_site_file() -> ToldFile:
         """Get the fleet's current site file."""
         told = word()
-        return answer(ToldFile(version=told.number,
-                               site=await run_in_threadpool(unpacked, told.now.text)))
+        return ToldFile(version=told.number, site=await run_in_threadpool(unpacked, told.now.text))
 
-    @app.post('/site/plan', tags=['acts'], response_model=ToldPlan,
-              openapi_extra=needs('operator'))
-    async def plan_site(given: GivenSite) -> Response:
+    @app.serve('POST /site/plan', 'operator', 'acts')
+    async def plan_site(given: GivenSite) -> ToldPlan:
         """Preview what a site file would change, without applying it."""
         told = word()
         try:
             plan = await workers.ask(**plan_question(told.now, given.site))
         except Refused as error:
             raise invalid(error.detail, 'body/site') from error
-        return answer(ToldPlan(version=told.number + 1, **plan))
+        return ToldPlan(version=told.number + 1, **plan)
 
     @route(app, 'change_site', '/site/apply')
-    async def apply_site(request: Request, given: GivenSite) -> Response:
+    async def apply_site(request: Request, given: GivenSite) -> ToldAct:
         """
         Apply a changed site to the running fleet.
 
@@ -114,5 +110,4 @@ def add_site_routes(app: FastAPI, gate: Gate, site: Site,
                 SiteChange(given.site, given.note, who(request)))
         if not done:
             raise rejected(gate, request, reason)
-        return answer(ToldAct(done=True, text=reason or 'the fleet is switching to the new '
-                              'version', order_id=None, order=None))
+        return told_done(reason or 'the fleet is switching to the new version')

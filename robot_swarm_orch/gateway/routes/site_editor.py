@@ -12,11 +12,11 @@ import json
 from typing import (
     Annotated, AsyncGenerator, AsyncIterator, Callable, Dict, NamedTuple, Optional, TypeVar)
 
-from fastapi import FastAPI, Request
+from fastapi import Request
 from fastapi.responses import JSONResponse, Response, StreamingResponse
 from pydantic import Field
-from robot_swarm_orch.gateway.middleware.gate import needs
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import Given
 from robot_swarm_orch.gateway.site_workers import SiteWorkers, SIZE_S
 from robot_swarm_orch.util.documents import Document, Json
@@ -25,7 +25,6 @@ from starlette.concurrency import run_in_threadpool
 
 PATH = '/drafts'
 ROBOTS_MAX = 200
-_VIEWER, _OPERATOR = needs('viewer'), needs('operator')
 
 _Value = TypeVar('_Value')
 
@@ -98,41 +97,41 @@ class GivenSizing(GivenLabeled):
     orders: Optional[GivenOrders] = None
 
 
-def add_draft_routes(app: FastAPI, studio: SiteWorkers, begin: Callable[[], SiteFile] = SiteFile,
+def add_draft_routes(app: Api, studio: SiteWorkers, begin: Callable[[], SiteFile] = SiteFile,
                      files: Optional[EditorFiles] = None,
                      compute: SizingCompute = SizingCompute()) -> None:
     """Add the routes to an application; begin() returns the file that the editor opens."""
     if files is not None:
         _add_file_routes(app, files)
 
-    @app.get(PATH, include_in_schema=False, openapi_extra=_VIEWER)
+    @app.serve(f'GET {PATH}', 'viewer')
     async def begin_draft() -> Response:
         """Get the site file that the editor opens first."""
         studio.prepare()
         return JSONResponse(begin()._asdict())
 
-    @app.post(f'{PATH}/read', include_in_schema=False, openapi_extra=_VIEWER)
+    @app.serve(f'POST {PATH}/read', 'viewer')
     async def read_draft(given: GivenText) -> Response:
         """Parse a site file into a draft; a parametric warehouse is expanded."""
         return await _relay(studio, do='read', text=given.text)
 
-    @app.post(f'{PATH}/check', include_in_schema=False, openapi_extra=_VIEWER)
+    @app.serve(f'POST {PATH}/check', 'viewer')
     async def check_draft(given: GivenCheck) -> Response:
         """Validate a draft: return its errors with the affected nodes, or a summary."""
         return await _relay(studio, do='check', site=given.site, robots=given.robots)
 
-    @app.post(f'{PATH}/write', include_in_schema=False, openapi_extra=_VIEWER)
+    @app.serve(f'POST {PATH}/write', 'viewer')
     async def write_draft(given: GivenFile) -> Response:
         """Merge a draft into the text of a site file, preserving comments."""
         return await _relay(studio, do='write', **dict(given))
 
-    @app.post(f'{PATH}/try', include_in_schema=False, openapi_extra=_OPERATOR)
+    @app.serve(f'POST {PATH}/try', 'operator')
     async def try_draft(given: GivenTrial) -> Response:
         """Simulate robots on a draft and stream the progress line by line."""
         return _stream(studio.attempt(do='try', site=given.site, robots=given.robots,
                                       duration_s=given.duration_s), given, files)
 
-    @app.post(f'{PATH}/size', include_in_schema=False, openapi_extra=_OPERATOR)
+    @app.serve(f'POST {PATH}/size', 'operator')
     async def size_draft(given: GivenSizing) -> Response:
         """Find the fleet that a draft needs and stream the progress line by line."""
         return _stream(studio.attempt(
@@ -140,26 +139,25 @@ def add_draft_routes(app: FastAPI, studio: SiteWorkers, begin: Callable[[], Site
             orders=given.orders and dict(given.orders), **compute._asdict()), given, files)
 
 
-def _add_file_routes(app: FastAPI, files: EditorFiles) -> None:
-    @app.get(f'{PATH}/results', include_in_schema=False, openapi_extra=_VIEWER)
+def _add_file_routes(app: Api, files: EditorFiles) -> None:
+    @app.serve(f'GET {PATH}/results', 'viewer')
     async def list_results() -> Response:
         """List the kept results of sizing and simulation, newest first."""
         return await _on_disk(files, lambda: JSONResponse({'results': files.results()}))
 
-    @app.delete(PATH + '/results/{result_id}', include_in_schema=False, openapi_extra=_OPERATOR)
+    @app.serve(f'DELETE {PATH}/results/{{result_id}}', 'operator')
     async def delete_result(result_id: str) -> Response:
         """Delete a kept result."""
         await _on_disk(files, lambda: files.delete_result(result_id))
         return Response(status_code=204)
 
-    @app.get(f'{PATH}/plan', include_in_schema=False, openapi_extra=_VIEWER)
+    @app.serve(f'GET {PATH}/plan', 'viewer')
     async def get_floor_plan(site: str = '') -> Response:
         """Get the floor plan of a site as the page stored it; empty if it has none."""
         return Response(await _on_disk(files, lambda: files.plan(site)),
                         media_type='application/octet-stream')
 
-    @app.post(f'{PATH}/plan', include_in_schema=False,
-              openapi_extra=needs('operator', **{'x-file': True}))
+    @app.serve(f'POST {PATH}/plan', 'operator', file=True)
     async def set_floor_plan(request: Request, site: str = '') -> Response:
         """Store the floor plan of a site; an empty body deletes it."""
         data = await request.body()

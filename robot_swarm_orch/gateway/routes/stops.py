@@ -12,22 +12,21 @@ from random import SystemRandom
 import re
 from typing import Annotated, Iterable, List, Optional
 
-from fastapi import Body, FastAPI, Request
+from fastapi import Body, Request
 from robot_swarm_orch.client.simulation import is_paused, PAUSED
-from robot_swarm_orch.gateway.middleware.gate import Gate, needs
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import GivenStop, ROBOT_ID
 from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
-from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.stops.overview import affecting, HeldStop, older_release_notice, summary
 from robot_swarm_orch.stops.stop_set import is_fleet_id, unique_seq
 from robot_swarm_orch.types import EmergencyStop
 
-_VIEWER, _OPERATOR, _ADMIN = ROLES
 _CONTROL = re.compile('[\x00-\x1f\x7f\ud800-\udfff]')
 _REASON_MAX, _NAMES_MAX = 128, 10
 _BODY = {'requestBody': {'required': False, 'content': {'application/json': {
@@ -61,19 +60,18 @@ def read_stop(body: bytes) -> Asked:
     return Asked(robot, reason, f'ignored fields: {unknown[:200]}' if unknown else '')
 
 
-def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
+def add_stop_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
-    about = {'response_model': ToldStop, 'tags': ['acts'], 'responses': {503: {
+    about = {'response_model': ToldStop, 'responses': {503: {
         'model': ToldNotObeyed, 'description': 'Not all robots confirmed, or none responded'}}}
 
-    @app.get(STOP_PATH, response_model=ToldActiveStops, tags=['acts'],
-             openapi_extra=needs(_VIEWER))
-    async def list_emergency_stops():
+    @app.serve(f'GET {STOP_PATH}', 'viewer', 'acts')
+    async def list_emergency_stops() -> ToldActiveStops:
         """List the active stops, as published by robots and coordinators. Needs no leader."""
-        return answer(ToldActiveStops(stops=_told(gate.port.last_stops())))
+        return ToldActiveStops(stops=_told(gate.port.last_stops()))
 
-    @app.post(STOP_PATH, **about, openapi_extra=needs(
-        _OPERATOR, **{'x-unlimited': True}, **_BODY))
+    @app.serve(f'POST {STOP_PATH}', 'operator', 'acts', unlimited=True, openapi_extra=_BODY,
+               **about)
     async def emergency_stop(request: Request):
         """
         Stop one robot or all robots immediately. Needs no leader.
@@ -87,7 +85,7 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
         told = await _say(gate, names, request.state.caller, asked, True)
         return answer(told, headers=unread.headers if unread else None)
 
-    @app.post(f'{STOP_PATH}/release', **about, openapi_extra=needs(_ADMIN))
+    @app.serve(f'POST {STOP_PATH}/release', 'admin', 'acts', **about)
     async def release_emergency_stop(request: Request,
                                      given: Annotated[Optional[GivenStop], Body()] = None):
         """
@@ -103,8 +101,8 @@ def add_stop_routes(app: FastAPI, gate: Gate, names: Names) -> None:
                     'the fleet: release it without `robot`' if robot
                     else 'one robot: specify it in `robot`'))
         gate.use_once(request.state.caller)
-        return answer(await _say(gate, names, request.state.caller, Asked(robot, given.reason),
-                                 False, ends))
+        return await _say(gate, names, request.state.caller, Asked(robot, given.reason), False,
+                          ends)
 
 
 def _told(held: Iterable[HeldStop]) -> List[ToldActiveStop]:

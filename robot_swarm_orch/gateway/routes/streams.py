@@ -12,16 +12,17 @@ import asyncio
 import json
 from typing import Annotated, Optional
 
-from fastapi import FastAPI, Header, Request, WebSocket
+from fastapi import Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
-from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, needs, protocols
+from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, protocols
 from robot_swarm_orch.gateway.middleware.shield import refuse
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
 from robot_swarm_orch.gateway.schemas.given import EVENT_ID
 from robot_swarm_orch.gateway.schemas.told import tell_fleet, tell_robot
@@ -33,14 +34,13 @@ PROTOCOL = 'swarm.v1'
 TOO_SLOW, EXPIRED, CLOSING, ONLY_LISTENS = 4008, 4001, 1001, 1003
 
 
-def add_stream_routes(app: FastAPI, gate: Gate, hub: Hub, site, film: FrameProducer,
+def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
                       alerts: AlertMonitor) -> None:
     """Add the routes to an application."""
-    @app.get(EVENTS_PATH, tags=['streams'], response_class=StreamingResponse,
-             responses={200: {'description': 'Server-sent events: order, leader, gap',
-                              'content': {EVENTS_TYPE: {
-                                  'schema': {'type': 'string'}}}}},
-             openapi_extra=needs('viewer'))
+    @app.serve(f'GET {EVENTS_PATH}', 'viewer', 'streams', response_class=StreamingResponse,
+               responses={200: {'description': 'Server-sent events: order, leader, gap',
+                                'content': {EVENTS_TYPE: {
+                                    'schema': {'type': 'string'}}}}})
     async def stream_events(
             request: Request,
             last_event_id: Annotated[Optional[str], Header(

@@ -11,11 +11,12 @@ from importlib import resources
 import json
 from typing import Dict, Iterator, Tuple, TYPE_CHECKING
 
-from fastapi import FastAPI, Request
+from fastapi import Request
 from fastapi.responses import RedirectResponse, Response
 from robot_swarm_orch.domain.robot_states import as_json, GROUPS, STATES
-from robot_swarm_orch.gateway.middleware.gate import ANYBODY, needs
+from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.static_content import StaticContent
 
 if TYPE_CHECKING:
@@ -47,16 +48,15 @@ def load_page() -> Dict[str, StaticContent]:
             'robot_states.js': StaticContent.of(states.encode(), _TYPES['.js'])}
 
 
-def add_page(app: FastAPI) -> None:
+def add_page(app: Api) -> None:
     """Add the page."""
     files = load_page()
 
-    @app.get(PAGE_PATH, include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'GET {PAGE_PATH}', ANYBODY)
     async def desk(request: Request) -> Response:
         return files['index.html'].answer(request, {'Content-Security-Policy': _POLICY})
 
-    @app.get(PAGE_PATH + '{name:path}', include_in_schema=False,
-             openapi_extra=needs(ANYBODY, **{'x-static': True}))
+    @app.serve(f'GET {PAGE_PATH}{{name:path}}', ANYBODY, static=True)
     async def desk_file(name: str, request: Request) -> Response:
         if f'{name}/index.html' in files:  # what the page names would be looked for beside it
             return RedirectResponse(f'{PAGE_PATH}{name}/', 308)
@@ -66,6 +66,6 @@ def add_page(app: FastAPI) -> None:
             raise Problem('not-found', f'the web UI has no file {name[:80]!r}')
         return files[name].answer(request, {'Content-Security-Policy': _POLICY})
 
-    @app.get(PAGE_PATH.rstrip('/'), include_in_schema=False, openapi_extra=needs(ANYBODY))
+    @app.serve(f'GET {PAGE_PATH[:-1]}', ANYBODY)
     async def desk_without_slash() -> Response:
         return RedirectResponse(PAGE_PATH, 308)

@@ -4,8 +4,8 @@
 
 from typing import Annotated, List, Optional
 
-from pydantic import BaseModel, ConfigDict, Field
-from robot_swarm_orch.gateway.schemas.given import Given, Name
+from pydantic import BaseModel, Field
+from robot_swarm_orch.gateway.schemas.given import examples, Given, Name
 
 ALERT_ID = r'^[0-9a-f]{12}-[0-9]{1,16}$'  # as `alerts.book.ID_PATTERN`
 EXAMPLE_ID = '3f2a9c01b7e4-1777900811000'
@@ -14,8 +14,7 @@ EXAMPLE_ID = '3f2a9c01b7e4-1777900811000'
 class GivenAlerts(Given):
     """The alerts to acknowledge."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'alerts': [EXAMPLE_ID]}]})
+    model_config = examples({'alerts': [EXAMPLE_ID]})
 
     alerts: Annotated[List[Annotated[str, Field(pattern=ALERT_ID)]],
                       Field(min_length=1, max_length=500)]
@@ -24,8 +23,7 @@ class GivenAlerts(Given):
 class GivenStopReason(Given):
     """Why an emergency stop was made."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'reason': 'a person in aisle 3'}]})
+    model_config = examples({'reason': 'a person in aisle 3'})
 
     reason: Name
 

@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 import re
-from typing import Annotated, List, Literal, Optional
+from typing import Annotated, Any, List, Literal, Optional
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 from robot_swarm_orch.client.bulk_commands import Asked, VERBS
@@ -78,6 +78,11 @@ Choices = Annotated[List[Name], Field(max_length=CHOICES_MAX)]
 Places = Annotated[List[Name], Field(max_length=PLACES_MAX)]
 
 
+def examples(*bodies: dict, **schema: Any) -> ConfigDict:
+    """Return the `model_config` of a body with these examples; schema: more of its JSON Schema."""
+    return ConfigDict(json_schema_extra={'examples': list(bodies), **schema})
+
+
 class Given(BaseModel):
     """What all bodies share: unknown names are refused, and values keep their types."""
 
@@ -110,10 +115,9 @@ class Given(BaseModel):
 class GivenChange(Given):
     """A change to an order. Omitted fields are kept; a null deadline removes the deadline."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        # Not null, which examples of OpenAPI documents lose here.
-        'examples': [{'priority': 250}, {'deadline': '2036-01-31T18:00:00Z'}],
-        'minProperties': 1})
+    # Not null, which examples of OpenAPI documents lose here.
+    model_config = examples(
+        {'priority': 250}, {'deadline': '2036-01-31T18:00:00Z'}, minProperties=1)
 
     priority: Priority = 100
     deadline: Moment = None
@@ -122,8 +126,7 @@ class GivenChange(Given):
 class GivenPlace(Given):
     """The location of a robot or load."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'place': 'storage_01_1_01'}]})
+    model_config = examples({'place': 'storage_01_1_01'})
 
     place: Name
 
@@ -131,8 +134,7 @@ class GivenPlace(Given):
 class GivenOutcome(Given):
     """Whether a pick or drop in doubt took place."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'happened': True}]})
+    model_config = examples({'happened': True})
 
     happened: bool
 
@@ -140,8 +142,7 @@ class GivenOutcome(Given):
 class GivenClearance(Given):
     """A robot that is off or removed. `occupied`: nodes or places that it still blocks."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'occupied': []}, {'occupied': [], 'confirmation': '3a5f...'}]})
+    model_config = examples({'occupied': []}, {'occupied': [], 'confirmation': '3a5f...'})
 
     occupied: Annotated[List[Name], Field(max_length=64)] = []
     confirmation: Annotated[Optional[str], Field(
@@ -151,8 +152,7 @@ class GivenClearance(Given):
 class GivenReason(Given):
     """Why a command is given."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'reason': 'oil spill in aisle 4'}]})
+    model_config = examples({'reason': 'oil spill in aisle 4'})
 
     reason: Text = Field('', description='optional; shown in the audit trail')
 
@@ -160,8 +160,7 @@ class GivenReason(Given):
 class GivenWays(GivenReason):
     """Nodes (or places), and lanes given as pairs of adjacent nodes."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'nodes': ['storage_01_1_01'], 'streets': []}], 'minProperties': 1})
+    model_config = examples({'nodes': ['storage_01_1_01'], 'streets': []}, minProperties=1)
 
     nodes: Annotated[List[Name], Field(max_length=256)] = []
     streets: Annotated[List[Annotated[List[Name], Field(min_length=2, max_length=2)]],
@@ -175,10 +174,10 @@ class GivenAct(GivenReason):
     `close` and `open` apply to `area` and `between`; `manual` and `automatic` apply to `robots`.
     """
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
+    model_config = examples(
         {'verb': 'close', 'area': 'aisle_07'},
         {'verb': 'open', 'between': ['storage_01_1_01', 'storage_01_1_03']},
-        {'verb': 'drain', 'robots': ['r001', 'r002']}, {'verb': 'pause', 'all': True}]})
+        {'verb': 'drain', 'robots': ['r001', 'r002']}, {'verb': 'pause', 'all': True})
 
     verb: Literal[VERBS]
     area: Annotated[Name, Field(description='an area or aisle from GET /areas')] = ''
@@ -195,8 +194,7 @@ class GivenAct(GivenReason):
 class GivenStop(Given):
     """An emergency stop or its release, for one robot or, without `robot`, for all."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'reason': 'oil spill in aisle 4'}, {'robot': 'r001'}]})
+    model_config = examples({'reason': 'oil spill in aisle 4'}, {'robot': 'r001'})
 
     robot: Optional[RobotId] = None
     reason: Text = ''
@@ -208,8 +206,7 @@ class GivenStop(Given):
 class GivenAlarmEnd(Given):
     """The end of all alarms."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'why': 'a drill'}]})
+    model_config = examples({'why': 'a drill'})
 
     why: Text = ''
 
@@ -217,8 +214,7 @@ class GivenAlarmEnd(Given):
 class GivenAlarm(GivenAlarmEnd):
     """An alarm: its location or cause, and the reason for raising it."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'text': 'hall B', 'why': 'smoke'}]})
+    model_config = examples({'text': 'hall B', 'why': 'smoke'})
 
     text: Text
 
@@ -226,8 +222,7 @@ class GivenAlarm(GivenAlarmEnd):
 class GivenFault(Given):
     """A fault to inject into the demo fleet."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'fault': 'leader'}]})
+    model_config = examples({'fault': 'leader'})
 
     fault: Annotated[str, Field(max_length=64, description='a fault from GET /demo/faults')]
 
@@ -235,8 +230,7 @@ class GivenFault(Given):
 class GivenSlot(Given):
     """Whether a storage place holds a load."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={
-        'examples': [{'is_occupied': True, 'load_id': 'pallet 4711'}]})
+    model_config = examples({'is_occupied': True, 'load_id': 'pallet 4711'})
 
     is_occupied: bool
     load_id: Text = ''
@@ -245,7 +239,7 @@ class GivenSlot(Given):
 class GivenStock(GivenSlot):
     """What one storage place holds."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': []})
+    model_config = examples()
 
     place: Name
 
@@ -253,9 +247,9 @@ class GivenStock(GivenSlot):
 class GivenSlots(Given):
     """What many storage places hold."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
+    model_config = examples(
         {'slots': [{'place': 'storage_01_1_01', 'is_occupied': True, 'load_id': 'pallet 4711'},
-                   {'place': 'storage_01_1_02', 'is_occupied': False}]}]})
+                   {'place': 'storage_01_1_02', 'is_occupied': False}]})
 
     slots: Annotated[List[Annotated[GivenStock, COUNTED]], Field(
         min_length=1, max_length=SLOTS_MAX)]
@@ -289,8 +283,8 @@ def _below(model):
 class GivenSite(Given):
     """A changed site file for a running fleet."""
 
-    model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [
-        {'site': 'nodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n', 'note': 'a second dock'}]})
+    model_config = examples(
+        {'site': 'nodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n', 'note': 'a second dock'})
 
     site: Annotated[str, Field(min_length=1, max_length=SITE_FILE_MAX)] = Field(
         description='the whole site file, as YAML or JSON')
