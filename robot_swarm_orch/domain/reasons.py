@@ -176,7 +176,11 @@ class ReasonTable:
     @classmethod
     def read(cls: Any, text: str) -> Reason:
         """Return the reason behind a stored or received text: that of the first matching row."""
-        return text if isinstance(text, Reason) else _read(cls, text)
+        if isinstance(text, Reason) and not any(  # a part that came from the log is only text
+                type(part.args[name]) is str
+                for part in text.parts() for name in part.code.nested):
+            return text
+        return _read(cls, str(text))
 
 
 @cache

@@ -5,6 +5,7 @@
 from dataclasses import replace
 
 from coordinator_bench import Group, move
+from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import CommandKind, Mode, OrderState
 
 
@@ -34,5 +35,6 @@ def test_an_order_without_a_deadline_says_whom_it_waits_for():
     group.statuses.clear()
     group.submit(replace(move('mine'), drop=''))
     group.run(until=lambda: group.status('mine') is not None)
-    assert group.status('mine').reason == ('no robot can take it: 1 is busy with an order; behind '
-                                           '1 more urgent order, due to its deadline')
+    assert group.status('mine').reason == OrderReason.NO_ROBOT(
+        bars=[OrderReason.BUSY(who='1', count=1)],
+        behind=Clause.BEHIND(count=1, due=', due to its deadline'))

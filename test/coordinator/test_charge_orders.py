@@ -4,10 +4,12 @@
 
 from coordinator_bench import Group, move, ring_site
 import pytest
+from reason_checks import has_reason
 from robot_swarm_orch.coordinator.intake import why_refused
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.types import CommandKind, Leg, Mode, NO_PLACE, Order, OrderKind, OrderState
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import CommandKind, Leg, Mode, Order, OrderKind, OrderState
 
 CHARGERS = {'shelf_2': 'charger', 'shelf_3': 'charger'}
 SLOTS = {'shelf_0': 'storage', 'shelf_2': 'storage', 'shelf_3': 'charger'}
@@ -69,7 +71,8 @@ def test_two_orders_to_charge_at_one_charger_are_done_one_after_the_other():
     group.submit(charge('two', 'r1', 'shelf_3'))
     group.run(seconds=1.0)
     assert group.status('two').state == OrderState.ACCEPTED
-    assert group.status('two').reason == NO_PLACE + 'shelf_3 is in use'
+    assert group.status('two').reason == OrderReason.NO_PLACE(
+        why=OrderReason.CHARGER_IN_USE(place='shelf_3'))
     group.robots['r0'].busy.clear()
     until(group, 'two', OrderState.DONE)
     assert group.status('one').state == OrderState.DONE
@@ -92,7 +95,8 @@ def test_a_load_goes_to_another_robot_when_the_battery_does_not_reach_the_drop()
     until(group, 'o', OrderState.CARRYING)
     group.robots['r0'].battery, group.robots['r1'].battery = 0.0001, 0.9
     until(group, 'o', OrderState.SETTING_DOWN)
-    assert 'the battery of r0, at 0 %, is too low to reach shelf_1' in group.status('o').reason
+    assert has_reason(group.status('o').reason, OrderReason.HANDED_OVER, robot='r0', percent=0.0,
+                      place='shelf_1')
     until(group, 'o', OrderState.DONE)
     kinds = {name: [kind for kind, _, _ in robot.actions]
              for name, robot in group.robots.items()}

@@ -11,6 +11,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import DIGEST_EVERY, FleetSt
 from robot_swarm_orch.coordinator.state.order_book import ATTEMPTS
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import CommandKind, first_seq, Outcome
 from robot_swarm_orch.util.codec import pack, unpack
@@ -46,11 +47,11 @@ def test_why_a_robot_was_chosen_is_kept_until_the_order_waits_again():
                      sent('r0', CommandKind.GO)))
     step(state, acked(state, 'r0', Outcome.DONE))
     told = state.status_of(state.order('o0'), 1)
-    assert (told.robot, told.reason) == ('r0', 'the only idle robot, 7 s away')
+    assert (told.robot, told.reason) == ('r0', OrderReason.ONLY_IDLE(away_s=7.0))
     copy = FleetState.restore(state.snapshot())
     assert copy.status_of(copy.order('o0'), 1) == told
     step(state, ev.RobotLost('r0'))
-    assert state.status_of(state.order('o0'), 1).reason == 'r0 fell silent'
+    assert state.status_of(state.order('o0'), 1).reason == OrderReason.ROBOT_SILENT(robot='r0')
 
 
 def test_an_assignment_logged_without_a_reason_can_still_be_read():

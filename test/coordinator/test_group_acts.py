@@ -5,6 +5,7 @@
 from coordinator_bench import Group, move
 import pytest
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Cancellation, GroupAmendment, GroupCancellation
 
 
@@ -39,7 +40,7 @@ def test_a_wave_is_cancelled_by_one_act_with_one_answer(group):
     assert answered(group, GroupCancellation('W1', 'ann')) == (
         True, '450 orders of group W1 are cancelled')
     assert set(state.live) == {'other'}
-    assert state.order('w9').reason == 'cancelled by ann'
+    assert state.order('w9').reason == OrderReason.CANCELLED_BY(operator='ann')
     assert answered(group, GroupCancellation('W1')) == (
         True, 'all orders of group W1 have ended')
 

@@ -13,6 +13,7 @@ from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOr
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.derived_orders import first_of
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.planning import Planner
 
 SITE = ring_site()
@@ -41,7 +42,7 @@ def test_an_order_is_held_until_its_moment_and_then_named_once(clock):
     floor.place('o', not_before_s=1060.0)
     orders, order = later(floor, clock), floor.order()
     assert orders.holds(order) and orders.due() == []
-    assert orders.why_not(order) == 'does not begin before 1970-01-01 00:17:40 UTC'
+    assert orders.why_not(order) == OrderReason.NOT_YET(time='1970-01-01 00:17:40 UTC')
     clock[0] = 1060.0
     assert (orders.due(), orders.due()) == (['o'], [])
     assert not orders.holds(order) and orders.why_not(order) == ''
@@ -61,9 +62,9 @@ def test_an_order_that_comes_after_another_one_says_what_that_does_and_waits_fro
     floor.place('b', 's1', after=('a',))
     orders = later(floor, clock)
     assert orders.holds(floor.order('b'))
-    assert orders.why_not(floor.order('b')) == 'comes after order a, which is also waiting'
+    assert orders.why_not(floor.order('b')) == OrderReason.AFTER_WAITING(order='a')
     floor.assign('a')
-    assert orders.why_not(floor.order('b')) == 'comes after order a, which r0 is executing'
+    assert orders.why_not(floor.order('b')) == OrderReason.AFTER_RUNNING(order='a', robot='r0')
     floor.until(State.DONE, 'a')
     assert not orders.holds(floor.order('b'))
     assert orders.since_ms(floor.order('b')) == floor.order('a').changed_ms

@@ -6,7 +6,9 @@ from dataclasses import replace
 
 from coordinator_bench import Group, move, ring_site
 import pytest
+from reason_checks import has_reason
 from robot_swarm_orch.coordinator.state.events import OrderAmended, OrderCancelled
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import (
     Amendment, AuditNote, Cancellation, CommandKind, Drain, Leg, Mode, Order, OrderKind,
     OrderState, Outcome, Pause, Reason, Settlement, SlotWord, Stranding, Together)
@@ -158,7 +160,7 @@ def test_an_id_used_for_something_else_is_refused_and_the_first_order_stays():
     content = group.status('o').content
     group.submit(move('o', 'shelf_2'))
     until(group, 'o', OrderState.REFUSED)
-    assert group.status('o').reason.startswith('id reused')
+    assert has_reason(group.status('o').reason, OrderReason.ID_REUSED)
     group.submit(move('o'))
     until(group, 'o', OrderState.DONE)
     assert group.status('o').content == content != 0
@@ -207,7 +209,8 @@ def test_a_taken_slot_makes_orders_wait_or_use_alternates():
                        alternates=('shelf_3',)))
     until(group, 'third', OrderState.DONE)
     assert group.status('second').state == OrderState.ACCEPTED
-    assert group.status('second').reason == 'waits for a place: shelf_2 holds the load first'
+    assert group.status('second').reason == OrderReason.NO_PLACE(
+        why=OrderReason.PLACE_HOLDS_LOAD(place='shelf_2', load='first'))
     assert ask(group, SlotWord('shelf_2', False)) == (True, '')
     until(group, 'second', OrderState.DONE)
     assert ask(group, SlotWord('shelf_1', True))[1].startswith('shelf_1 is not a storage place')
@@ -218,7 +221,7 @@ def test_an_order_whose_place_stays_taken_fails_after_the_bound():
     ask(group, SlotWord('shelf_2', True, 'old'))
     group.submit(move('o', 'shelf_1', 'shelf_2'))
     until(group, 'o', OrderState.FAILED)
-    assert group.status('o').reason == 'shelf_2 holds the load old'
+    assert group.status('o').reason == OrderReason.PLACE_HOLDS_LOAD(place='shelf_2', load='old')
     assert not actions(group)
 
 
@@ -244,7 +247,8 @@ def test_a_drop_that_keeps_failing_is_put_back_after_the_bound():
     del robot.outcomes[CommandKind.DROP]
     until(group, 'o', OrderState.FAILED)
     reason = group.status('o').reason
-    assert reason.startswith('r0 failed') and reason.endswith('its load stands at shelf_0')
+    assert has_reason(reason, OrderReason.LOAD_PUT_BACK, place='shelf_0')
+    assert has_reason(reason, OrderReason.DROP_FAILED, robot='r0')
     assert robot.node == group.site.places['shelf_0'].node
 
 

@@ -9,6 +9,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.order_book import ATTEMPTS
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind, OrderState, Outcome
 
 CANCEL = ev.OrderCancelled('o', 'anna')
@@ -37,7 +38,7 @@ def test_an_order_cancelled_before_its_pick_ends_at_once(state):
     floor = under_way(state)
     assert floor.why_not(CANCEL) == ''
     assert floor.at() == State.CANCELLED
-    assert told(floor).reason == 'cancelled by anna'
+    assert told(floor).reason == OrderReason.CANCELLED_BY(operator='anna')
     assert floor.state.cancelled == 1 and not floor.state.live and not floor.state.waiting
     assert not floor.picks
 
@@ -82,7 +83,8 @@ def test_a_cancellation_during_the_pick_is_remembered(outcome, after):
     assert not effects.refused
     assert effects.notes[0] == (
         'r0 is picking up the load of order o: it puts it back, and the order ends')
-    assert floor.at() == State.PICKING and told(floor).reason == 'cancelled by anna'
+    assert floor.at() == State.PICKING and told(floor).reason == OrderReason.CANCELLED_BY(
+        operator='anna')
     floor.answer(outcome, happened=outcome == Outcome.DONE)
     assert floor.at() == after
 
@@ -94,7 +96,8 @@ def test_a_load_on_its_way_is_put_back_where_it_was(state):
     assert told(floor).state == OrderState.SETTING_DOWN
     floor.until(State.CANCELLED)
     assert floor.where == {'o': 's0'}
-    assert told(floor).reason == 'cancelled by anna; its load stands at s0'
+    assert told(floor).reason == OrderReason.LOAD_PUT_BACK(
+        why=OrderReason.CANCELLED_BY(operator='anna'), place='s0')
     assert floor.state.slots.loads == {'s0': 'o'}
 
 
@@ -114,14 +117,15 @@ def test_a_cancellation_while_the_drop_is_in_doubt_waits_for_who_settles_it(
     floor.answer(Outcome.IN_DOUBT, happened=happened)
     effects = floor.apply(CANCEL)
     assert not effects.refused and 'put back if it was not' in effects.notes[0]
-    assert floor.at() == State.DROP_IN_DOUBT and told(floor).reason == 'cancelled by anna'
+    assert floor.at() == State.DROP_IN_DOUBT and told(floor).reason == OrderReason.CANCELLED_BY(
+        operator='anna')
     assert floor.settle('r0')
     assert floor.at() == (State.DONE if happened else State.TO_SET_DOWN)
     floor.until(after)
     assert floor.where == where
     if happened:
-        assert told(floor).reason == (
-            'cancelled by anna, but its load had been set down where it was ordered to')
+        assert told(floor).reason == OrderReason.ALREADY_DROPPED(
+            why=OrderReason.CANCELLED_BY(operator='anna'))
 
 
 def test_a_cancellation_in_doubt_ends_an_order_before_its_next_leg():
@@ -144,8 +148,8 @@ def test_a_drop_under_way_cannot_be_cancelled():
 
 def test_an_ended_order_answers_with_its_state():
     floor = under_way(State.DONE)
-    assert floor.why_not(CANCEL) == 'order o has ended: it is DONE'
-    assert 'unknown order x' in floor.why_not(ev.OrderCancelled('x'))
+    assert floor.why_not(CANCEL) == OrderReason.ORDER_ENDED(order='o', state='DONE')
+    assert floor.why_not(ev.OrderCancelled('x')) == OrderReason.ORDER_UNKNOWN(order='x')
 
 
 def test_to_cancel_twice_is_to_cancel_once():
@@ -177,7 +181,8 @@ def test_priority_and_deadline_can_be_changed_until_the_end():
     floor.apply(ev.OrderAmended('o', -1, 0.0))
     assert (told(floor).priority, told(floor).deadline_s) == (200, 0.0)
     floor.until(State.DONE)
-    assert floor.why_not(ev.OrderAmended('o', 3)) == 'order o has ended: it is DONE'
+    assert floor.why_not(ev.OrderAmended('o', 3)) == OrderReason.ORDER_ENDED(
+        order='o', state='DONE')
 
 
 def test_a_missed_deadline_is_told_until_another_one_is_set():
@@ -292,7 +297,7 @@ def test_a_load_handed_over_is_fetched_by_another_robot():
     floor = under_way(State.TO_DROP)
     floor.apply(ev.LoadHandedOver('o', 's3', 'r0 has to charge'))
     floor.until(State.WAITING)
-    assert told(floor).reason == 'r0 has to charge; its load stands at s3'
+    assert told(floor).reason == OrderReason.LOAD_PUT_BACK(why='r0 has to charge', place='s3')
     assert floor.state.is_idle('r0')
     floor.assign(robot='r1')
     floor.command('r1')
@@ -315,7 +320,8 @@ def test_an_order_given_up_with_its_load_on_the_way_puts_it_back_and_fails():
     floor.apply(ev.OrderGivenUp('o', 'd0 is blocked by people'))
     floor.until(State.FAILED)
     assert floor.where == {'o': 's0'}
-    assert told(floor).reason == 'd0 is blocked by people; its load stands at s0'
+    assert told(floor).reason == OrderReason.LOAD_PUT_BACK(
+        why='d0 is blocked by people', place='s0')
 
 
 def test_a_load_that_cannot_go_back_waits_for_another_place():
@@ -362,7 +368,7 @@ def test_a_stranded_load_gets_a_rescue_order(state):
     assert floor.at() == state
     assert floor.strand('r0', 's2') == ''
     assert floor.at() == State.FAILED
-    assert told(floor).reason == 'its load was left at s2; order o.r1 goes on from there'
+    assert told(floor).reason == OrderReason.LOAD_RESCUED(place='s2', rescue='o.r1')
     rescue = floor.order('o.r1')
     assert (rescue.kind, rescue.pick, rescue.drop, rescue.load) == (1, 's2', 'd0', 'o')
     assert list(floor.state.waiting) == ['o.r1'] and floor.state.slots.loads == {'s2': 'o'}
@@ -487,7 +493,7 @@ def test_a_more_urgent_order_takes_a_robot_before_its_pick():
     floor.place('urgent', 's1', priority=200)
     floor.apply(ev.TaskPreempted('o', 'r0', 'urgent'), ev.TaskAssigned('urgent', 'r0'))
     assert (floor.at(), floor.at('urgent')) == (State.WAITING, State.TO_PICK)
-    assert told(floor).reason == 'r0 was taken away for the more urgent order urgent'
+    assert told(floor).reason == OrderReason.PREEMPTED(robot='r0', order='urgent')
     assert floor.order().attempts == 0
     floor.until(State.DONE, 'urgent')
 
@@ -514,7 +520,7 @@ def test_pauses_and_drains_are_told_and_taken_back():
                   ev.PauseSet('', '', False), ev.DrainSet('r1', False)):
         floor.apply(event)
     assert floor.state.pauses.told() == () and not floor.state.pauses.drained
-    assert floor.why_not(ev.PauseSet('ghost')) == 'ghost is unknown'
+    assert floor.why_not(ev.PauseSet('ghost')) == OrderReason.ROBOT_UNKNOWN(robot='ghost')
 
 
 def test_a_drained_robot_finishes_its_order_and_gets_no_other():
@@ -553,7 +559,7 @@ def test_a_whole_fails_with_counts_when_a_part_fails():
     floor.assign('o.p2')
     floor.until(State.DONE, 'o.p2')
     assert floor.at() == State.FAILED
-    assert told(floor).reason == '1 of its 2 parts were done, the others failed'
+    assert told(floor).reason == OrderReason.PARTS_FAILED(done=1, parts=2)
 
 
 def test_to_cancel_or_amend_the_whole_goes_to_its_parts():

@@ -8,10 +8,12 @@ from types import SimpleNamespace
 
 from hypothesis import given, strategies as st
 from order_rig import Floor
+from reason_checks import has_reason
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.state import id_retention
 from robot_swarm_orch.coordinator.state.id_retention import IdRetention
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from test_tally import MeasuredGroup, NOON_S
 
@@ -144,7 +146,7 @@ def test_an_outbox_replayed_after_a_long_time_moves_nothing_twice(monkeypatch):
     group.submit(old)
     group.run(seconds=1.0)
     assert group.status('old').state == OrderState.REFUSED
-    assert group.status('old').reason.startswith('too old: ')
+    assert has_reason(group.status('old').reason, OrderReason.TOO_OLD)
     group.finish(go('fresh', NOON_S + group.now_s))
     group.finish(replace(old, created_s=0.0))
     assert state.done == 4

@@ -6,6 +6,7 @@ from coordinator_bench import Group, move, ring_site
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Blockage, Mode, Order, OrderKind, OrderState
@@ -89,8 +90,8 @@ def test_no_robot_sets_out_for_what_lies_behind_a_barrier(aisle, order, place):
     group, before = aisle, [robot.node for robot in aisle.robots.values()]
     group.submit(order)
     group.run(seconds=2.0)
-    assert group.status('o').reason == (
-        f'waits for a place: {place} is unreachable because the route is blocked')
+    assert group.status('o').reason == OrderReason.NO_PLACE(
+        why=OrderReason.PLACE_CUT_OFF(place=place))
     assert [robot.node for robot in group.robots.values()] == before
     until(group, 'o', OrderState.FAILED)
 

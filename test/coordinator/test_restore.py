@@ -10,6 +10,7 @@ from robot_swarm_orch.cli.administer.backup import restore
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.replication.restore import restored
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.types import Enrolment, GrantStatus, Mode, OrderState
@@ -93,7 +94,7 @@ def test_orders_that_waited_fail_those_picked_are_in_doubt_and_ended_ones_are_re
     assert group.status('done').state == OrderState.DONE
     for order_id in memory.given_up:
         assert group.status(order_id).state == OrderState.FAILED
-        assert 'older backup' in group.status(order_id).reason
+        assert group.status(order_id).reason == OrderReason.RESTORED()
     for order_id in memory.in_doubt:
         assert group.status(order_id).state == OrderState.IN_DOUBT
 

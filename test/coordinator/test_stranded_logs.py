@@ -14,6 +14,7 @@ import sqlite3
 
 from coordinator_bench import Group, HoppingRobot, move
 import pytest
+from reason_checks import has_reason
 from robot_swarm_orch import cli
 from robot_swarm_orch.cli.administer.backup import read_copy, restore
 from robot_swarm_orch.cli.administer.repair import repair
@@ -23,6 +24,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import Diverged, FleetState
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import FileStore, NORMAL, StoreLocked
 from robot_swarm_orch.types import AuditNote, CommandKind, OrderState, Stranding
@@ -104,7 +106,7 @@ def test_an_order_submitted_after_a_stranded_one_waits_for_its_rescue(stored):
     group = started(stored / 'eb45212d' / 'rescue_stranded')
     group.submit(move('late', after=('a',)))
     group.run(until=lambda: group.status('late'))
-    assert group.status('late').reason.startswith('comes after order a.r2')
+    assert has_reason(group.status('late').reason, OrderReason.AFTER_RUNNING, order='a.r2')
     group.run(until=lambda: group.status('late').state == OrderState.DONE)
 
 

@@ -5,7 +5,9 @@
 from coordinator_bench import move
 from hypothesis import given, settings, strategies as st
 import pytest
+from reason_checks import has_reason
 from robot_swarm_orch.coordinator.state import events as ev
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Blockage, CommandKind, Order, OrderKind, OrderState, SlotWord
 from test_order_acts import ask, is_in, ready, until
 from test_tally import MeasuredGroup, NOON_S
@@ -40,7 +42,8 @@ def test_an_urgent_order_to_an_occupied_place_takes_no_robot_says_why_and_ends()
     group.run(seconds=1.0)
     assert is_in(group, 'urgent', OrderState.ACCEPTED) and is_in(
         group, 'usual', OrderState.ASSIGNED)
-    assert group.status('urgent').reason == 'waits for a place: shelf_2 holds the load old'
+    assert group.status('urgent').reason == OrderReason.NO_PLACE(
+        why=OrderReason.PLACE_HOLDS_LOAD(place='shelf_2', load='old'))
     group.run(seconds=3.0)
     assert is_in(group, 'urgent', OrderState.FAILED)
 
@@ -64,7 +67,7 @@ def test_the_time_that_a_place_was_free_does_not_count_against_an_order():
     ask(group, SlotWord('shelf_2', True))
     group.submit(move('o', 'shelf_0', 'shelf_2'))
     group.run(seconds=1.0)
-    assert group.status('o').reason.startswith('waits for a place: ')
+    assert has_reason(group.status('o').reason, OrderReason.NO_PLACE)
     robot.busy.add(CommandKind.GO)
     group.submit(go('long', 'shelf_1'))
     until(group, 'long', OrderState.ASSIGNED)
@@ -96,7 +99,7 @@ def test_no_order_to_a_blocked_place_gets_a_robot_by_whatever_way(order):
     group.run(seconds=1.0)
     group.submit(go('other', 'shelf_1'))
     group.run(seconds=1.0)
-    assert group.status('urgent').reason.endswith(' was blocked by an operator')
+    assert has_reason(group.status('urgent').reason, OrderReason.PLACE_BLOCKED)
     assert not any(isinstance(event, ev.TaskPreempted) for _, event in applied)
     ask(group, Blockage(tuple(places), (), False))
     for robot in group.robots.values():

@@ -11,6 +11,7 @@ from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.order_dependencies import GROUPS_KEPT, how_many
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind, OrderState
 from robot_swarm_orch.util.codec import pack, unpack
 
@@ -39,13 +40,13 @@ def test_no_robot_gets_an_order_before_those_that_it_comes_after_are_done(floor)
 def test_what_comes_after_a_failure_fails_and_what_comes_after_a_cancellation_is_cancelled(floor):
     floor.apply(ev.OrderGivenUp('a', 'no way there'))
     assert [floor.at(one) for one in 'abc'] == [State.FAILED] * 3
-    assert floor.order('b').reason == 'order a, after which it was to come, has failed'
+    assert floor.order('b').reason == OrderReason.AFTER_FAILED(order='a')
     other = Floor()
     other.place('a')
     other.place('b', 's1', after=('a',))
     other.apply(ev.OrderCancelled('a', 'ann'))
     assert other.at('b') == State.CANCELLED
-    assert other.order('b').reason == 'order a, after which it was to come, was cancelled'
+    assert other.order('b').reason == OrderReason.AFTER_CANCELLED(order='a')
 
 
 def test_one_that_comes_after_what_has_failed_meanwhile_fails_as_it_is_accepted(floor):

@@ -12,6 +12,7 @@ from order_rig import ROBOTS
 import pytest
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import (
     CommandKind, Drain, OrderState, Outcome, SlotWord, Stranding, Unloading)
 from test_order_acts import ask, ready, until
@@ -112,16 +113,16 @@ def test_who_has_nothing_to_unload_and_where_nothing_can_go_is_said():
         done, reason = ask(group, Unloading(robot, place))
         assert not done
         return reason
-    assert why_not('r9', 'shelf_3') == 'r9 is unknown'
+    assert why_not('r9', 'shelf_3') == OrderReason.ROBOT_UNKNOWN(robot='r9')
     assert why_not('r0', 'shelf_3') == 'r0 reports no load'
     group.robots['r0'].carrying = True
     group.run(seconds=0.3)
     assert why_not('r0', 'shelv_3').startswith("unknown place 'shelv_3': did you mean")
     assert why_not('r0', 'park_0') == "place 'park_0' is for parking, not for loads"
     ask(group, SlotWord('shelf_3', True, 'old'))
-    assert why_not('r0', 'shelf_3') == 'shelf_3 holds the load old'
+    assert why_not('r0', 'shelf_3') == OrderReason.PLACE_HOLDS_LOAD(place='shelf_3', load='old')
     ask(group, Drain('r0'))
-    assert why_not('r0', 'shelf_2') == 'r0 is drained'
+    assert why_not('r0', 'shelf_2') == OrderReason.DRAINED(who='r0', count=1)
     group.submit(move('o', 'shelf_0', 'shelf_1'))
     until(group, 'o', OrderState.ASSIGNED)
     assert why_not('r1', 'shelf_2') == (

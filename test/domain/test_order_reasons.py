@@ -62,6 +62,11 @@ def test_an_operator_is_not_sent_to_a_command_line(code):
     assert '`' not in reason.operator_text + reason.remedy(True)
 
 
+def test_a_part_that_went_through_the_log_gets_its_code_back():
+    made = OrderReason.LOAD_PUT_BACK(why=str(OrderReason.CANCELLED()), place='s0')
+    assert OrderReason.read(made).part(OrderReason.CANCELLED)
+
+
 def test_an_operator_reads_nested_reasons_in_their_own_words():
     text = 'r3 fell silent; no robot can take it: 1 is drained, 2 lack the tools (fork, hook)'
     reason = OrderReason.read(text)

@@ -19,8 +19,9 @@ def test_an_operator_confirms_the_wait_that_the_status_names(tmp_path):
             status = rig.call('GET', '/orders/o').json()['status']
             if status['wait']:
                 break
-        assert (status['wait'], status['reason']) == (
-            1, 'waits for confirmation 1 at station_01: Take it')
+        assert (status['wait'], status['reason_code']) == (1, 'waits_for_confirmation')
+        assert status['reason_arguments'] == {'wait': 1, 'place': 'station_01', 'prompt': {
+            'code': 'prompt', 'arguments': {'text': 'Take it'}}}
         assert rig.call('POST', '/orders/o/confirm', 'viewer', json={'wait': 1}).status_code == 403
         for _ in range(2):
             assert rig.call('POST', '/orders/o/confirm', json={'wait': 1}).status_code == 200

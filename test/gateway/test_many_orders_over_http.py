@@ -51,7 +51,8 @@ def test_orders_may_come_after_each_other_in_whatever_turn_they_stand(rig):
                    move('c-1'))[1] == [201, 201, 201]
     told = rig.call('GET', '/orders/c-3').json()
     assert told['order']['after'] == ['c-2', 'a-1']
-    assert told['status']['reason'].startswith('comes after order c-2')
+    assert told['status']['reason_arguments']['order'] == 'c-2'
+    assert told['status']['reason_code'] in ('comes_after', 'after_waiting', 'after_running')
 
 
 def test_circles_and_unknown_predecessors_are_refused_in_words(rig):

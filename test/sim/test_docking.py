@@ -6,8 +6,10 @@ from dataclasses import replace
 from math import degrees
 
 import pytest
+from reason_checks import has_reason
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.domain.operator_commands import Takeover
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, Judges
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
@@ -98,8 +100,8 @@ def test_a_failed_docking_at_the_drop_is_named():
         'expect': [{'state': 'failed'}]}))
     run.fleet.world.docking_faults['desk'] = 'dock'
     assert run.finish().passed
-    assert 'times to drop at desk: docking at desk failed (the dock was not detected)' in (
-        run.fleet.statuses['o'].reason)
+    assert has_reason(run.fleet.statuses['o'].reason, OrderReason.DROP_FAILED_FOR, place='desk',
+                      why='docking at desk failed (the dock was not detected): check the dock')
 
 
 @pytest.mark.slow

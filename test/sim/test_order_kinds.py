@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
 from robot_swarm_orch.sim.world import WorldOptions
@@ -133,7 +134,8 @@ def test_an_act_that_no_robot_can_do_waits_and_says_so():
     floor.cluster.run(5.0)
     told = floor.replica._leader.tasking.status_of(floor.replica.state.order('o'))
     assert told.state == OrderState.ACCEPTED
-    assert told.reason == 'no robot can take it: 2 lack the tools (scan)'
+    assert told.reason == OrderReason.NO_ROBOT(
+        bars=[OrderReason.LACKS_TOOLS(who='2', tools='scan')])
 
 
 def test_a_cancelled_load_is_really_put_back():

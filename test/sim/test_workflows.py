@@ -8,6 +8,7 @@ import pytest
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.buttons import PressQueue
 from robot_swarm_orch.domain.operator_commands import Alarm, AlarmEnd
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
@@ -120,7 +121,7 @@ def test_two_orders_get_the_two_places_of_a_group_and_the_third_fails():
     assert run.finish().passed
     assert {run.fleet.statuses[f'order-{number}'].reason.partition('drop at ')[2]
             for number in (1, 2)} == set(HALL['place_groups']['racks'])
-    assert run.fleet.statuses['order-3'].reason == 'no place of racks is free'
+    assert run.fleet.statuses['order-3'].reason == OrderReason.GROUP_FULL(group='racks')
 
 
 def test_another_place_is_chosen_when_the_first_becomes_occupied():

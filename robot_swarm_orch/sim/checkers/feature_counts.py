@@ -4,6 +4,8 @@
 
 from typing import Any, Collection, Iterable, Set, Tuple
 
+from robot_swarm_orch.domain.order_reasons import OrderReason
+
 FEATURES = {
     'places_chosen': 'places chosen from groups', 'confirmations': 'confirmations',
     'wait_timeouts': 'confirmations timed out', 'button_orders': 'orders by call buttons',
@@ -30,8 +32,9 @@ class FeatureCounts:
             elif kind == 'PlaceChosen':
                 counts['places_chosen'] += 1
             elif kind == 'TaskAssigned':
-                counts['look_aheads'] += 'planned while' in event.why
-                counts['plugin_starts'] += event.why.startswith('chosen by')
+                why = OrderReason.read(event.why)
+                counts['look_aheads'] += why.part(OrderReason.PLANNED) is not None
+                counts['plugin_starts'] += why.code is OrderReason.BY_PLUGIN
             elif kind == 'CommandSent':
                 counts['top_ups'] += not event.order_id and event.place in chargers
             else:
