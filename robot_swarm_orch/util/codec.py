@@ -9,15 +9,23 @@ floats of varying width (floats are always 64 bit). A tag is never used again fo
 and fields are only ever appended, each with a default, so that old bytes stay readable.
 """
 
-from dataclasses import fields, is_dataclass
+from dataclasses import dataclass, fields, is_dataclass
 from enum import IntEnum
 from operator import attrgetter
-from typing import Any, Callable, Dict, List, Tuple
+from typing import Any, Callable, Dict, List, Tuple, TYPE_CHECKING, TypeVar
 
 import msgpack
 
 from robot_swarm_orch.errors import WireError
 
+if TYPE_CHECKING:
+    from typing_extensions import dataclass_transform
+else:
+    def dataclass_transform(**_):
+        """Do nothing; Python 3.10 lacks this hint for type checkers."""
+        return lambda decorator: decorator
+
+_Class = TypeVar('_Class', bound=type)
 _MAX_BYTES = 64 * 1024 * 1024
 _by_tag: Dict[int, Callable] = {}
 _by_class: Dict[type, Tuple[int, Callable[[Any], tuple]]] = {}
@@ -49,6 +57,13 @@ def register(tag: int, grown: Tuple[int, ...] = (), absent: tuple = ()):
                       _filled(cls, implied) if absent else cls)
         return cls
     return decorate
+
+
+@dataclass_transform(frozen_default=True)
+def stored(tag: int, grown: Tuple[int, ...] = (), absent: tuple = ()
+           ) -> Callable[[_Class], _Class]:
+    """Make a class a frozen dataclass with slots, and `register` it, as a class decorator."""
+    return lambda cls: register(tag, grown, absent)(dataclass(frozen=True, slots=True)(cls))
 
 
 def register_form(tag: int, cls: type, values: Callable[[Any], tuple], make: Callable) -> None:

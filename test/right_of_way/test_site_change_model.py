@@ -69,7 +69,7 @@ def log_of(plain):
     return SimpleNamespace(
         keeper=Keeper.from_plain(plain[0]), versions=Versions.from_plain(plain[1]), live={},
         robots={name: RobotRecord() for name in NAMES}, slots=SimpleNamespace(loads={}),
-        refresh_due=lambda name: None)
+        index_robots=lambda names: None)
 
 
 def plain_of(state):

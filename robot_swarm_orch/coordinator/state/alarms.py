@@ -9,10 +9,11 @@ afterwards (saga.Event.LEFT). Who only falls silent is no new alarm once a perso
 spite of that: such a fire panel counts again when it was heard.
 """
 
-from typing import Dict, Optional, Protocol, Tuple
+from typing import Dict, Protocol, Tuple
 
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
+from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.types import CommandKind
 
 MOST = 16
@@ -46,25 +47,13 @@ class Alarms:
         return tuple(self.standing.values()), tuple(sorted(self.excused)), self.since_ms
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
+class Fleet(BaseFleet, Protocol):
+    """The fleet state with its alarms."""
 
     alarms: Alarms
-    robots: Dict[str, RobotRecord]
-    time_ms: int
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def parking_for(self, order: Optional[OrderRecord]) -> str:
-        """Return the parking place of a robot that has this order."""
-
-    def refresh_due(self, name: str) -> None:
-        """Update whether a command is due for a robot."""
 
 
-def begin(state: _Fleet, event: events.AlarmRaised, effects: Effects) -> str:
+def begin(state: Fleet, event: events.AlarmRaised, effects: Effects) -> str:
     """Apply an AlarmRaised; a source that raised one already is nothing new."""
     alarms = state.alarms
     if event.source in alarms.standing or len(alarms.standing) >= MOST:
@@ -76,7 +65,7 @@ def begin(state: _Fleet, event: events.AlarmRaised, effects: Effects) -> str:
     return ''
 
 
-def end(state: _Fleet, event: events.AlarmEnded, effects: Effects) -> str:
+def end(state: Fleet, event: events.AlarmEnded, effects: Effects) -> str:
     """Apply an AlarmEnded: robots leave their refuges as soon as there is something to do."""
     alarms = state.alarms
     if not alarms:
@@ -94,14 +83,13 @@ def end(state: _Fleet, event: events.AlarmEnded, effects: Effects) -> str:
     return ''
 
 
-def hear(state: _Fleet, event: events.PanelsHeard, effects: Effects) -> str:
+def hear(state: Fleet, event: events.PanelsHeard, effects: Effects) -> str:
     """Apply a PanelsHeard."""
     state.alarms.excused.difference_update(event.panels)
     return ''
 
 
-def _look_again(state: _Fleet, effects: Effects) -> None:
+def _look_again(state: Fleet, effects: Effects) -> None:
     """Look what each robot is to be told now; tell the world at once."""
     effects.ways = effects.alarm = True
-    for name in state.robots:
-        state.refresh_due(name)
+    state.index_robots(state.robots)

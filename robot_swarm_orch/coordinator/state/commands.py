@@ -118,7 +118,6 @@ def send(state, event, effects) -> str:
     record.open = OpenCommand(event.command_id, record.command_seq, event.kind, event.node,
                               event.place, order_id, step, target_seq)
     effects.commands.append(event.robot)
-    state.refresh_due(event.robot)
     return ''
 
 
@@ -172,7 +171,6 @@ def answer(state, event, effects) -> str:
         record.idle_ms = state.time_ms
     elif failed and command.kind == CommandKind.PARK and is_diverted(state, event.robot):
         record.parking = ''
-    state.refresh_due(event.robot)
     return ''
 
 

@@ -17,7 +17,7 @@ from typing import Any, Tuple
 from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.site.versions import Drawing
-from robot_swarm_orch.util.codec import register
+from robot_swarm_orch.util.codec import stored
 
 Row = Tuple[int, int, Tuple[int, ...], Tuple[int, ...]]
 """(robot number, seq of its report, nodes kept, nodes granted in driving order)."""
@@ -26,8 +26,7 @@ EARLIER_RULES, RULES = 1, 2
 """By which rules an event derives orders: `earlier_rules.py`, or `derived_orders.py`."""
 
 
-@register(16)
-@dataclass(frozen=True, slots=True)
+@stored(16)
 class Batch:
     """
     One log entry: `events` in the order in which they are applied.
@@ -42,8 +41,7 @@ class Batch:
     ros_time_ms: int = 0
 
 
-@register(17)
-@dataclass(frozen=True, slots=True)
+@stored(17)
 class SiteLaid:
     """The roadmap of this log, fixed by its first event; another one needs another cluster id."""
 
@@ -51,8 +49,7 @@ class SiteLaid:
     node_count: int
 
 
-@register(18)
-@dataclass(frozen=True, slots=True)
+@stored(18)
 class Enrolled:
     """
     A person's act: the robot stands at `node`, which nobody else may hold.
@@ -66,8 +63,7 @@ class Enrolled:
     stays: bool = False
 
 
-@register(19)
-@dataclass(frozen=True, slots=True)
+@stored(19)
 class Cleared:
     """A person's act: the robot is off or gone; its body still occupies the nodes `occupied`."""
 
@@ -76,8 +72,7 @@ class Cleared:
     operator_id: str = ''
 
 
-@register(20, grown=(1,))
-@dataclass(frozen=True, slots=True)
+@stored(20, grown=(1,))
 class BootRegistered:
     """
     A robot's program (re)started: the next incarnation is this boot's.
@@ -90,8 +85,7 @@ class BootRegistered:
     site_hash: int = 0
 
 
-@register(21, grown=(2,))
-@dataclass(frozen=True, slots=True)
+@stored(21, grown=(2,))
 class AuthorityChanged:
     """
     Movement authority: what robots gave back and what they are given.
@@ -105,16 +99,14 @@ class AuthorityChanged:
     declining: Tuple[int, ...] = ()
 
 
-@register(22)
-@dataclass(frozen=True, slots=True)
+@stored(22)
 class RobotLost:
     """A robot has been silent for too long. Its nodes stay held."""
 
     robot: str
 
 
-@register(23)
-@dataclass(frozen=True, slots=True)
+@stored(23)
 class RobotFound:
     """A lost robot was heard again."""
 
@@ -138,8 +130,7 @@ class OrderPlaced(FlatOrder):
     place_groups: Tuple[str, ...] = ()
 
 
-@register(25)
-@dataclass(frozen=True, slots=True)
+@stored(25)
 class TaskAssigned:
     """
     A waiting order was given to an idle robot; `why` tells people why to that one.
@@ -153,8 +144,7 @@ class TaskAssigned:
     drop: str = ''
 
 
-@register(26)
-@dataclass(frozen=True, slots=True)
+@stored(26)
 class CommandSent:
     """
     One step was commanded; the robot is told after commit.
@@ -171,8 +161,7 @@ class CommandSent:
     order_id: str = ''
 
 
-@register(27)
-@dataclass(frozen=True, slots=True)
+@stored(27)
 class CommandAcked:
     """A robot's last word on its command `seq`: DONE, FAILED, REJECTED or IN_DOUBT."""
 
@@ -182,8 +171,7 @@ class CommandAcked:
     reason: str = ''
 
 
-@register(28)
-@dataclass(frozen=True, slots=True)
+@stored(28)
 class Settled:
     """A person's act: whether the pick or drop in doubt of a robot took place."""
 
@@ -192,8 +180,7 @@ class Settled:
     operator_id: str = ''
 
 
-@register(34)
-@dataclass(frozen=True, slots=True)
+@stored(34)
 class WayBlocked:
     """A person's act: nobody may enter `nodes` any more, or set out on `edges` (from, to)."""
 
@@ -202,8 +189,7 @@ class WayBlocked:
     operator_id: str = ''
 
 
-@register(35)
-@dataclass(frozen=True, slots=True)
+@stored(35)
 class WayUnblocked:
     """A person's act: robots may use `nodes` and `edges` (from, to) again."""
 
@@ -212,8 +198,7 @@ class WayUnblocked:
     operator_id: str = ''
 
 
-@register(29)
-@dataclass(frozen=True, slots=True)
+@stored(29)
 class OrdersForgotten:
     """
     Orders that ended before this log time no longer answer for their ids.
@@ -225,8 +210,7 @@ class OrdersForgotten:
     keep: int = 0
 
 
-@register(30)
-@dataclass(frozen=True, slots=True)
+@stored(30)
 class StateDigest:
     """The leader's digest of its state after the entry `index`, for the others to compare."""
 
@@ -234,8 +218,7 @@ class StateDigest:
     digest: bytes
 
 
-@register(41)
-@dataclass(frozen=True, slots=True)
+@stored(41)
 class OrderCancelled:
     """Somebody's act: an order is to end; a load that was picked is put back."""
 
@@ -243,8 +226,7 @@ class OrderCancelled:
     operator_id: str = ''
 
 
-@register(42)
-@dataclass(frozen=True, slots=True)
+@stored(42)
 class OrderAmended:
     """Somebody's act on an order; priority -1 and deadlines below 0 leave it as it is."""
 
@@ -254,16 +236,14 @@ class OrderAmended:
     operator_id: str = ''
 
 
-@register(43)
-@dataclass(frozen=True, slots=True)
+@stored(43)
 class SlotsLaid:
     """The places of the site that take one pallet each."""
 
     places: Tuple[str, ...]
 
 
-@register(44)
-@dataclass(frozen=True, slots=True)
+@stored(44)
 class SlotSet:
     """A person's act: a slot holds a load, or none."""
 
@@ -273,8 +253,7 @@ class SlotSet:
     operator_id: str = ''
 
 
-@register(45)
-@dataclass(frozen=True, slots=True)
+@stored(45)
 class OrderRedirected:
     """An order under way has its drop, set-down or work at another place from now on."""
 
@@ -283,8 +262,7 @@ class OrderRedirected:
     reason: str = ''
 
 
-@register(46)
-@dataclass(frozen=True, slots=True)
+@stored(46)
 class OrderHeld:
     """The drop place of an order can't be used at present; it can again if `reason` is empty."""
 
@@ -292,8 +270,7 @@ class OrderHeld:
     reason: str
 
 
-@register(47)
-@dataclass(frozen=True, slots=True)
+@stored(47)
 class OrderGivenUp:
     """An order can't be carried out: it fails, once its load is put back."""
 
@@ -301,8 +278,7 @@ class OrderGivenUp:
     reason: str
 
 
-@register(48)
-@dataclass(frozen=True, slots=True)
+@stored(48)
 class LoadHandedOver:
     """A robot is to set its order's load down at `place`, for another robot to fetch."""
 
@@ -311,8 +287,7 @@ class LoadHandedOver:
     reason: str = ''
 
 
-@register(49)
-@dataclass(frozen=True, slots=True)
+@stored(49)
 class TaskPreempted:
     """An order is taken from its robot before anything was touched, for the order `by`."""
 
@@ -321,8 +296,7 @@ class TaskPreempted:
     by: str
 
 
-@register(50)
-@dataclass(frozen=True, slots=True)
+@stored(50)
 class PauseSet:
     """A person's act: a robot, an area, or (with neither) the fleet is paused, or goes on."""
 
@@ -332,8 +306,7 @@ class PauseSet:
     operator_id: str = ''
 
 
-@register(51)
-@dataclass(frozen=True, slots=True)
+@stored(51)
 class DrainSet:
     """A person's act: a robot gets no new orders, or gets them again."""
 
@@ -342,8 +315,7 @@ class DrainSet:
     operator_id: str = ''
 
 
-@register(52, grown=(1,), absent=(EARLIER_RULES,))
-@dataclass(frozen=True, slots=True)
+@stored(52, grown=(1,), absent=(EARLIER_RULES,))
 class LoadStranded:
     """An operator command: the load of this robot's order is at `place` now."""
 
@@ -353,8 +325,7 @@ class LoadStranded:
     rules: int = RULES
 
 
-@register(53, grown=(1,), absent=(EARLIER_RULES,))
-@dataclass(frozen=True, slots=True)
+@stored(53, grown=(1,), absent=(EARLIER_RULES,))
 class OrderSplit:
     """A waiting INSPECT order is carried out in parts, each with these places."""
 
@@ -363,22 +334,19 @@ class OrderSplit:
     rules: int = RULES
 
 
-@register(95)
-@dataclass(frozen=True, slots=True)
+@stored(95)
 class DependenciesRepaired:
     """Orders that wait for a rescue made by earlier rules follow its outcome from now on."""
 
 
-@register(54)
-@dataclass(frozen=True, slots=True)
+@stored(54)
 class DeadlinesMissed:
     """The deadlines of these orders have passed."""
 
     order_ids: Tuple[str, ...]
 
 
-@register(55)
-@dataclass(frozen=True, slots=True)
+@stored(55)
 class Noted:
     """For the record only: what somebody tried to change, and what came of it."""
 
@@ -387,8 +355,7 @@ class Noted:
     operator_id: str = ''
 
 
-@register(56)
-@dataclass(frozen=True, slots=True)
+@stored(56)
 class PlacesRenamed:
     """Places and areas are called otherwise from now on: pairs of the old name and the new."""
 
@@ -396,8 +363,7 @@ class PlacesRenamed:
     areas: Tuple[Tuple[str, str], ...] = ()
 
 
-@register(57)
-@dataclass(frozen=True, slots=True)
+@stored(57)
 class ManualSet:
     """A person's act: somebody drives a robot by hand from now on, or gives it back."""
 
@@ -406,16 +372,14 @@ class ManualSet:
     operator_id: str = ''
 
 
-@register(58)
-@dataclass(frozen=True, slots=True)
+@stored(58)
 class OrderRepeated:
     """The next one of a repeated order has been placed, so this one may begin."""
 
     order_id: str
 
 
-@register(59)
-@dataclass(frozen=True, slots=True)
+@stored(59)
 class RobotsDrove:
     """
     For the record only: what robots did since the last such event, as their leader heard it.
@@ -426,8 +390,7 @@ class RobotsDrove:
     robots: Tuple[Tuple[Any, ...], ...]
 
 
-@register(61)
-@dataclass(frozen=True, slots=True)
+@stored(61)
 class SiteProposed:
     """
     A person's act: the fleet is to go over to another version of its site (`site_versions.py`).
@@ -449,28 +412,24 @@ class SiteProposed:
     asked_s: float = 0.0
 
 
-@register(62)
-@dataclass(frozen=True, slots=True)
+@stored(62)
 class SiteTold:
     """No order needs what goes any more: robots are told of the version that comes."""
 
 
-@register(63)
-@dataclass(frozen=True, slots=True)
+@stored(63)
 class SiteTaken:
     """These robots keep to the version that comes: (robot, boot id)."""
 
     robots: Tuple[Tuple[str, int], ...]
 
 
-@register(64)
-@dataclass(frozen=True, slots=True)
+@stored(64)
 class SiteOpened:
     """All robots keep to the version that comes: it is in force."""
 
 
-@register(80)
-@dataclass(frozen=True, slots=True)
+@stored(80)
 class AlarmRaised:
     """
     There is an alarm: every robot goes to a refuge and stands there until a person ends it.
@@ -486,8 +445,7 @@ class AlarmRaised:
     raised_s: float = 0.0
 
 
-@register(81)
-@dataclass(frozen=True, slots=True)
+@stored(81)
 class AlarmEnded:
     """A person's act: no alarm stands any more; excused: fire panels that were silent by then."""
 
@@ -496,16 +454,14 @@ class AlarmEnded:
     excused: Tuple[str, ...] = ()
 
 
-@register(82)
-@dataclass(frozen=True, slots=True)
+@stored(82)
 class PanelsHeard:
     """These fire panels, silent when an alarm was ended, speak again."""
 
     panels: Tuple[str, ...]
 
 
-@register(83)
-@dataclass(frozen=True, slots=True)
+@stored(83)
 class OrderReleased:
     """An order is taken from its robot before anything was touched, and waits again."""
 
@@ -514,8 +470,7 @@ class OrderReleased:
     reason: str = ''
 
 
-@register(84)
-@dataclass(frozen=True, slots=True)
+@stored(84)
 class RobotDiverted:
     """
     A robot gives up its drive in order to park at `place`, which is kept for it.
@@ -528,8 +483,7 @@ class RobotDiverted:
     reason: str = ''
 
 
-@register(85)
-@dataclass(frozen=True, slots=True)
+@stored(85)
 class EnergyMeasured:
     """
     What the leader has measured, as a hint for the next one.
@@ -542,8 +496,7 @@ class EnergyMeasured:
     failed_chargers: Tuple[str, ...] = ()
 
 
-@register(91)
-@dataclass(frozen=True, slots=True)
+@stored(91)
 class WaitConfirmed:
     """A person has confirmed the wait with this number."""
 
@@ -552,8 +505,7 @@ class WaitConfirmed:
     operator_id: str = ''
 
 
-@register(92)
-@dataclass(frozen=True, slots=True)
+@stored(92)
 class WaitTimedOut:
     """Nobody has confirmed the wait with this number in time."""
 
@@ -561,8 +513,7 @@ class WaitTimedOut:
     wait: int
 
 
-@register(93)
-@dataclass(frozen=True, slots=True)
+@stored(93)
 class PlaceChosen:
     """
     A place of a place group is reserved for the 'pick' or 'drop' (`step`) of an order's leg.
@@ -577,8 +528,7 @@ class PlaceChosen:
     reason: str = ''
 
 
-@register(94)
-@dataclass(frozen=True, slots=True)
+@stored(94)
 class ButtonPressed:
     """For the record only: somebody has submitted the order of a call button by its name."""
 

@@ -11,6 +11,7 @@ batch. Positions, batteries and the like are not in the log: the leader knows th
 
 from hashlib import blake2b
 from itertools import islice
+from typing import Iterable
 
 from robot_swarm_orch.coordinator.state import (
     alarms, commands, earlier_rules, events, order_acts, recalls, renaming, robot_events,
@@ -85,7 +86,7 @@ class FleetState(OrderBook):
         """Fold one committed entry; raise Diverged when replicas no longer agree."""
         self._follow(index)
         self.time_ms = max(self.time_ms, batch.time_ms)
-        effects = Effects()
+        effects, robots = Effects(), set()
         if self._frozen is not None:
             self.live.before = self._frozen.keep
         self.ended.shorten()
@@ -97,14 +98,18 @@ class FleetState(OrderBook):
             if why_not:
                 self.counters.refuse(f'{type(event).__name__}: {why_not}')
                 effects.refused[position] = why_not
+            robots.add(getattr(event, 'robot', ''))
             for order_id in dict.fromkeys(effects.orders[told:]):
                 self._note_change(position, order_id, effects)
             if not why_not and type(event) is events.OrderCancelled:
                 effects.notes[position] = self._what_follows(
                     event.order_id, frozenset(effects.orders[told:]))
         self.live.before = None
+        for change in effects.changes:
+            robots.add(change.robot)
         for order_id in self.slots.affected_orders():
-            self.refresh_due(self.live[order_id].robot)
+            robots.add(self.live[order_id].robot)
+        self.index_robots(robots)
         self._note_digest()
         return effects
 
@@ -157,12 +162,18 @@ class FleetState(OrderBook):
         number = self.keeper.numbers[name]
         return self.keeper.enrolled[number] and self.keeper.boots[number] != NOBODY
 
-    def refresh_due(self, name: str) -> None:
-        """Keep `due` equal to the robots to which a command is to be sent."""
-        if name in self.robots and commands.due(self, name) is not None:
-            self.due.add(name)
-        else:
-            self.due.discard(name)
+    def index_robots(self, names: Iterable[str]) -> None:
+        """
+        Bring `due` up to date with some robots.
+
+        `restore` calls this for all robots, and `apply` for those that an event names or whose
+        order has changed. Only an event that concerns further robots has to call it.
+        """
+        for name in names:
+            if name in self.robots and commands.due(self, name) is not None:
+                self.due.add(name)
+            else:
+                self.due.discard(name)
 
     # Comparing and copying
 
@@ -278,8 +289,7 @@ class FleetState(OrderBook):
             state.pauses = Pauses(*pauses)
         for order in live:
             state.index_order(order)
-        for name in state.robots:
-            state.refresh_due(name)
+        state.index_robots(state.robots)
         return state
 
 

@@ -8,13 +8,13 @@ in the event log, for which each move is noted here.
 """
 
 from dataclasses import replace
-from typing import AbstractSet, Dict, Iterator, Optional, Protocol, Sequence, Set, Union
+from typing import AbstractSet, Dict, Iterator, Optional, Sequence, Set, Union
 
 from robot_swarm_orch.coordinator.state.events import LoadStranded, SlotSet
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.domain.loads import LoadPlace, LoadState
 from robot_swarm_orch.types import OrderKind
 
@@ -53,18 +53,7 @@ def note_step(order: OrderRecord, before: State, effects: Effects) -> None:
         effects.moves.append(moved)
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
-
-    slots: Slots
-    waiting: dict
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-
-def note_claim(state: _Fleet, order: OrderRecord, effects: Effects) -> None:
+def note_claim(state: BaseFleet, order: OrderRecord, effects: Effects) -> None:
     """Note where a load stands by the word of who has just ordered it moved."""
     said = load_of(order)
     if said is not None and state.slots.loads.get(said.place) != said.load_id:
@@ -102,7 +91,7 @@ def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
                 yield LoadPlace(leg.load_id, LoadState.STANDS, leg.pick, '', order.order_id)
 
 
-def load_names(state: _Fleet) -> Set[str]:
+def load_names(state: BaseFleet) -> Set[str]:
     """Return the names of all loads that a FleetState knows."""
     names = set(state.slots.loads.values())
     for order in state.live.values():
@@ -110,7 +99,7 @@ def load_names(state: _Fleet) -> Set[str]:
     return names - {''}
 
 
-def known_loads(state: _Fleet, names: AbstractSet[str]) -> Dict[str, LoadPlace]:
+def known_loads(state: BaseFleet, names: AbstractSet[str]) -> Dict[str, LoadPlace]:
     """
     Return where the loads of these names are, as far as a FleetState knows them.
 

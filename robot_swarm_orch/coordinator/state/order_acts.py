@@ -65,7 +65,6 @@ def assign(state, event, effects) -> str:
     order.robot, order.chosen, order.target = event.robot, event.why, event.drop
     order.held_ms = 0
     state.begin_leg(order, effects)
-    state.refresh_due(event.robot)
     return ''
 
 
@@ -76,7 +75,6 @@ def settle(state, event, effects) -> str:
     if order is None or order.state not in saga.IN_DOUBT:
         return f'no step of {event.robot} is in doubt'
     state.move(order, Event.HAPPENED if event.happened else Event.DID_NOT_HAPPEN, effects)
-    state.refresh_due(event.robot)
     return ''
 
 
@@ -145,7 +143,6 @@ def redirect(state, event, effects) -> str:
         order.target = event.place
     order.misses = order.held_ms = 0
     state.move(order, Event.REDIRECTED, effects, event.reason)
-    state.refresh_due(order.robot)
     return ''
 
 
@@ -184,7 +181,6 @@ def choose_place(state, event, effects) -> str:
     else:
         order.target, order.misses, order.held_ms = event.place, 0, 0
         state.move(order, Event.REDIRECTED, effects, reason)
-    state.refresh_due(order.robot)
     return ''
 
 
@@ -216,7 +212,6 @@ def time_out(state, event, effects) -> str:
     order.why = reason
     state.move(order, Event.GAVE_UP if order.state == State.AT_DROP else Event.TIMED_OUT, effects,
                reason)
-    state.refresh_due(order.robot)
     return ''
 
 
@@ -233,13 +228,11 @@ def _why_no_wait(state, order, wait):
 
 def _end_wait(state, order, effects, reason):
     """Let an order go on: with its command, or with the next leg if the wait was all of this."""
-    robot = order.robot
     if order.leg_kind == OrderKind.GO or order.state == State.WORKING:
         state.move(order, Event.WAIT_OVER, effects, reason)
     else:
         order.wait_ms, order.reason = 0, reason
         state.touch(order, effects)
-    state.refresh_due(robot)
 
 
 def give_up(state, event, effects) -> str:
@@ -249,7 +242,6 @@ def give_up(state, event, effects) -> str:
         return 'the order can no longer be aborted'
     order.why = event.reason
     state.move(order, Event.GAVE_UP, effects, event.reason)
-    state.refresh_due(order.robot)
     return ''
 
 
@@ -263,7 +255,6 @@ def hand_over(state, event, effects) -> str:
         return why_not
     order.why, order.refuge = event.reason, event.place
     state.move(order, Event.HAND_OVER, effects, event.reason)
-    state.refresh_due(order.robot)
     return ''
 
 
@@ -277,7 +268,6 @@ def preempt(state, event, effects) -> str:
         return 'no order of higher priority is waiting'
     state.move(order, Event.PREEMPTED, effects,
                OrderReason.PREEMPTED(robot=event.robot, order=event.by))
-    state.refresh_due(event.robot)
     return ''
 
 
@@ -310,7 +300,6 @@ def strand(state, event, effects) -> str:
     for follower in followers if event.rules == RULES else ():
         for one in (follower, *state.parts_of(follower)):
             state.touch(one, effects)
-    state.refresh_due(event.robot)
     return ''
 
 

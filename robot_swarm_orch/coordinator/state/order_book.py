@@ -210,10 +210,9 @@ class OrderBook:
         """Cancel an order and its parts now, or each as soon as the table has a move for it."""
         order.is_cancelled, order.why = True, why
         for one in self.parts_of(order) if order.state == State.SPLIT else (order,):
-            robot, one.is_cancelled, one.why = one.robot, True, why
+            one.is_cancelled, one.why = True, why
             if not self.take_cancellation(one, effects):
                 self.touch(one, effects)
-            self.refresh_due(robot)
 
     def _what_follows(self, order_id, changed):
         """Return what a cancellation brings about, for people; `changed`: orders it touched."""
@@ -264,7 +263,7 @@ class OrderBook:
             record.order_id, record.idle_ms = '', self.time_ms
             if order.state != State.DONE:
                 record.parking = ''
-            self.refresh_due(order.robot)
+            self.index_robots((order.robot,))
 
     def _end(self, order, effects):
         del self.live[order.order_id]

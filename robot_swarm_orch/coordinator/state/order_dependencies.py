@@ -14,9 +14,9 @@ counted here, for the newest groups.
 from collections import deque
 from dataclasses import replace
 import re
-from typing import Deque, Dict, Iterable, List, Optional, Protocol, Set, Tuple
+from typing import Deque, Dict, Iterable, List, Protocol, Set, Tuple
 
-from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, PUBLIC, State, TRANSITIONS
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -108,33 +108,10 @@ def _list(index: Dict[str, Set[str]], key: str, order_id: str, is_listed: bool) 
             del index[key]
 
 
-class Fleet(Protocol):
-    """The part of `FleetState` that dependencies use; importing it would be circular."""
+class Fleet(BaseFleet, Protocol):
+    """The fleet state with its dependencies."""
 
     ties: Dependencies
-    ended: EndedOrders
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def order(self, order_id: str) -> Optional[OrderRecord]:
-        """Return an order, live or ended, or None."""
-
-    def index_order(self, order: OrderRecord) -> None:
-        """Bring all indexes up to date with an order."""
-
-    def parts_of(self, order: OrderRecord) -> Tuple[OrderRecord, ...]:
-        """Return the live parts of an order that was split."""
-
-    def touch(self, order: OrderRecord, effects: Effects) -> None:
-        """Record that an order has changed."""
-
-    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
-        """Apply an event to an order's saga."""
-
-    def cancel(self, order: OrderRecord, why: str, effects: Effects) -> None:
-        """Cancel an order."""
 
 
 def how_many(state: Fleet, group: str) -> List[int]:

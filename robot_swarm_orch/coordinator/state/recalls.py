@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from typing import Dict, Protocol, Tuple
 
 from robot_swarm_orch.coordinator.state import commands, events, saga
-from robot_swarm_orch.coordinator.state.alarms import Alarms
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.alarms import Fleet
+from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.saga import Event
 
 
@@ -34,28 +34,10 @@ class EnergyHints:
         return cls(dict(plain[0]), plain[1]) if plain else cls()
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
+class _Fleet(Fleet, Protocol):
+    """The fleet state with its energy hints."""
 
-    alarms: Alarms
-    robots: Dict[str, RobotRecord]
     energy_hints: EnergyHints
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def can_leave(self, name: str) -> bool:
-        """Return whether a robot could drive elsewhere now."""
-
-    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
-        """Apply an event to an order's saga."""
-
-    def touch(self, order: OrderRecord, effects: Effects) -> None:
-        """Note that an order changed."""
-
-    def refresh_due(self, name: str) -> None:
-        """Update whether a command is due for a robot."""
 
 
 def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str:
@@ -65,7 +47,6 @@ def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str
             or Event.RELEASED not in saga.TRANSITIONS[saga.State(order.state)]):
         return 'the order can no longer be taken from this robot'
     state.move(order, Event.RELEASED, effects, event.reason)
-    state.refresh_due(event.robot)
     return ''
 
 
@@ -87,7 +68,6 @@ def divert(state: _Fleet, event: events.RobotDiverted, effects: Effects) -> str:
     elif order is not None:
         order.reason = event.reason
         state.touch(order, effects)
-    state.refresh_due(event.robot)
     return ''
 
 

@@ -14,14 +14,13 @@ from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.types import CommandKind, Leg, OrderKind
-from robot_swarm_orch.util.codec import register
+from robot_swarm_orch.util.codec import register, stored
 
 
 _WORKS = (CommandKind.INSPECT, CommandKind.ACT, CommandKind.REPEATABLE_ACT)
 
 
-@register(31)
-@dataclass(frozen=True, slots=True)
+@stored(31)
 class OpenCommand:
     """
     A command that was sent and has no last word yet; `seq` is the robot's own sequence.

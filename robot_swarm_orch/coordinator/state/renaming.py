@@ -9,12 +9,11 @@ what is called otherwise now (`events.PlacesRenamed`), and decides nothing befor
 """
 
 from dataclasses import replace
-from typing import Dict, Iterable, Optional, Protocol, Union
+from typing import Dict, Iterable, Optional, Union
 
 from robot_swarm_orch.coordinator.state.events import PlacesRenamed
-from robot_swarm_orch.coordinator.state.pauses import Pauses
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
-from robot_swarm_orch.coordinator.state.slots import Slots
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.domain.orders import Leg, OrderSpec
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.model import Area, Place
@@ -24,25 +23,7 @@ _FIELDS = {Leg: _OF_LEG, OrderSpec: (*_OF_LEG, 'legs'),
            OrderRecord: ('spec', 'source', 'target', 'refuge')}
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
-
-    slots: Slots
-    pauses: Pauses
-    robots: Dict[str, RobotRecord]
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def index_order(self, order: OrderRecord) -> None:
-        """Bring all indexes up to date with an order."""
-
-    def refresh_due(self, name: str) -> None:
-        """Update whether a command is due for a robot."""
-
-
-def renaming(site: Site, state: _Fleet) -> Optional[PlacesRenamed]:
+def renaming(site: Site, state: BaseFleet) -> Optional[PlacesRenamed]:
     """Return what a FleetState has to learn before anybody leads with it on a site, or None."""
     places, areas = _renamed(site.places.values()), _renamed(site.areas)
     if not (places or areas):
@@ -61,7 +42,7 @@ def _renamed(things: Iterable[Union[Place, Area]]) -> Dict[str, str]:
             if thing.before and thing.before not in names}
 
 
-def rename(state: _Fleet, event: PlacesRenamed, effects: Effects) -> str:
+def rename(state: BaseFleet, event: PlacesRenamed, effects: Effects) -> str:
     """Apply a PlacesRenamed."""
     places, areas = dict(event.places), dict(event.areas)
     state.slots.rename(places)
@@ -70,11 +51,11 @@ def rename(state: _Fleet, event: PlacesRenamed, effects: Effects) -> str:
         for name, value in _changes(order, places).items():
             setattr(order, name, value)
         state.index_order(order)
-    for name, robot in state.robots.items():
+    for robot in state.robots.values():
         robot.parking = places.get(robot.parking, robot.parking)
         if robot.open is not None:
             robot.open = replace(robot.open, place=places.get(robot.open.place, robot.open.place))
-        state.refresh_due(name)
+    state.index_robots(state.robots)
     state.pauses.areas = {areas.get(area, area) for area in state.pauses.areas}
     return ''
 

@@ -7,49 +7,23 @@ Each function takes the FleetState, the event and the Effects, and returns '' wh
 not; what is refused changes nothing. What happens to orders stands in `order_acts.py`.
 """
 
-from typing import Dict, Protocol, Set
+from typing import Set
 
 from robot_swarm_orch.coordinator.state import commands, events, saga
-from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
-from robot_swarm_orch.coordinator.state.pauses import Pauses
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
+from robot_swarm_orch.coordinator.state.keeper import NOBODY
+from robot_swarm_orch.coordinator.state.records import Effects, RobotRecord
 from robot_swarm_orch.coordinator.state.saga import Event
-from robot_swarm_orch.coordinator.state.site_versions import Versions
+from robot_swarm_orch.coordinator.state.site_versions import Fleet
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
-
-    keeper: Keeper
-    versions: Versions
-    pauses: Pauses
-    robots: Dict[str, RobotRecord]
-    index: int
-    time_ms: int
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def tell_order(self, record: RobotRecord, event: Event, effects: Effects,
-                   reason: str = '') -> None:
-        """Apply an event to the robot's order, if it has one."""
-
-    def move(self, order: OrderRecord, event: Event, effects: Effects, reason: str = '') -> None:
-        """Apply an event to an order's saga."""
-
-    def refresh_due(self, name: str) -> None:
-        """Update whether a command is due for a robot."""
-
-
-def lay_site(state: _Fleet, event: events.SiteLaid, effects: Effects) -> str:
+def lay_site(state: Fleet, event: events.SiteLaid, effects: Effects) -> str:
     """Apply a SiteLaid."""
     return state.keeper.lay_site(event.site_hash, event.node_count)
 
 
-def enrol(state: _Fleet, event: events.Enrolled, effects: Effects) -> str:
+def enrol(state: Fleet, event: events.Enrolled, effects: Effects) -> str:
     """Apply an Enrolled."""
     coming = state.versions.coming
     if coming is not None and (event.node >= coming.now.count or event.node in coming.gone):
@@ -64,7 +38,7 @@ def enrol(state: _Fleet, event: events.Enrolled, effects: Effects) -> str:
     return why_not
 
 
-def clear(state: _Fleet, event: events.Cleared, effects: Effects) -> str:
+def clear(state: Fleet, event: events.Cleared, effects: Effects) -> str:
     """Apply a Cleared."""
     why_not = state.keeper.clear(event.robot, event.occupied)
     if why_not:
@@ -74,11 +48,10 @@ def clear(state: _Fleet, event: events.Cleared, effects: Effects) -> str:
     state.pauses.newcomers.discard(event.robot)
     state.pauses.manual.discard(event.robot)
     state.tell_order(record, Event.CLEARED, effects, OrderReason.ROBOT_CLEARED(robot=event.robot))
-    state.refresh_due(event.robot)
     return ''
 
 
-def register_boot(state: _Fleet, event: events.BootRegistered, effects: Effects) -> str:
+def register_boot(state: Fleet, event: events.BootRegistered, effects: Effects) -> str:
     """Apply a BootRegistered."""
     number = state.keeper.numbers.get(event.robot)
     if number is not None and state.keeper.boots[number] == event.boot_id != NOBODY:
@@ -92,11 +65,10 @@ def register_boot(state: _Fleet, event: events.BootRegistered, effects: Effects)
             # A new boot knows nothing of its drives. A pick, drop or work is in its journal.
             record.open, record.parking = None, ''
         effects.booted.append(event.robot)
-        state.refresh_due(event.robot)
     return why_not
 
 
-def change_authority(state: _Fleet, event: events.AuthorityChanged, effects: Effects) -> str:
+def change_authority(state: Fleet, event: events.AuthorityChanged, effects: Effects) -> str:
     """Apply an AuthorityChanged."""
     keeper = state.keeper
     before = keeper.heirs.copy()
@@ -107,7 +79,7 @@ def change_authority(state: _Fleet, event: events.AuthorityChanged, effects: Eff
     return ''
 
 
-def lose(state: _Fleet, event: events.RobotLost, effects: Effects) -> str:
+def lose(state: Fleet, event: events.RobotLost, effects: Effects) -> str:
     """Apply a RobotLost."""
     record = state.robots.get(event.robot)
     if record is None or record.lost:
@@ -117,15 +89,13 @@ def lose(state: _Fleet, event: events.RobotLost, effects: Effects) -> str:
     if order is not None and Event.SILENT in saga.TRANSITIONS[saga.State(order.state)]:
         record.open = None
         state.move(order, Event.SILENT, effects, OrderReason.ROBOT_SILENT(robot=event.robot))
-        state.refresh_due(event.robot)
     elif record.open is not None and record.open.kind == CommandKind.PARK:
         # It may never get there; others need the place, such as a charger.
         record.open, record.parking = None, ''
-        state.refresh_due(event.robot)
     return ''
 
 
-def find(state: _Fleet, event: events.RobotFound, effects: Effects) -> str:
+def find(state: Fleet, event: events.RobotFound, effects: Effects) -> str:
     """Apply a RobotFound."""
     record = state.robots.get(event.robot)
     if record is None or not record.lost:
@@ -134,19 +104,19 @@ def find(state: _Fleet, event: events.RobotFound, effects: Effects) -> str:
     return ''
 
 
-def block(state: _Fleet, event: events.WayBlocked, effects: Effects) -> str:
+def block(state: Fleet, event: events.WayBlocked, effects: Effects) -> str:
     """Apply a WayBlocked."""
     effects.ways = True
     return state.keeper.shut(event.nodes, event.edges)
 
 
-def unblock(state: _Fleet, event: events.WayUnblocked, effects: Effects) -> str:
+def unblock(state: Fleet, event: events.WayUnblocked, effects: Effects) -> str:
     """Apply a WayUnblocked."""
     effects.ways = True
     return state.keeper.reopen(event.nodes, event.edges)
 
 
-def pause(state: _Fleet, event: events.PauseSet, effects: Effects) -> str:
+def pause(state: Fleet, event: events.PauseSet, effects: Effects) -> str:
     """Apply a PauseSet."""
     if event.robot and event.robot not in state.robots:
         return OrderReason.ROBOT_UNKNOWN(robot=event.robot)
@@ -158,19 +128,19 @@ def pause(state: _Fleet, event: events.PauseSet, effects: Effects) -> str:
     return ''
 
 
-def drain(state: _Fleet, event: events.DrainSet, effects: Effects) -> str:
+def drain(state: Fleet, event: events.DrainSet, effects: Effects) -> str:
     """Apply a DrainSet."""
     why_not = _list(state, event.robot, state.pauses.drained, event.is_drained)
     effects.ways |= not why_not
     return why_not
 
 
-def take_over(state: _Fleet, event: events.ManualSet, effects: Effects) -> str:
+def take_over(state: Fleet, event: events.ManualSet, effects: Effects) -> str:
     """Apply a ManualSet."""
     return _list(state, event.robot, state.pauses.manual, event.is_manual)
 
 
-def _list(state: _Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
+def _list(state: Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
     """Put a robot on a list, or take it off."""
     if robot not in state.robots:
         return OrderReason.ROBOT_UNKNOWN(robot=robot)

@@ -17,10 +17,10 @@ from typing import (
     Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Protocol, Set, Tuple, Union)
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.legs import Leg
-from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
-from robot_swarm_orch.coordinator.state.slots import Slots
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.site.versions import Drawing
 
 KEPT = 20
@@ -84,23 +84,13 @@ class Versions:
         return versions
 
 
-class _Fleet(Protocol):
-    """The part of `FleetState` that this module uses; importing it would be circular."""
+class Fleet(BaseFleet, Protocol):
+    """The fleet state with its site versions."""
 
-    keeper: Keeper
     versions: Versions
-    slots: Slots
-    robots: Dict[str, RobotRecord]
-
-    @property
-    def live(self) -> Dict[str, OrderRecord]:
-        """Return the live orders by id."""
-
-    def refresh_due(self, name: str) -> None:
-        """Update whether a command is due for a robot."""
 
 
-def propose(state: _Fleet, event: events.SiteProposed, effects: Effects) -> str:
+def propose(state: Fleet, event: events.SiteProposed, effects: Effects) -> str:
     """Apply a SiteProposed."""
     versions = state.versions
     if versions.coming is not None:
@@ -117,7 +107,7 @@ def propose(state: _Fleet, event: events.SiteProposed, effects: Effects) -> str:
     return ''
 
 
-def tell(state: _Fleet, event: events.SiteTold, effects: Effects) -> str:
+def tell(state: Fleet, event: events.SiteTold, effects: Effects) -> str:
     """Apply a SiteTold."""
     versions, keeper = state.versions, state.keeper
     coming = versions.coming
@@ -128,17 +118,17 @@ def tell(state: _Fleet, event: events.SiteTold, effects: Effects) -> str:
         return f'orders still use affected places: {_named(orders)}'
     versions.is_told, versions.taken = True, {}
     keeper.node_count = max(keeper.node_count, coming.coming.count)
-    for name, robot in state.robots.items():
+    for robot in state.robots.values():
         if robot.parking in coming.places:
             robot.parking = ''
         if robot.open is not None and robot.open.place in coming.places:
             robot.open = None
-        state.refresh_due(name)
+    state.index_robots(state.robots)
     effects.ways = True
     return str(keeper.shut((), coming.closing))
 
 
-def take(state: _Fleet, event: events.SiteTaken, effects: Effects) -> str:
+def take(state: Fleet, event: events.SiteTaken, effects: Effects) -> str:
     """Apply a SiteTaken."""
     if not state.versions.is_told:
         return 'no site change was announced'
@@ -146,7 +136,7 @@ def take(state: _Fleet, event: events.SiteTaken, effects: Effects) -> str:
     return ''
 
 
-def open_up(state: _Fleet, event: events.SiteOpened, effects: Effects) -> str:
+def open_up(state: Fleet, event: events.SiteOpened, effects: Effects) -> str:
     """Apply a SiteOpened."""
     versions, keeper = state.versions, state.keeper
     coming, reasons = versions.coming, list(in_the_way(state))
@@ -165,7 +155,7 @@ def open_up(state: _Fleet, event: events.SiteOpened, effects: Effects) -> str:
     return ''
 
 
-def orders_there(state: _Fleet) -> Iterator[str]:
+def orders_there(state: Fleet) -> Iterator[str]:
     """Yield the ids of orders that have not ended and name a place that the change concerns."""
     coming = state.versions.coming
     if coming is None or not coming.places:
@@ -185,7 +175,7 @@ def places_of(order: OrderRecord) -> Set[str]:
     return found
 
 
-def in_the_way(state: _Fleet) -> List[str]:
+def in_the_way(state: Fleet) -> List[str]:
     """Return in sentences what keeps a change of the site from the next step."""
     versions = state.versions
     if versions.coming is None:
@@ -196,7 +186,7 @@ def in_the_way(state: _Fleet) -> List[str]:
     return list(_robots_in_the_way(state, versions.coming))
 
 
-def _robots_in_the_way(state: _Fleet, coming: events.SiteProposed) -> Iterator[str]:
+def _robots_in_the_way(state: Fleet, coming: events.SiteProposed) -> Iterator[str]:
     """Yield whoever still keeps to the version in force, or lies where it ends."""
     keeper, versions = state.keeper, state.versions
     gone = frozenset(coming.gone)
