@@ -93,32 +93,35 @@ class Snapshot:
 
 
 @dataclass(frozen=True, slots=True)
-class PreVote:
+class Message:
+    """What every message begins with."""
+
+    to: str
+    sender: str
+    term: int
+
+
+@dataclass(frozen=True, slots=True)
+class PreVote(Message):
     """
     Would you vote for me in `term`? Changes nothing at the receiver (thesis, section 9.6).
 
     `term` is the term that the sender would open, one above its own.
     """
 
-    to: str
-    sender: str
-    term: int
     last_index: int
     last_term: int
 
 
 @dataclass(frozen=True, slots=True)
-class PreVoteReply:
+class PreVoteReply(Message):
     """Answer to `PreVote`: `term` is the asked one if granted, else the answerer's own."""
 
-    to: str
-    sender: str
-    term: int
     granted: bool
 
 
 @dataclass(frozen=True, slots=True)
-class Vote:
+class Vote(Message):
     """
     Vote for me in `term` (paper, section 5.2).
 
@@ -126,31 +129,22 @@ class Vote:
     loyalty to a leader heard a moment ago (thesis, section 3.10).
     """
 
-    to: str
-    sender: str
-    term: int
     last_index: int
     last_term: int
     transfer: bool = False
 
 
 @dataclass(frozen=True, slots=True)
-class VoteReply:
+class VoteReply(Message):
     """Answer to `Vote`."""
 
-    to: str
-    sender: str
-    term: int
     granted: bool
 
 
 @dataclass(frozen=True, slots=True)
-class Append:
+class Append(Message):
     """Entries behind (`prev_index`, `prev_term`), or none: a heartbeat (paper, section 5.3)."""
 
-    to: str
-    sender: str
-    term: int
     prev_index: int
     prev_term: int
     entries: tuple[Entry, ...]
@@ -161,7 +155,7 @@ class Append:
 
 
 @dataclass(frozen=True, slots=True)
-class AppendReply:
+class AppendReply(Message):
     """
     Answer to `Append`.
 
@@ -172,9 +166,6 @@ class AppendReply:
     `life` is 0, or the life number of a replica that has lost its memory (`amnesia.py`).
     """
 
-    to: str
-    sender: str
-    term: int
     rejected: bool
     index: int
     hint_index: int = 0
@@ -185,7 +176,7 @@ class AppendReply:
 
 
 @dataclass(frozen=True, slots=True)
-class InstallSnapshot:
+class InstallSnapshot(Message):
     """
     A chunk of a snapshot, for a follower that needs dropped entries (paper, figure 13).
 
@@ -193,9 +184,6 @@ class InstallSnapshot:
     `checksum` over all its data; `data` are its bytes from `offset` on, the last ones if `done`.
     """
 
-    to: str
-    sender: str
-    term: int
     index: int
     snapshot_term: int
     members: Members
@@ -208,7 +196,7 @@ class InstallSnapshot:
 
 
 @dataclass(frozen=True, slots=True)
-class SnapshotReply:
+class SnapshotReply(Message):
     """
     Answer to `InstallSnapshot`: the logs are equal up to `index`.
 
@@ -216,9 +204,6 @@ class SnapshotReply:
     on from there.
     """
 
-    to: str
-    sender: str
-    term: int
     index: int
     offset: int = 0
     sent_tick: int = 0
@@ -227,12 +212,8 @@ class SnapshotReply:
 
 
 @dataclass(frozen=True, slots=True)
-class TimeoutNow:
+class TimeoutNow(Message):
     """The leader asks the receiver to stand for election at once (thesis, section 3.10)."""
-
-    to: str
-    sender: str
-    term: int
 
 
 def may_precede_save(message):

@@ -89,7 +89,7 @@ _FIELDS = {
     TimeoutNow: (9, ()),
 }
 _BY_CODE = {code: (kind, checks) for kind, (code, checks) in _FIELDS.items()}
-_NAMES = {kind: kind.__slots__ for kind in _FIELDS}
+_NAMES = {kind: kind.__match_args__ for kind in _FIELDS}
 
 
 def encode(message):

@@ -15,8 +15,7 @@ from functools import lru_cache
 from typing import Dict, Iterator, List, Optional, Tuple
 import zlib
 
-from robot_swarm_orch.coordinator.event_log.chronicle_file import (
-    NAME, open_to_read, size_bytes, told)
+from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME, open_to_read, told
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.load_history import LoadHistory
 from robot_swarm_orch.coordinator.event_log.log_clock import SAME_MS
@@ -70,37 +69,11 @@ class Chronicle(OrderFinder, LoadHistory):
     All methods raise ChronicleRefused when the disk does not give what it holds.
     """
 
-    def __init__(self, path, connection):
-        """Read a file through a connection of `chronicle_file.py`."""
-        self.path = path
-        self._db = connection
-
     @classmethod
     def of(cls, data_dir) -> 'Chronicle':
         """Open the event log in a coordinator's data_dir; ConfigError if there is none."""
         path = data_dir / NAME
         return cls(path, open_to_read(path))
-
-    def __enter__(self):
-        """Return the event log."""
-        return self
-
-    def __exit__(self, *_):
-        """Close the file."""
-        self.close()
-
-    def close(self) -> None:
-        """Close the file."""
-        self._db.close()
-
-    def _rows(self, query, *values):
-        with told(self.path):
-            return self._db.execute(query, values).fetchall()
-
-    def used_bytes(self) -> int:
-        """Return how many bytes of the file are in use."""
-        with told(self.path):
-            return size_bytes(self._db)
 
     # Entries and snapshots
 
@@ -128,15 +101,11 @@ class Chronicle(OrderFinder, LoadHistory):
         rows = [row for number, row in enumerate(rows) if row[0] == rows[0][0] + number]
         upto = rows[-1][0] if rows else after
         events: Dict[int, Dict[int, object]] = {}
-        for index, position, why_not in self._rows(
-                'SELECT idx, position, why_not FROM line WHERE idx > ? AND idx <= ?', after, upto):
-            events.setdefault(index, {})
-            if not why_not:
-                events[index][position] = None
-        for index, told_of in events.items():
-            known = self._told(index)[1] if told_of else ()
-            for position in told_of:
-                told_of[position] = event_at(known, position)
+        known = lru_cache(1)(self._told)
+        for index, position in self._rows(
+                "SELECT idx, position FROM line WHERE idx > ? AND idx <= ? AND why_not = '' "
+                'ORDER BY idx, position', after, upto):
+            events.setdefault(index, {})[position] = event_at(known(index)[1], position)
         changes: Dict[int, List[Change]] = {}
         for index, *change in self._rows(
                 'SELECT idx, position, order_id, state, robot, reason FROM happening WHERE idx > '
@@ -236,7 +205,7 @@ class Chronicle(OrderFinder, LoadHistory):
         result = [gap_line(max(first, after + 1), last) for first, last in self.gaps()
                   if after < last and max(first, after + 1) <= upto]
         known, details = lru_cache(16)(self._told), lru_cache(1)(self._details)
-        has_details = self._rows("SELECT 1 FROM sqlite_master WHERE name = 'detail'")
+        has_details = self._has('detail')
         for index, position, why_not in found:
             (kept, events), changes = known(index), self._changes(index, position)
             result.append(line_of(kept.entry, kept.ros_time_ms, position,

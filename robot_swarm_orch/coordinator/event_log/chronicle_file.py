@@ -22,6 +22,7 @@ import contextlib
 import os
 from pathlib import Path
 import sqlite3
+from typing import Iterator, List, TypeVar
 
 from robot_swarm_orch.errors import ConfigError, StorageError
 
@@ -61,6 +62,7 @@ CREATE TABLE IF NOT EXISTS unlisted (first INTEGER PRIMARY KEY);
 _CACHE_KIB = 4096
 _CHECKPOINT_PAGES = 1000
 _BUSY_S = 5.0
+_Database = TypeVar('_Database', bound='Database')
 
 
 class ChronicleRefused(StorageError):
@@ -84,6 +86,55 @@ def told(path):
     except (sqlite3.Error, OSError) as error:
         # Others are of a kind of their own: no room, no permission, busy.
         raise ChronicleRefused(f'{path}: {error}', type(error) is sqlite3.DatabaseError) from error
+
+
+class Database:
+    """An open file; close it, or use it as a context manager. Methods raise ChronicleRefused."""
+
+    def __init__(self, path: Path, connection: sqlite3.Connection):
+        """Use a connection of `open_to_read` or `open_to_write`."""
+        self.path, self._db = path, connection
+
+    def __enter__(self: _Database) -> _Database:
+        """Return the open file."""
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        """Close the file."""
+        self.close()
+
+    def close(self) -> None:
+        """Close the file."""
+        self._db.close()
+
+    def used_bytes(self) -> int:
+        """Return how many bytes of the file are in use."""
+        pages, free, size = (self._rows(f'PRAGMA {name}')[0][0]
+                             for name in ('page_count', 'freelist_count', 'page_size'))
+        return (pages - free) * size
+
+    def _rows(self, query: str, *values: object) -> List[tuple]:
+        with told(self.path):
+            return self._db.execute(query, values).fetchall()
+
+    def _has(self, table: str) -> bool:
+        return bool(self._rows('SELECT 1 FROM sqlite_master WHERE name = ?', table))
+
+    def _add_tables(self, schema: str) -> None:
+        with told(self.path):
+            self._db.executescript(f'BEGIN; {schema} COMMIT')
+
+    @contextlib.contextmanager
+    def _transaction(self) -> Iterator[None]:
+        with told(self.path):
+            self._db.execute('BEGIN IMMEDIATE')
+            try:
+                yield
+                self._db.execute('COMMIT')
+            except BaseException:
+                if self._db.in_transaction:
+                    self._db.execute('ROLLBACK')
+                raise
 
 
 def set_aside(path) -> None:
@@ -163,13 +214,6 @@ def open_to_read(path, layout: int = LAYOUT) -> sqlite3.Connection:
         connection.close()
         raise ConfigError(f'{path} has layout {found}, this release reads {layout}')
     return connection
-
-
-def size_bytes(connection) -> int:
-    """Return how many bytes of the file are in use."""
-    one = {name: connection.execute(f'PRAGMA {name}').fetchone()[0]
-           for name in ('page_count', 'freelist_count', 'page_size')}
-    return (one['page_count'] - one['freelist_count']) * one['page_size']
 
 
 def free_bytes(path) -> int:

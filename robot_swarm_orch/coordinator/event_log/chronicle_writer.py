@@ -51,16 +51,12 @@ class ChronicleWriter(Chronicle):
 
     def _name_orders(self):
         """Add the later tables; orders that ended before there were any are found, too."""
-        with chronicle_file.told(self.path):
-            self._db.executescript(f'BEGIN; {chronicle_file.ADDED} COMMIT')
-        if self._rows('SELECT 1 FROM named LIMIT 1'):
-            return
-        with chronicle_file.told(self.path):
-            self._db.execute('BEGIN IMMEDIATE')
-            self._db.executemany(_NAMED, order_search.rows_of(
-                (index, unpack(record)) for index, record in self._rows(
-                    'SELECT idx, record FROM ended')))
-            self._db.execute('COMMIT')
+        self._add_tables(chronicle_file.ADDED)
+        if not self._rows('SELECT 1 FROM named LIMIT 1'):
+            with self._transaction():
+                self._db.executemany(_NAMED, order_search.rows_of(
+                    (index, unpack(record)) for index, record in self._rows(
+                        'SELECT idx, record FROM ended')))
 
     def write(self, notes) -> None:
         """Write notes down, all or none of them."""
@@ -73,16 +69,9 @@ class ChronicleWriter(Chronicle):
                 raise chronicle_file.ChronicleRefused(
                     f'{self.path}: {room >> 20} MiB are left on its disk, which the Raft log '
                     f'needs: keep at least {self._bounds.reserve_bytes >> 20} MiB free')
-            newest = self._newest
-            self._db.execute('BEGIN IMMEDIATE')
-            try:
-                newest = self._write_all(notes)
-                self._db.execute('COMMIT')
-            except BaseException:
-                if self._db.in_transaction:
-                    self._db.execute('ROLLBACK')
-                raise
-            self._newest = newest
+        with self._transaction():
+            newest = self._write_all(notes)
+        self._newest = newest
 
     def _write_all(self, notes):
         """Put all rows in, in the transaction that is open; return the newest index."""
@@ -146,10 +135,6 @@ class ChronicleWriter(Chronicle):
                     for subject in subjects))
         self._db.execute('DELETE FROM unlisted WHERE first <= ?', (note.index,))
 
-    def needs_state(self) -> bool:
-        """Return whether ended orders are missing until a StateNote is written."""
-        return bool(self._rows('SELECT 1 FROM unlisted LIMIT 1'))
-
     def _fill(self, first, last):
         """Take the entries `first..last` out of the gaps."""
         for begin, end in self._rows('SELECT first, last FROM gap WHERE first <= ? AND last >= ?',
@@ -168,21 +153,14 @@ class ChronicleWriter(Chronicle):
         if not oldest or step < oldest:
             return False
         is_full = self.used_bytes() > self._bounds.size_bytes
-        with chronicle_file.told(self.path):
-            self._db.execute('BEGIN IMMEDIATE')
-            try:
-                for table in (*_TABLES, *('moved',) * is_full):
-                    self._db.execute(f'DELETE FROM {table} WHERE idx <= ?', (step,))
-                self._db.execute(
-                    'DELETE FROM moved WHERE idx <= (SELECT idx FROM moved ORDER BY idx DESC '
-                    'LIMIT 1 OFFSET ?)', (load_history.MOVES_KEPT,))
-                self._db.execute('DELETE FROM snapshot WHERE idx < ?', (step,))
-                self._db.execute('DELETE FROM gap WHERE last <= ?', (step,))
-                self._db.execute('COMMIT')
-            except BaseException:
-                if self._db.in_transaction:
-                    self._db.execute('ROLLBACK')
-                raise
+        with self._transaction():
+            for table in (*_TABLES, *('moved',) * is_full):
+                self._db.execute(f'DELETE FROM {table} WHERE idx <= ?', (step,))
+            self._db.execute(
+                'DELETE FROM moved WHERE idx <= (SELECT idx FROM moved ORDER BY idx DESC '
+                'LIMIT 1 OFFSET ?)', (load_history.MOVES_KEPT,))
+            self._db.execute('DELETE FROM snapshot WHERE idx < ?', (step,))
+            self._db.execute('DELETE FROM gap WHERE last <= ?', (step,))
         return step < upto
 
     def _upto(self):
@@ -200,18 +178,10 @@ class ChronicleWriter(Chronicle):
 def _about(note):
     """Return the rows that find a note's lines by order and robot."""
     positions = {fact.position for fact in note.facts}
-    rows = {}
-    for fact in note.facts:
-        if fact.order_id:
-            rows[order_subject(fact.order_id), note.index, fact.position] = None
-        if fact.robot:
-            rows[robot_subject(fact.robot), note.index, fact.position] = None
-    for change in note.changes:
-        if change.position in positions:
-            rows[order_subject(change.order_id), note.index, change.position] = None
-            if change.robot:
-                rows[robot_subject(change.robot), note.index, change.position] = None
-    return rows
+    return dict.fromkeys(
+        (subject(name), note.index, one.position)
+        for one in (*note.facts, *note.changes) if one.position in positions
+        for subject, name in ((order_subject, one.order_id), (robot_subject, one.robot)) if name)
 
 
 def _runs(indices):

@@ -9,7 +9,7 @@ back; which quarter they fall into is said by ROS time.
 """
 
 from dataclasses import dataclass, field
-from typing import Callable, Dict, Iterator, List, Mapping, NamedTuple, Optional, Tuple, Union
+from typing import Dict, Iterator, List, Mapping, NamedTuple, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -114,10 +114,7 @@ class HourlySums:
         for change in entry.changes:
             changes.setdefault(change.position, []).append(change)
         for position in sorted(entry.events.keys() | changes.keys()):
-            event = entry.events.get(position)
-            act = _ACTS.get(type(event))
-            if act is not None:
-                act(self, event)
+            self._take_event(entry.events.get(position))
             for change in changes.get(position, ()):
                 self._change(change, entry.ended.get(change.order_id))
 
@@ -236,63 +233,42 @@ class HourlySums:
             for what, value in changes.items():
                 setattr(robot, what, value)
 
-    def _lay(self, event: events.SlotsLaid) -> None:
-        """Take in which places are storage: the site may have changed."""
-        self.places = self.places._replace(storage=frozenset(event.places))
-
-    def _place(self, event: events.OrderPlaced) -> None:
-        self._add_for_order(event, 'accepted')
-
-    def _join(self, event: events.BootRegistered) -> None:
-        if event.robot not in self.robots:
-            self.robots[event.robot] = RobotNow(self.time_ms)
-
-    def _clear(self, event: events.Cleared) -> None:
-        self._set(event.robot)
-        self.robots.pop(event.robot, None)
-
-    def _lose(self, event: events.RobotLost) -> None:
-        if event.robot in self.robots:
-            self._add_for_robot(event.robot, 'silences')
-        self._set(event.robot, is_silent=True)
-
-    def _find(self, event: events.RobotFound) -> None:
-        self._set(event.robot, is_silent=False)
-
-    def _take_over(self, event: events.ManualSet) -> None:
-        self._set(event.robot, is_manual=event.is_manual)
-
-    def _pause(self, event: events.PauseSet) -> None:
-        if event.robot:
-            self._set(event.robot, is_paused=event.is_paused)
-        elif not event.area:
-            self._book_all()
-            self.is_paused = event.is_paused
-
-    def _send(self, event: events.CommandSent) -> None:
-        works = event.kind == CommandKind.CHARGE
-        self._set(event.robot, is_there=works, charges=works or (
-            event.kind == CommandKind.PARK and event.place in self.places.chargers))
-
-    def _answer(self, event: events.CommandAcked) -> None:
-        if event.robot in self.robots and event.outcome != Outcome.DONE:
-            self._add_for_robot(event.robot, 'failed_steps')
-        self._set(event.robot, is_there=event.outcome == Outcome.DONE)
-
-    def _drive(self, event: events.RobotsDrove) -> None:
-        for name, *driven in event.robots:
-            for figure, value in zip(('driven_m', *STOPS), driven):
-                if value:
-                    self._add_for_robot(name, figure, value)
-
-
-_ACTS: Mapping[type, Callable[..., None]] = {
-    events.OrderPlaced: HourlySums._place, events.BootRegistered: HourlySums._join,
-    events.Cleared: HourlySums._clear, events.RobotLost: HourlySums._lose,
-    events.RobotFound: HourlySums._find, events.ManualSet: HourlySums._take_over,
-    events.PauseSet: HourlySums._pause, events.CommandSent: HourlySums._send,
-    events.CommandAcked: HourlySums._answer, events.RobotsDrove: HourlySums._drive,
-    events.SlotsLaid: HourlySums._lay}
+    def _take_event(self, event: object) -> None:
+        match event:
+            case events.CommandSent(robot=name, kind=kind, place=place):
+                works = kind == CommandKind.CHARGE
+                self._set(name, is_there=works, charges=works or (
+                    kind == CommandKind.PARK and place in self.places.chargers))
+            case events.CommandAcked(robot=name, outcome=outcome):
+                if name in self.robots and outcome != Outcome.DONE:
+                    self._add_for_robot(name, 'failed_steps')
+                self._set(name, is_there=outcome == Outcome.DONE)
+            case events.OrderPlaced():
+                self._add_for_order(event, 'accepted')
+            case events.SlotsLaid():  # the site may have changed
+                self.places = self.places._replace(storage=frozenset(event.places))
+            case events.BootRegistered(robot=name):
+                self.robots.setdefault(name, RobotNow(self.time_ms))
+            case events.Cleared(robot=name):
+                self._set(name)
+                self.robots.pop(name, None)
+            case events.RobotLost(robot=name) if name in self.robots:
+                self._add_for_robot(name, 'silences')
+                self._set(name, is_silent=True)
+            case events.RobotFound(robot=name):
+                self._set(name, is_silent=False)
+            case events.ManualSet(robot=name):
+                self._set(name, is_manual=event.is_manual)
+            case events.PauseSet(robot='', area=''):
+                self._book_all()
+                self.is_paused = event.is_paused
+            case events.PauseSet(robot=name):
+                self._set(name, is_paused=event.is_paused)
+            case events.RobotsDrove():
+                for name, *driven in event.robots:
+                    for figure, value in zip(('driven_m', *STOPS), driven):
+                        if value:
+                            self._add_for_robot(name, figure, value)
 
 
 def _doing(robot: RobotNow, is_paused: bool) -> str:

@@ -8,8 +8,9 @@ the fleet's sight, as at a station: those are not in the fleet state any more.
 """
 
 from dataclasses import replace
-from typing import Callable, Iterable, List, Optional
+from typing import Iterable, List, Optional
 
+from robot_swarm_orch.coordinator.event_log.chronicle_file import Database
 from robot_swarm_orch.domain.loads import load_key, LoadPlace, LoadState
 
 MOVES_KEPT = 1_000_000
@@ -17,10 +18,8 @@ HISTORY_MAX = 100
 _NAMES_LOOKED_AT = 20_000
 
 
-class LoadHistory:
+class LoadHistory(Database):
     """The part of `chronicle.Chronicle` that knows where loads were."""
-
-    _rows: Callable[..., List[tuple]]
 
     def load_history(self, name: str, limit: int = HISTORY_MAX) -> List[LoadPlace]:
         """Return where a load was, the newest first; how it is written matters little."""

@@ -9,12 +9,10 @@ stands under all that it names, and once under nothing.
 
 from dataclasses import replace
 from heapq import nsmallest
-from pathlib import Path
-from sqlite3 import Connection
 from typing import Callable, Iterable, Iterator, List, Optional, Set, Tuple, Union
 
 from robot_swarm_orch.coordinator.event_log.backfill import SHORT
-from robot_swarm_orch.coordinator.event_log.chronicle_file import told
+from robot_swarm_orch.coordinator.event_log.chronicle_file import Database, told
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -85,11 +83,9 @@ def filter_of(search: OrderSearch, clock: LogClock) -> Callable[[OrderRecord], b
     return fits
 
 
-class OrderFinder:
+class OrderFinder(Database):
     """The part of `chronicle.Chronicle` that finds orders that ended."""
 
-    path: Path
-    _db: Connection
     reach: Callable[[], Tuple[int, int]]
     index_at: Callable[[int], int]
     ended_order: Callable[[str], Optional[OrderRecord]]
@@ -128,11 +124,14 @@ class OrderFinder:
                 if fits(order):
                     yield order
 
+    def needs_state(self) -> bool:
+        """Return whether ended orders are missing until a StateNote is written."""
+        return bool(self._rows('SELECT 1 FROM unlisted LIMIT 1'))
+
     def why_incomplete(self, index: int, search: OrderSearch, clock: LogClock) -> str:
         """Return why a search may miss orders that ended up to a log index, '' if it cannot."""
         with told(self.path):
-            if (self.reach()[1] < index
-                    or self._db.execute('SELECT 1 FROM unlisted LIMIT 1').fetchall()):
+            if self.reach()[1] < index or self.needs_state():
                 return "the leader's event log is not up to date yet"
             if not (search.client or search.until_s or wanted_subjects(search)):
                 return ''

@@ -17,11 +17,10 @@ which earlier releases ignore. `listed` says how far they are filled; `backlog` 
 that only such a release has folded, which are listed a part at a time.
 """
 
-from contextlib import contextmanager
 from dataclasses import astuple
 from pathlib import Path
 from sqlite3 import Connection
-from typing import Dict, Iterable, Iterator, List, Optional, Sequence, Tuple
+from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.event_log import audit_store, chronicle_file, overdue_orders
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
@@ -63,15 +62,13 @@ _AT_ONCE = 500
 """Entries that one call of `follow` folds at most, so that nobody waits for it long."""
 
 
-class ReportStore:
+class ReportStore(chronicle_file.Database):
     """The sums, to read; close them after use. Methods raise ChronicleRefused."""
 
     def __init__(self, path: Path, connection: Connection):
         """Read a file through a connection of `chronicle_file.py`."""
-        self.path = path
-        self._db = connection
-        with chronicle_file.told(path):
-            self._known = {one[1] for one in connection.execute('PRAGMA table_info(sums)')}
+        super().__init__(path, connection)
+        self._known = {one[1] for one in self._rows('PRAGMA table_info(sums)')}
         self._audit = audit_store.AuditStore(connection)
         self._overdue = overdue_orders.OverdueOrders(connection)
 
@@ -90,22 +87,6 @@ class ReportStore:
         """Open the sums in a coordinator's data_dir; ConfigError if there are none."""
         path = data_dir / NAME
         return cls(path, chronicle_file.open_to_read(path, LAYOUT))
-
-    def __enter__(self) -> 'ReportStore':
-        """Return the sums."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        """Close the file."""
-        self.close()
-
-    def close(self) -> None:
-        """Close the file."""
-        self._db.close()
-
-    def _rows(self, query: str, *values: object) -> List[tuple]:
-        with chronicle_file.told(self.path):
-            return self._db.execute(query, values).fetchall()
 
     def report(self, bounds: Sequence[int], group: str = '', exact: bool = False) -> Report:
         """
@@ -158,9 +139,6 @@ class ReportStore:
         with chronicle_file.told(self.path):
             return self._audit.page(query) if self._has('audit') else []
 
-    def _has(self, table: str) -> bool:
-        return bool(self._rows('SELECT 1 FROM sqlite_master WHERE name = ?', table))
-
     def _overdue_by_span(self, quarters: Sequence[int], newest_ms: int,
                          group: str) -> Dict[int, Dict[str, int]]:
         """Return by span and name the open orders that were overdue at its end, or are now."""
@@ -195,8 +173,7 @@ class ReportWriter(ReportStore):
             self._known.add(one)
         self._places, self._pruned_hour = places, 0
         self._load()
-        with chronicle_file.told(path):
-            self._db.executescript(f'BEGIN; {_ADDED} COMMIT')
+        self._add_tables(_ADDED)
         listed = self._rows('SELECT ifnull(max(upto), 0) FROM listed')[0][0]
         if listed < self._upto:
             self._rows('INSERT OR IGNORE INTO backlog VALUES (?, ?)', self._upto, listed)
@@ -304,18 +281,6 @@ class ReportWriter(ReportStore):
         self._upto = upto
         fold.sums.clear()
         fold.orders.clear()
-
-    @contextmanager
-    def _transaction(self) -> Iterator[None]:
-        with chronicle_file.told(self.path):
-            self._db.execute('BEGIN IMMEDIATE')
-            try:
-                yield
-                self._db.execute('COMMIT')
-            except BaseException:
-                if self._db.in_transaction:
-                    self._db.execute('ROLLBACK')
-                raise
 
     def _forget(self, hour: int) -> None:
         """Remove what is too old in an hour."""
