@@ -58,7 +58,8 @@ _MODULES = {
     ('cli', 'cli.monitor'): 'insight log replay report',
     ('cli', 'cli.operate'):
         'acts alarm at_once=bulk_commands files=order_import fleet loads orders',
-    ('cli', 'cli.simulate'): 'bench bench_driving bench_services demo gazebo verify',
+    ('cli', 'cli.simulate'):
+        'bench bench_driving=bench bench_services=bench demo gazebo verify',
     ('cli', 'cli.sites'): 'map_editor maps site',
     ('client', 'client'):
         'at_once=bulk_commands reign=current_leader repeating=retries rows=order_sequences '
@@ -307,7 +308,7 @@ _CLASSES = {
 }
 # Names that have left a module, by its new path: (where they are now, the names).
 _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
-    'cli.simulate.bench': (('cli.simulate.bench_driving', 'some_seeds'),),
+    'benchmarks.figures': (('benchmarks.services.consensus', 'compare group_report'),),
     'coordinator.replica': (('coordinator.context', 'Parts=Context'),),
     'coordinator.right_of_way.traffic': (('coordinator.right_of_way.claims', 'NOBODY'),),
     'coordinator.state.fleet_state': (('coordinator.state.order_forms', 'order_placed'),),

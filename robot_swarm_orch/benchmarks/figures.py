@@ -1,17 +1,15 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Percentiles, histograms and bounds: statistics of measured times, and nothing else."""
+"""Statistics of measured values, and limits on them."""
 
 from math import ceil
-from typing import Dict, List, Sequence
+from statistics import median
+from typing import Dict, List, Sequence, Tuple
 
-from robot_swarm_orch.benchmarks.subjects import Failover
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.documents import Json
 
 QUANTILES = (('p50', 0.5), ('p90', 0.9), ('p99', 0.99), ('max', 1.0))
-COMMIT_RATIO_MAX = 1.5    # p50 of a commit, ours over etcd's
-FAILOVER_RATIO_MAX = 1.0  # p50 of a failover
-WORST_RATIO_MAX = 2.0     # our worst failover over etcd's worst
 _BINS_MAX = 16
 _STEPS_S = (0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0)
 
@@ -24,7 +22,8 @@ def quantile(values: Sequence[float], fraction: float) -> float:
     return ordered[max(1, ceil(fraction * len(ordered) - 1e-9)) - 1]
 
 
-def summary(values: Sequence[float], quantiles=QUANTILES) -> Dict[str, float]:
+def summary(values: Sequence[float], quantiles: Sequence[Tuple[str, float]] = QUANTILES
+            ) -> Dict[str, float]:
     """Return some quantiles, by default p50, p90, p99 and max, and the count of times [s]."""
     return {**{name: quantile(values, fraction) for name, fraction in quantiles},
             'count': len(values)}
@@ -54,39 +53,22 @@ def counts(values: Sequence[float], edges: Sequence[float]) -> List[int]:
     return result
 
 
-def group_report(commits: Sequence[float], writes_per_s: float,
-                 failovers: Sequence[Failover]) -> dict:
-    """Return the figures of one group: summaries [s] and the trials themselves."""
-    report = {'commit_s': summary(commits), 'writes_per_s': writes_per_s}
-    if failovers:
-        report.update(
-            failover_s=summary([trial.write_s for trial in failovers]),
-            lead_change_s=summary([trial.lead_s for trial in failovers]),
-            trials_s=[[trial.write_s, trial.lead_s] for trial in failovers])
-    return report
+def middle(values: Sequence[Json]) -> Json:
+    """Return the median of numbers, of dicts key by key, and what is the same in all others."""
+    first = values[0]
+    if isinstance(first, dict):
+        return {name: middle([value[name] for value in values]) for name in first}
+    if isinstance(first, (int, float)) and not isinstance(first, bool):
+        return median(values)
+    return first if all(value == first for value in values) else None
 
 
-def compare(ours: dict, theirs: dict) -> dict:
-    """Return the ratios ours/etcd and which bounds broke, of two group reports."""
-    result = {'commit': ratios(ours['commit_s'], theirs['commit_s']),
-              'writes_per_s': ours['writes_per_s'] / theirs['writes_per_s']}
-    broken = []
-    if result['commit']['p50'] > COMMIT_RATIO_MAX:
-        broken.append(f'commit p50 is {result["commit"]["p50"]:.2f} times that of etcd, limit '
-                      f'{COMMIT_RATIO_MAX:g}')
-    if 'failover_s' in ours:
-        result['failover'] = ratios(ours['failover_s'], theirs['failover_s'])
-        result['lead_change'] = ratios(ours['lead_change_s'], theirs['lead_change_s'])
-        if result['failover']['p50'] > FAILOVER_RATIO_MAX:
-            broken.append(f'failover p50 is {result["failover"]["p50"]:.2f} times that of etcd, '
-                          f'limit {FAILOVER_RATIO_MAX:g}')
-        if result['failover']['max'] > WORST_RATIO_MAX:
-            broken.append(f'the longest failover is {result["failover"]["max"]:.2f} times that of '
-                          f'etcd, limit {WORST_RATIO_MAX:g}')
-    return {**result, 'broken': broken}
+def above(what: str, value: float, limit: float = 0, unit: str = '') -> List[str]:
+    """Return a line for a report's `broken` if a value exceeds its limit, else none."""
+    return [f'{what}: {value:.4g}{unit}, limit {limit:g}{unit}'] if value > limit else []
 
 
-def signing(signed: dict, plain: dict) -> dict:
-    """Return what signing costs a group: the ratios of two group reports."""
-    return {name.removesuffix('_s'): ratios(signed[name], plain[name])
-            for name in ('commit_s', 'failover_s') if name in plain}
+def below(what: str, value: float, least: float, unit: str = '') -> List[str]:
+    """Return a line for a report's `broken` if a value is too small, else none."""
+    text = f'{what}: {value:.4g}{unit}, must be at least {least:g}{unit}'
+    return [text] if value < least else []

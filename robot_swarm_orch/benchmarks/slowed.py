@@ -9,40 +9,35 @@ bandwidth control for CFS", Linux Symposium 2010), but without privileges and co
 watches is a process of its own: this one's other work must not hold it up.
 """
 
-import multiprocessing
+from contextlib import suppress
 import os
 import signal
 import time
 from typing import Sequence
 
+from robot_swarm_orch.benchmarks.harness import Child
+from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.errors import ConfigError
 
 _CYCLE_S = 0.05  # of steady filling; no more than this much can be saved
 _LOOK_S = 0.001
 
 
-class Slowed:
-    """Processes that get a part of a core each, from `__enter__` to `__exit__`."""
+class Slowed(Child):
+    """Processes that get a part of a core each, until the end of a `with` block."""
 
     def __init__(self, pids: Sequence[int], cores: float):
         """pids: each leads a process group. cores: what each of them gets, above 0."""
         if not cores > 0.0:
             raise ConfigError(f'a process cannot run on {cores:g} cores: the share must be above '
                               '0')
-        spawn = multiprocessing.get_context('spawn')
-        self._pipe, theirs = spawn.Pipe()
-        self._process = spawn.Process(target=_ration, args=(theirs, tuple(pids), cores),
-                                      daemon=True)
+        super().__init__('CPU limiter', _ration, tuple(pids), cores)
 
-    def __enter__(self):
-        """Begin."""
-        self._process.start()
-        return self
-
-    def __exit__(self, *_):
+    def end(self):
         """Let the processes run as ever."""
-        self._pipe.send('end')
-        self._process.join()
+        with suppress(BenchFailed):  # it answers by exiting
+            self.ask('end')
+        super().end()
 
 
 class _Bucket:
@@ -77,7 +72,5 @@ def _ration(pipe, pids, cores):
     except OSError:
         pass  # a process has ended
     for pid in pids:
-        try:
+        with suppress(ProcessLookupError):
             os.killpg(pid, signal.SIGCONT)
-        except ProcessLookupError:
-            pass

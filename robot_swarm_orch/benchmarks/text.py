@@ -1,61 +1,112 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The benchmark's report, as people read it."""
+"""
+Prints any report as text, so that a benchmark only returns data.
 
-import json
-from pathlib import Path
-from typing import List
+Mappings with the same keys become the rows of one table. A key's suffix is its unit, and `_s`
+holds for everything below that key but `count`. Lists of texts are printed line by line.
+"""
 
-from robot_swarm_orch.benchmarks.figures import bins, counts, QUANTILES
+import os
+from typing import Dict, Iterable, Iterator, List, Sequence, Tuple
 
-_BAR = 24
+from robot_swarm_orch.benchmarks.figures import bins, counts
+from robot_swarm_orch.util.documents import Document, Json
 
-
-def publish(figures: dict, lines: List[str], folder: Path, as_json: bool) -> int:
-    """Write report.json into a folder and print it, or its lines; 0 if no bound is broken."""
-    content = json.dumps(figures, indent=2)
-    (folder / 'report.json').write_text(content + '\n', encoding='utf-8')
-    print(content if as_json else '\n'.join(lines))
-    return 1 if figures['broken'] else 0
-
-
-def report_lines(report: dict) -> List[str]:
-    """Return the report (see `consensus_bench.py`) as lines, the verdict last."""
-    groups, compared = report['groups'], report.get('compared', {})
-    lines = [*report['setting'], '']
-    lines += _table('commit latency of sequential writes', 'commit_s', groups,
-                    compared.get('commit'))
-    lines += [f'writes per second, {report["at_once"]} concurrent', *(
-        f'  {name:8}{group["writes_per_s"]:10.0f}' for name, group in groups.items())]
-    if compared:
-        lines.append(f'  {"ratio":8}{compared["writes_per_s"]:10.2f}')
-    lines.append('')
-    if all('failover_s' in group for group in groups.values()):
-        lines += _table('failover: SIGKILL of the leader to the first acknowledged write',
-                        'failover_s', groups, compared.get('failover'))
-        lines += _table('failover: SIGKILL of the leader to the announcement of a new one',
-                        'lead_change_s', groups, compared.get('lead_change'))
-        lines += histogram({name: [trial[0] for trial in group['trials_s']]
-                            for name, group in groups.items()})
-    for name, ratio in report.get('signing', {}).items():
-        lines.append(f'with message authentication over without, {name}: ' + ', '.join(
-            f'{quantile} {value:.2f}' for quantile, value in ratio.items()))
-    return lines + _verdict(report)
+_WIDTH, _BAR = 99, 24
+_UNITS = {'m': 'm', 'mps': 'm/s', 'ms': 'ms', 'us': 'us', 'mib': 'MiB', 'mb': 'MB'}
+# Plain terms for the keys that released reports have.
+_TERMS = {
+    'ghost': 'congestion-free', 'processor': 'CPU', 'word': 'message', 'words': 'messages',
+    'seal': 'sign', 'open': 'verify', 'letters': 'webhook events', 'heard': 'received',
+    'told': 'with streams', 'gaps_told': 'gap notices', 'refused': 'rejected', 'p999': 'p99.9',
+    'fold': 'aggregation', 'remembered': 'IDs retained', 'held': 'reserved', 'twice': 'duplicated',
+    'nodes_held_twice': 'nodes reserved twice', 'out_of_turn': 'out of order',
+    'back': 'reconnected after', 'came_back': 'reconnected', 'began_with_it': 'started on it'}
+_Keys = Tuple[str, ...]
 
 
-def _table(title: str, key: str, groups: dict, ratio) -> List[str]:
-    """Return a block of quantiles in milliseconds, and the ratio ours/etcd if there is one."""
-    names = [name for name, _ in QUANTILES]
-    lines = [f'{title} [ms]', f'  {"":8}' + ''.join(f'{name:>10}' for name in (*names, 'count'))]
-    for group, figures in groups.items():
-        cells = ''.join(f'{1000.0 * figures[key][name]:10.2f}' for name in names)
-        lines.append(f'  {group:8}{cells}{figures[key]["count"]:10}')
-    if ratio:
-        lines.append(f'  {"ratio":8}' + ''.join(f'{ratio[name]:10.2f}' for name in names))
-    return lines + ['']
+def report_lines(report: Json, appendix: Iterable[str] = ()) -> List[str]:
+    """Return a report as lines; the verdict comes last, if it has limits (`broken`)."""
+    tables: Dict[_Keys, Dict[_Keys, Document]] = {}
+    for path, row in _rows((), report):
+        tables.setdefault(tuple(row), {})[path] = row
+    lines = [line for rows in tables.values() for line in (*_table(rows), '')] + list(appendix)
+    if isinstance(report, dict) and 'broken' in report:
+        lines += [f'BROKEN: {text}' for text in report['broken']] or ['all limits met']
+    return lines
 
 
-def histogram(samples: dict) -> List[str]:
+def duration(seconds: float) -> str:
+    """Return a time in the unit that suits it."""
+    for least, factor, unit in ((1.0, 1.0, 's'), (1e-3, 1e3, 'ms'), (1e-9, 1e6, 'us')):
+        if abs(seconds) >= least:
+            return f'{number(factor * seconds)} {unit}'
+    return '0'
+
+
+def number(value: float) -> str:
+    """Return a number with three significant digits, and all digits before the point."""
+    return f'{value:.3g}' if abs(value) < 100 else f'{value:,.0f}'
+
+
+def _rows(path: _Keys, node: Json) -> Iterator[Tuple[_Keys, Document]]:
+    """Yield the path and the plain values of each mapping in a report."""
+    named = node if isinstance(node, dict) else {str(n): one for n, one in enumerate(node, 1)}
+    nested = [key for key, value in named.items() if isinstance(value, dict)
+              or isinstance(value, list) and any(isinstance(one, dict) for one in value)]
+    row = {key: value for key, value in named.items() if key not in (*nested, 'broken')
+           and not (isinstance(value, (str, list)) and (not value or type(value[0]) is list))}
+    if row:
+        yield path, row
+    for key in nested:
+        yield from _rows((*path, key), named[key])
+
+
+def _table(rows: Dict[_Keys, Document]) -> List[str]:
+    """Return rows with the same keys; turned on its side if there is one, or they are wide."""
+    title = os.path.commonprefix(list(rows))  # type: ignore[type-var]
+    keys = list(next(iter(rows.values())))
+    cells = [[', '.join(map(_label, path[len(title):])),
+              *(cell_text((*path, key), row[key]) for key in keys)] for path, row in rows.items()]
+    heading = [', '.join(map(_label, title))] * bool(title)
+    if len(cells) == 1:
+        width = max(len(_label(key)) for key in keys) + 2
+        return heading + [f'  {_label(key):{width}}' + cell.replace('\n', '\n  ' + ' ' * width)
+                          for key, cell in zip(keys, cells[0][1:])]
+    cells.insert(0, ['', *map(_label, keys)])
+    upright, turned = _aligned(cells), _aligned(list(zip(*cells)))
+    return heading + min(upright, turned, key=lambda lines: max(_WIDTH, len(lines[0])))
+
+
+def _aligned(cells: Sequence[Sequence[str]]) -> List[str]:
+    first, *widths = (max(map(len, column)) for column in zip(*cells))
+    return ['  '.join(['', row[0].ljust(first), *map(str.rjust, row[1:], widths)])
+            for row in cells]
+
+
+def _is_time(key: str) -> bool:
+    return key.endswith('_s') and 'per_' not in key
+
+
+def _label(key: str) -> str:
+    *words, last = _TERMS.get(key, key.removesuffix('_s') if _is_time(key) else key).split('_')
+    last = f'[{_UNITS[last]}]' if words and last in _UNITS else last
+    return ' '.join(_TERMS.get(word, word) for word in (*words, last))
+
+
+def cell_text(path: _Keys, value: Json) -> str:
+    """Return a value in the unit that the keys above it give."""
+    if isinstance(value, list):
+        return ('\n' if isinstance(value[0], str) else ', ').join(
+            cell_text(path, one) for one in value)
+    if (isinstance(value, bool) or not isinstance(value, (int, float))
+            or path[-1] in ('count', 'seed', 'seeds')):
+        return '-' if value is None else str(value)
+    return duration(value) if any(map(_is_time, path)) else number(value)
+
+
+def histogram(samples: Dict[str, List[float]]) -> List[str]:
     """Return the trials of each group in common bins, as bars beside each other."""
     edges = bins(*samples.values())
     tallies = {name: counts(values, edges) for name, values in samples.items()}
@@ -69,11 +120,3 @@ def histogram(samples: dict) -> List[str]:
             row += f'   {bar:<{_BAR}}{tally[number] or "":>4}'
         lines.append(row.rstrip())
     return lines + ['']
-
-
-def _verdict(report: dict) -> List[str]:
-    """Return whether the bounds held; without etcd there are none."""
-    if 'compared' not in report:
-        return [report['alone']]
-    broken = report['compared']['broken']
-    return ['limits: met'] if not broken else ['limits: BROKEN', *(f'  {one}' for one in broken)]

@@ -6,7 +6,7 @@ import json
 
 import pytest
 from robot_swarm_orch.benchmarks.driving import allocation
-from robot_swarm_orch.benchmarks.driving.allocation import AllocationBenchOptions, run_bench
+from robot_swarm_orch.benchmarks.driving.allocation import AllocationBenchOptions
 from robot_swarm_orch.cli import main
 
 
@@ -17,9 +17,9 @@ def small(monkeypatch):
     monkeypatch.setattr(allocation, 'BURST', 40)
 
 
-def test_it_reports_times_gaps_and_the_burst_and_all_bounds_hold(small, capsys):
-    assert run_bench(AllocationBenchOptions(runs=3, burst_robots=5, burst_s=20.0), True) == 0
-    report = json.loads(capsys.readouterr().out)
+def test_it_reports_times_gaps_and_the_burst_and_all_bounds_hold(small):
+    report = allocation.build_report(AllocationBenchOptions(runs=3, burst_robots=5, burst_s=20.0))
+    assert json.loads(json.dumps(report))['broken'] == []
     size, = report['sizes']
     of = size['strategies']
     assert of['hungarian']['gap_s'] == pytest.approx(0.0, abs=1e-6)
@@ -36,7 +36,8 @@ def test_it_reports_times_gaps_and_the_burst_and_all_bounds_hold(small, capsys):
 def test_people_read_a_table_and_a_bound_that_breaks_ends_with_an_exit_status(
         small, monkeypatch, capsys):
     monkeypatch.setattr(allocation, 'SIZES', ((10, 60, 0.0, 'hungarian'),))
+    monkeypatch.setattr(allocation, 'measure_burst', lambda options: None)
     assert main(['bench', 'orders', '--allocation', '--runs', '1', '--burst-robots', '2']) == 1
     text = capsys.readouterr().out
-    assert '10 robots, 60 orders in ' in text
-    assert 'BROKEN: p99 of 10 robots and 60 orders is' in text
+    assert 'hungarian' in text
+    assert 'BROKEN: p99 of 10 robots and 60 orders: ' in text

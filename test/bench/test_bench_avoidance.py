@@ -8,12 +8,12 @@ import os
 import sys
 
 import pytest
-
+from robot_swarm_orch.benchmarks.catalog import AvoidanceBenchOptions
 from robot_swarm_orch.benchmarks.driving.avoidance import (
-    ask_peer, AvoidanceBenchOptions, broken_bounds, build_report, compare, report_lines,
-    time_decisions)
+    ask_peer, broken_bounds, build_report, compare, time_decisions)
 from robot_swarm_orch.benchmarks.driving.free_zone import circle_swap
 from robot_swarm_orch.benchmarks.driving.rvo_scene import run
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
 
@@ -40,8 +40,8 @@ def test_a_report_tells_contacts_arrivals_times_and_decisions(report):
 
 
 @pytest.mark.parametrize('change, words', (
-    ({'contacts': 1}, '1 contacts'), ({'arrived': 18}, '18 of 20 arrived'),
-    ({'loss': 0.0}, '19 of 20 arrived'), ({'decision_s': {'p999': 0.0011}}, 'p99.9')))
+    ({'contacts': 1}, 'contacts: 1'), ({'arrived': 18}, '18, must be at least 19'),
+    ({'loss': 0.0}, '19, must be at least 20'), ({'decision_s': {'p999': 0.0011}}, 'p99.9')))
 def test_each_bound_can_break(change, words):
     """At its boundary it holds; beyond, it is named."""
     assert broken_bounds(KEPT) == []
@@ -138,7 +138,7 @@ def test_a_peer_that_never_arrives_gives_no_ratio(report):
               'step_s': [1e-4] * 5}
     compared = compare(report, answer)
     assert compared['last_ratio'] is None and compared['arrive_s'] is None
-    assert 'none' in '\n'.join(report_lines({**report, 'peer': compared}))
+    assert ['last', 'ratio', '-'] in map(str.split, report_lines({**report, 'peer': compared}))
 
 
 def test_the_command_line_refuses_what_cannot_be(capsys):

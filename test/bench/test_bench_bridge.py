@@ -9,7 +9,8 @@ import re
 
 import pytest
 from robot_swarm_orch.benchmarks.services.bridge import (
-    bridge_lines, bridge_report, Customers, Heard, judge, LIFE, once, WAVE)
+    bridge_report, Customers, Heard, judge, LIFE, once, WAVE)
+from robot_swarm_orch.benchmarks.text import report_lines
 
 LIVES = ['a', 'b']
 HEARD = [Heard(f'{order}-{kind}', kind, order) for order in LIVES for kind in LIFE]
@@ -28,7 +29,7 @@ def test_what_is_lost_told_twice_or_out_of_turn_is_found(heard, wrong):
     told = judge(LIVES, heard)
     assert told[wrong] >= 1
     report = bridge_report(told, {}, 0, {})
-    assert report['broken'] and any(line.startswith('BROKEN') for line in bridge_lines(report))
+    assert report['broken'] and any(line.startswith('BROKEN') for line in report_lines(report))
 
 
 def test_commits_beside_the_bridge_are_compared_with_those_without():

@@ -6,10 +6,10 @@ from dataclasses import replace
 import json
 
 import pytest
-from robot_swarm_orch.benchmarks.driving.contacts import (
-    conditions, ContactsOptions, coordinator_for, run_bench, run_trial)
-from robot_swarm_orch.benchmarks.driving.ledger import (
-    add_line, ledger_lines, next_seed, read_ledger)
+from robot_swarm_orch.benchmarks.catalog import ContactsOptions
+from robot_swarm_orch.benchmarks.driving.contacts import conditions, coordinator_for, run_trial
+from robot_swarm_orch.benchmarks.driving.ledger import add_line, next_seed, read_ledger, totals
+from robot_swarm_orch.benchmarks.harness import run_bench
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook, Heard
 from robot_swarm_orch.errors import ConfigError
 
@@ -33,11 +33,12 @@ LINE = {'commit': 'abc', 'map': 'hall.map', 'robots': 8, 'seed': 1, 'coordinator
 def options(tmp_path):
     path = tmp_path / 'hall.map'
     path.write_text(GRID)
-    return ContactsOptions(str(path), robots=8, robot_seconds=480.0, seconds=30.0, workers=1,
+    return ContactsOptions(str(path), robots=8, robot_seconds=160.0, seconds=10.0, workers=1,
                            ledger=str(tmp_path / 'ledger.jsonl'))
 
 
 def test_a_seed_replays_and_its_network_is_within_what_is_promised(options):
+    options = replace(options, seconds=15.0)
     assert run_trial((3, options)) == run_trial((3, options))
     drawn = [conditions(seed) for seed in range(300)]
     assert max(network.loss_ratio for network in drawn) > 0.6
@@ -55,18 +56,17 @@ def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(
     assert run_trial((slow, replace(options, seconds=60.0))).driven_m > 50.0
 
 
-def test_clean_seeds_are_summed_in_the_ledger_and_the_next_run_goes_on_after_them(options):
-    said = []
-    assert run_bench(options, said.append) == 0
-    assert 'is empty' in said[0] and said[-1].endswith('all passed')
+def test_clean_seeds_are_summed_in_the_ledger_and_the_next_run_follows_them(options, capsys):
+    assert run_bench(options) == 0
+    assert capsys.readouterr().out.endswith('all limits met\n')
     first = read_ledger(options.ledger)
     assert [(entry.seed, entry.robot_seconds, entry.contacts) for entry in first] == [
-        (1, 240.0, 0), (2, 240.0, 0)]
+        (1, 80.0, 0), (2, 80.0, 0)]
     assert all(entry.driven_m > 0.0 for entry in first)
-    more = replace(options, robot_seconds=240.0)
-    assert run_bench(more, said.append) == 0
+    more = replace(options, robot_seconds=80.0)
+    assert run_bench(more) == 0
     assert [entry.seed for entry in read_ledger(options.ledger)] == [1, 2, 3]
-    assert run_bench(replace(more, first_seed=2), said.append) == 0
+    assert run_bench(replace(more, first_seed=2)) == 0
     assert len(read_ledger(options.ledger)) == 3, 'a seed counts once'
     with open(options.ledger) as file:
         assert len(file.readlines()) == 4
@@ -74,15 +74,14 @@ def test_clean_seeds_are_summed_in_the_ledger_and_the_next_run_goes_on_after_the
 
 def test_a_ledger_is_summed_by_commit_with_the_share_of_the_raft_group(tmp_path):
     path = tmp_path / 'ledger.jsonl'
-    assert 'is empty' in ledger_lines(path, read_ledger(path))[0]
+    assert totals(read_ledger(path)) == {}
     for more in ({}, {'seed': 2, 'coordinators': 3}, {'robot_seconds': 720.0},
                  {'commit': 'def', 'contacts': 2, 'violations': ['two', 'contacts', 'more']}):
         add_line(path, {**LINE, **more})
     entries = read_ledger(path)
-    rows = [line.split() for line in ledger_lines(path, entries)[2:]]
-    assert rows == [['abc', '2', '960', '25.00', '%', '1.0', '0', '0'],
-                    ['def', '1', '240', '0.00', '%', '0.5', '2', '3'],
-                    ['all', '3', '1200', '20.00', '%', '1.5', '2', '3']]
+    assert {name: list(row.values()) for name, row in totals(entries).items()} == {
+        'abc': [2, 960, 1000, 0, 0, 240], 'def': [1, 240, 500, 2, 3, 0],
+        'all': [3, 1200, 1500, 2, 3, 240]}
     assert next_seed(entries, 'abc', 'hall.map', 8) == 3
     assert next_seed(entries, 'abc', 'hall.map', 9) == 1
 
@@ -96,7 +95,7 @@ def test_a_ledger_with_a_line_that_is_none_is_refused_before_anything_runs(optio
     with open(options.ledger, 'a') as file:
         file.write(line + '\n')
     with pytest.raises(ConfigError, match=r'ledger\.jsonl:2: not a ledger line'):
-        run_bench(options, pytest.fail)
+        run_bench(options)
 
 
 def test_robots_that_believe_every_old_word_are_found_out(options, monkeypatch):

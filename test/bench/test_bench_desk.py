@@ -23,9 +23,9 @@ def test_a_recording_is_told_for_more_robots_than_were_recorded():
 def test_a_figure_breaks_its_bound_on_its_own_side():
     good = {name: bound for name, (_, bound) in desk.BOUNDS.items()}
     assert desk.broken(good) == []
-    assert len(desk.lines_of(good)) == len(good) + 2
+    assert len(desk.appendix(good)) == len(good)
     halved = {name: 0.5 * bound for name, bound in good.items()}
     slow = [name for name in good if name.startswith('pictures a second')]
-    assert desk.broken(halved) == slow
-    assert set(desk.broken({name: 2.0 * bound for name, bound in good.items()})) == (
-        good.keys() - slow)
+    doubled = {name: 2.0 * bound for name, bound in good.items()}
+    assert [line.split(':')[0] for line in desk.broken(halved)] == slow
+    assert {line.split(':')[0] for line in desk.broken(doubled)} == good.keys() - slow

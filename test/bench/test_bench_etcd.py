@@ -7,7 +7,8 @@ import socket
 import threading
 
 import pytest
-from robot_swarm_orch.benchmarks.services.etcd import EtcdGroup, find_etcd, HOST, Line, PUT
+from robot_swarm_orch.benchmarks.harness import HOST
+from robot_swarm_orch.benchmarks.services.etcd import EtcdGroup, find_etcd, Line, PUT
 from robot_swarm_orch.benchmarks.subjects import Timers
 from robot_swarm_orch.errors import ConfigError
 

@@ -5,10 +5,10 @@
 from random import Random
 
 import pytest
-from robot_swarm_orch.benchmarks.figures import (
-    bins, compare, counts, group_report, quantile, summary)
+from robot_swarm_orch.benchmarks.catalog import BenchOptions
+from robot_swarm_orch.benchmarks.figures import bins, counts, quantile, summary
 from robot_swarm_orch.benchmarks.services import consensus
-from robot_swarm_orch.benchmarks.services.consensus import BenchOptions, measure
+from robot_swarm_orch.benchmarks.services.consensus import compare, group_report, measure
 from robot_swarm_orch.benchmarks.subjects import BenchFailed, Failover
 from robot_swarm_orch.benchmarks.text import histogram, report_lines
 from robot_swarm_orch.errors import ConfigError
@@ -42,7 +42,7 @@ def test_each_broken_bound_is_named_and_kept_ones_are_not():
     assert compare(report(0.0015, [0.2, 0.2, 0.6]), theirs)['broken'] == []
     broken = compare(report(0.0016, [0.21, 0.21, 0.61]), theirs)['broken']
     assert len(broken) == 3
-    for word, line in zip(('commit p50', 'failover p50', 'longest failover'), broken):
+    for word, line in zip(('commit p50', 'failover p50', 'failover max'), broken):
         assert word in line
 
 
@@ -89,8 +89,7 @@ def no_waiting(monkeypatch):
 def test_the_groups_take_turns_block_by_block_and_each_is_alone():
     log = []
     samples = measure([FakeGroup('a', log), FakeGroup('b', log)],
-                      BenchOptions(trials=3, block=2, writes=4, burst=7), Random(1),
-                      lambda line: None)
+                      BenchOptions(trials=3, block=2, writes=4, burst=7), Random(1))
     block = ['{} open', '{} 7', *['{} kill', '{} restore'] * 2, '{} close']
     last = ['{} open', '{} kill', '{} restore', '{} close']
     wanted = [line.format(name) for lines in (block, last) for name in 'ab' for line in lines]
@@ -102,21 +101,16 @@ def test_a_fleet_stays_open_between_its_turns_and_all_is_closed_when_a_trial_fai
     log = []
     with pytest.raises(BenchFailed):
         measure([FakeGroup('a', log, stays_open=True), FakeGroup('b', log, breaks=True)],
-                BenchOptions(trials=1), Random(1), lambda line: None)
+                BenchOptions(trials=1), Random(1))
     assert log.index('a close') > log.index('b open') and log[-1] == 'b close'
 
 
-def test_the_report_shows_tables_histogram_and_verdict():
+def test_the_report_shows_tables_appendix_and_verdict():
     ours, theirs = report(0.0012, [0.16, 0.17]), report(0.001, [0.18, 0.31])
-    lines = report_lines({'setting': ['here'], 'at_once': 32,
-                          'groups': {'swarm': ours, 'etcd': theirs},
-                          'compared': compare(ours, theirs)})
-    text = '\n'.join(lines)
-    assert lines[0] == 'here' and lines[-1] == 'limits: met'
-    assert text.count('ratio') == 4 and 'SIGKILL' in text
-    alone = report_lines({'setting': [], 'at_once': 32, 'groups': {'swarm': ours},
-                          'alone': 'etcd is not installed'})
-    assert alone[-1] == 'etcd is not installed' and 'ratio' not in '\n'.join(alone)
+    lines = report_lines({'groups': {'swarm': ours, 'etcd': theirs}, 'broken': []}, ['more'])
+    rows = [' '.join(line.split()) for line in lines]
+    assert 'etcd, failover 180 ms 310 ms 310 ms 310 ms 2' in rows and 'swarm 1,000' in rows
+    assert lines[-2:] == ['more', 'all limits met']
 
 
 def test_a_histogram_counts_every_trial_and_marks_each_bin_that_has_one():

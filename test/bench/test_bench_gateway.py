@@ -6,9 +6,9 @@ import asyncio
 from collections import Counter
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.benchmarks.services.gateway import (
-    GatewayBenchOptions, hand_in, Load, report, report_lines)
+from robot_swarm_orch.benchmarks.services.gateway import GatewayBenchOptions, hand_in, Load, report
 from robot_swarm_orch.benchmarks.services.webhook_receivers import WebhookReceivers
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
 
 OPTIONS = GatewayBenchOptions(rate_per_s=200.0, duration_s=0.5, connections=4, p99_max_s=0.1)
@@ -73,7 +73,7 @@ def test_refusals_and_lost_connections_are_counted_and_are_no_success():
     load, _ = made_by(OPTIONS, answer)
     assert load.statuses[429] == 19 and load.statuses['IncompleteReadError'] == 1
     broken = report(load, OPTIONS)['broken']
-    assert any('20 of 100' in text for text in broken)
+    assert any('80, must be at least 100' in text for text in broken)
 
 
 def test_the_report_judges_rate_and_latency():
@@ -82,7 +82,7 @@ def test_the_report_judges_rate_and_latency():
     late = Load([0.01] * 98 + [0.2] * 2, Counter({201: 100}), 0.5)
     assert any('p99' in text for text in report(late, OPTIONS)['broken'])
     slow = Load([0.01] * 100, Counter({201: 100}), 0.8)
-    assert any('orders/s' in text for text in report(slow, OPTIONS)['broken'])
+    assert any('orders per second' in text for text in report(slow, OPTIONS)['broken'])
     none = report(Load(wall_s=0.5), OPTIONS)
     assert len(none['broken']) == 3
     assert any(line.startswith('BROKEN') for line in report_lines(none))

@@ -9,11 +9,12 @@ import pytest
 from robot_swarm_orch.benchmarks.services.audience import AudienceReport, Told
 from robot_swarm_orch.benchmarks.services.gateway import Load
 from robot_swarm_orch.benchmarks.services.gateway_kill import (
-    by_window, kill_lines, kill_report, KillBenchOptions)
+    by_window, kill_report, KillBenchOptions)
 from robot_swarm_orch.benchmarks.services.gateway_moving import (
-    bustle, moving_lines, moving_report, MovingBenchOptions, Span, work)
+    bustle, moving_report, MovingBenchOptions, Span, work)
 from robot_swarm_orch.benchmarks.services.listeners import Return
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
@@ -39,19 +40,19 @@ def back_after(*after_s, holes=0, gaps=1, behind=0):
 def test_a_gateway_whose_clients_are_back_in_time_keeps_what_is_promised():
     report = kill_report(load_of(lambda due_s: 0.01), back_after(3.0, 5.0), [KILLED_S], KILL)
     assert report['broken'] == [] and report['back_s'][0]['max'] == pytest.approx(5.0)
-    assert any('the last after 5.0 s' in line for line in kill_lines(report))
+    assert any(line.endswith('5 s      2') for line in report_lines(report))
 
 
 @pytest.mark.parametrize('load, audience, said', [
-    (load_of(lambda due_s: 0.01), back_after(3.0, 10.5), 'after 10.5 s'),
-    (load_of(lambda due_s: 0.01), back_after(3.0), '1 of 2 clients'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 10.5), 'reconnection: 10.5 s'),
+    (load_of(lambda due_s: 0.01), back_after(3.0), 'reconnected: 1, must be at least 2'),
     (load_of(lambda due_s: 0.05 if 112.0 < due_s < 113.0 else 0.01), back_after(3.0, 3.0),
-     'during a kill is 5.0 times'),
+     'during a kill over that before: 5,'),
     (load_of(lambda due_s: 0.05 if due_s > 121.0 else 0.01), back_after(3.0, 3.0),
-     'after a kill is 5.0 times'),
-    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, holes=1), '2 events were dropped'),
-    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, gaps=0), '0 gap notices'),
-    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, behind=500), '500 events behind'),
+     'after a kill over that before: 5,'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, holes=1), 'gap notice: 2,'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, gaps=0), 'gap notices: 0,'),
+    (load_of(lambda due_s: 0.01), back_after(3.0, 3.0, behind=500), 'at the end: 500,'),
 ])
 def test_what_a_killed_gateway_did_not_keep_is_named(load, audience, said):
     report = kill_report(load, audience, [KILLED_S], KILL)
@@ -88,11 +89,11 @@ def moving(missed=0, lag_s=0.01, late_ticks=1, moving_ratio=0.8):
 
 def test_events_beside_a_fleet_under_way_are_judged_by_rate_loss_lag_and_ticks():
     assert moving()['broken'] == []
-    assert any('110.0 events/s' in line for line in moving_lines(moving()))
+    assert moving()['clients'][0]['events_per_s'] == 110.0
     for report, said in (
-            (moving(missed=200), '90.0 events/s'), (moving(missed=1), 'missed 1 events'),
-            (moving(lag_s=0.5), 'p99 from commit to client is 0.500 s'),
-            (moving(late_ticks=20), '1.90 % more'), (moving(moving_ratio=0.1), '10 %')):
+            (moving(missed=200), 'per second: 90,'), (moving(missed=1), 'missed events: 1,'),
+            (moving(lag_s=0.5), 'p99 from commit to client: 0.5 s'),
+            (moving(late_ticks=20), 'late: 0.019,'), (moving(moving_ratio=0.1), 'moving: 0.1,')):
         assert any(said in text for text in report['broken']), report['broken']
     with pytest.raises(BenchFailed, match='no ticks'):
         Span(0, 0, 1.0).late_ratio
@@ -101,7 +102,7 @@ def test_events_beside_a_fleet_under_way_are_judged_by_rate_loss_lag_and_ticks()
 def test_bustle_cancels_all_but_the_robots_work_after_a_while():
     options = replace(MOVING, rate_per_s=100.0, robots=100)
     stream = OrderStream(load_site(default_site_file()), 1, 100)
-    requests = bustle(stream, 'x', options)
+    requests = bustle(stream, options)
     handed_in = [name for name, body in requests if body is not None]
     cancelled = [name for name, body in requests if body is None]
     assert len(requests) == 1000 and len(set(handed_in)) == len(handed_in)
@@ -111,7 +112,7 @@ def test_bustle_cancels_all_but_the_robots_work_after_a_while():
     assert min(after) >= 50 and max(after) <= 120
     urgent = [name for name, body in requests if body and b'"priority": 200' in body]
     assert 15 <= len(urgent) <= 30 and not set(urgent) & set(cancelled)
-    assert all(b'"priority": 200' in body for _, body in work(stream, 'y', 3))
+    assert all(b'"priority": 200' in body for _, body in work(stream, 3))
 
 
 def test_the_first_window_begins_when_all_is_warm():

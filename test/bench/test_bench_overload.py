@@ -9,10 +9,11 @@ import sys
 import time
 
 import pytest
-from robot_swarm_orch.benchmarks.services.overload import (
-    overload_lines, overload_report, OverloadOptions, Span)
+from robot_swarm_orch.benchmarks.catalog import OverloadOptions
+from robot_swarm_orch.benchmarks.services.overload import overload_report, Span
 from robot_swarm_orch.benchmarks.slowed import Slowed
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.metrics import Metrics
 
@@ -43,21 +44,21 @@ def test_telemetry_that_gets_rarer_while_all_else_stays_is_what_should_be():
     figures = report(SLOWED, SLOWED, SLOWED)
     assert figures['broken'] == []
     assert figures['slowed_over_calm'] == {'reports_per_robot_s': 0.5, 'driven_mps': 1.0}
-    text = '\n'.join(overload_lines(figures))
-    assert '6.00 reports/s' in text and 'rejected 30 orders/s' in text
+    assert figures['spans']['calm']['reports_per_robot_s'] == 6.0
+    assert figures['spans']['slowed']['orders_refused_per_s'] == 30.0
 
 
 @pytest.mark.parametrize('change, words', [
-    ({'reports': 1790}, 'telemetry was not throttled'),
-    ({'driven_m': 200.0}, 'robots drove 0.83'),
-    ({'stop_s': (0.06, 0.4)}, 'emergency stop 0.310 s later'),
-    ({'lease_stops': 3}, 'robots stopped 9 times because their lease expired, 0 times in calm'),
+    ({'reports': 1790}, 'telemetry under overload'),
+    ({'driven_m': 200.0}, 'calm rounds: 0.833'),
+    ({'stop_s': (0.06, 0.4)}, 'emergency stop: 0.31 s'),
+    ({'lease_stops': 3}, 'expired lease (0 in calm rounds): 9,'),
 ])
 def test_what_is_given_up_but_should_not_be_is_named(change, words):
     bad = replace(SLOWED, **change)
     broken = report(bad, bad, bad)['broken']
     assert len(broken) == 1 and words in broken[0]
-    assert any(line.startswith('BROKEN: ') for line in overload_lines(report(bad, bad, bad)))
+    assert any(line.startswith('BROKEN: ') for line in report_lines(report(bad, bad, bad)))
 
 
 def test_one_odd_round_of_three_does_not_decide_but_all_leases_that_ran_out_count():

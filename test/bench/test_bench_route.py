@@ -8,9 +8,10 @@ import random
 
 import numpy as np
 import pytest
+from robot_swarm_orch.benchmarks.catalog import RouteBenchOptions
 from robot_swarm_orch.benchmarks.driving.route import (
-    broken_bounds, build_report, fewest_edges, made_grid, mapping_of, report_lines,
-    RouteBenchOptions)
+    broken_bounds, build_report, fewest_edges, made_grid, mapping_of)
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.planning import Planner, turn_costs_s
@@ -93,7 +94,7 @@ def test_a_report_has_every_group_and_the_peers():
     assert set(report['ratios']) == {'dijkstra', 'breadth_first_order'}
     assert report['mean_route_nodes'] > 5
     text = '\n'.join(report_lines(report))
-    assert 'ratio to dijkstra' in text and text.splitlines()[-1].startswith(('limits', '  p99'))
+    assert 'dijkstra' in text and text.splitlines()[-1].startswith(('all limits', 'BROKEN'))
     assert json.loads(json.dumps(report)) == report
 
 

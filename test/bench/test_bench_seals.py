@@ -5,13 +5,15 @@
 import json
 
 import pytest
-from robot_swarm_orch.benchmarks.services.authentication import run_bench, streams
+from robot_swarm_orch.benchmarks.catalog import AuthenticationOptions
+from robot_swarm_orch.benchmarks.harness import run_bench
+from robot_swarm_orch.benchmarks.services.authentication import streams
 
 pytest.importorskip('cryptography', reason='cryptography is not installed')
 
 
 def test_each_kind_of_word_is_timed_and_the_sum_is_that_of_its_rows(capsys):
-    run_bench(5, 20, as_json=True)
+    run_bench(AuthenticationOptions(5, 20), as_json=True)
     told = json.loads(capsys.readouterr().out)
     assert [row['word'] for row in told['words']] == [stream.name for stream in streams(5)]
     assert all(row['seal_us'] > 0.0 and row['open_us'] > 0.0 for row in told['words'])

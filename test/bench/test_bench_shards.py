@@ -3,6 +3,7 @@
 """`swarm bench shards`: what its report says of measured times."""
 
 import pytest
+from robot_swarm_orch.benchmarks.text import report_lines
 
 pytest.importorskip('rclpy', reason='rclpy is not installed')
 from robot_swarm_orch.benchmarks.fleet import shards as shard_bench  # noqa: E402,I100
@@ -26,7 +27,7 @@ def test_the_bound_is_on_the_slowest_commits_and_is_judged():
 
 
 def test_people_read_milliseconds_and_the_verdict():
-    *_, calm, flooded, verdict = shard_bench._lines(report(0.1))
-    assert calm.split() == ['calm', '10.00', '50.00', '50.00', '100', '20.0']
-    assert flooded.split()[2] == '100.00'
-    assert verdict.endswith('p99 2.00 (at most 1.2): BROKEN')
+    lines = report_lines(report(0.1))
+    assert 'flooded, commit 10 ms 10 ms 100 ms 100 ms 100' in [
+        ' '.join(one.split()) for one in lines]
+    assert lines[-1].startswith('BROKEN') and lines[-1].endswith(': 2, limit 1.2')

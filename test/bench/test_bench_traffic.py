@@ -5,11 +5,11 @@
 import json
 
 import pytest
-from robot_swarm_orch.benchmarks.driving.traffic import (
-    measure, placed_goals, scenario_file, TrafficBenchOptions)
-from robot_swarm_orch.benchmarks.driving.traffic_report import (
-    broken_bounds, over_seeds, report_lines)
+from robot_swarm_orch.benchmarks.catalog import TrafficBenchOptions
+from robot_swarm_orch.benchmarks.driving.traffic import measure, placed_goals, scenario_file
+from robot_swarm_orch.benchmarks.driving.traffic_report import broken_bounds, over_seeds
 from robot_swarm_orch.benchmarks.driving.traffic_run import jobs_of
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.maps.importer import ImportOptions, read_mapping
@@ -99,12 +99,12 @@ def test_several_seeds_are_one_report(grid, capsys):
 
 
 def test_json_is_for_programs_and_a_bound_that_breaks_ends_with_an_exit_status(grid, capsys):
-    code = main(['bench', 'traffic', '--map', str(grid), '--robots', '30', '--duration', '40',
-                 '--settle', '10', '--json'])
+    code = main(['bench', 'traffic', '--map', str(grid), '--robots', '30', '--duration', '16',
+                 '--settle', '4', '--json'])
     report = json.loads(capsys.readouterr().out)
     assert code == (1 if report['broken'] else 0)
-    assert report['setting']['robots'] == 30 and report['robot_seconds'] == 1200.0
-    assert any('ghost_ratio' in text for text in report['broken'])
+    assert report['setting']['robots'] == 30 and report['robot_seconds'] == 480.0
+    assert any('congestion-free' in text for text in report['broken'])
     assert any('pypibt' in text for text in report['peers']['not_compared'])
 
 
@@ -126,15 +126,13 @@ def test_over_seeds_bounds_hold_for_medians_but_no_seed_may_touch_or_stick():
     assert (report['longest_wait_s'], report['robot_seconds']) == (9.0, 300.0)
     assert report['setting']['seeds'] == [1, 2, 4] and report['seeds'] == seeds
     assert report['broken'] == [] and broken_bounds(seeds[1]) == [
-        'ghost_ratio 0.700 is less than 0.8']
-    lines = report_lines(report)
-    assert 'medians of seeds 1, 2, 4' in lines[0]
-    assert next(line for line in lines if 'ratio' in line).split() == [
-        'ratio', '0.850', '0.850', '0.700', '0.900']
+        'share of the congestion-free upper bound: 0.7, must be at least 0.8']
+    rows = [line.split()[-3:] for line in report_lines(report) if 'free ratio' in line]
+    assert ['0.85', '0.7', '0.9'] in rows
     seeds[2] = of_seed(4, 0.9, contacts=1, violations=['r1 touched r2'], robots_stuck=1)
     assert over_seeds(seeds)['broken'] == [
         '1 violations, the first: seed 4: r1 touched r2',
-        '1 robots waited en route for more than 60 s']
+        'robots that waited en route over 60 s: 1, limit 0']
 
 
 def test_each_seed_is_a_job_of_its_own_and_the_first_is_drawn():

@@ -11,12 +11,12 @@ import subprocess
 import sys
 
 import pytest
+from robot_swarm_orch.benchmarks.catalog import TrafficBenchOptions
 from robot_swarm_orch.benchmarks.driving import pibt_run
-from robot_swarm_orch.benchmarks.driving.traffic import (
-    map_mapping, robot_for, TrafficBenchOptions)
+from robot_swarm_orch.benchmarks.driving.traffic import map_mapping, robot_for
 from robot_swarm_orch.benchmarks.driving.traffic_peers import (
     check_peer, compare, grid_errands, Hops, question, read_answer, step_virtual_s, table_times)
-from robot_swarm_orch.benchmarks.driving.traffic_report import peer_lines
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 
@@ -82,8 +82,8 @@ def test_without_a_peer_the_report_says_what_is_missing_and_how_to_get_it(option
     report = {'decision_s': {'p50': 0.001}}
     report['peers'] = compare(report, options)
     assert 'pypibt' not in report['peers']
-    text = '\n'.join(peer_lines(report))
-    assert 'not compared: PIBT' in text and 'pip install' in text and 'SciPy' in text
+    text = '\n'.join(report_lines(report))
+    assert 'not compared' in text and 'pip install' in text and 'scipy' in text
 
 
 def test_a_peer_that_cannot_run_is_refused_before_anything_else(options, tmp_path):

@@ -75,7 +75,7 @@ def test_a_run_leaves_its_report_and_two_small_pictures(tmp_path, capsys):
     folder = tmp_path / 'figures'
     main(['bench', 'traffic', '--map', str(tmp_path / 'hall.map'), '--robots', '2', '--duration',
           '15', '--settle', '1', '--plot', str(folder)])
-    assert capsys.readouterr().out.count('wrote') == 3
+    assert capsys.readouterr().err.count('wrote') == 3
     assert len(read_reports(folder)) == 1
     for name in ('throughput.png', 'space_time.png'):
         assert (folder / name).stat().st_size < 150_000

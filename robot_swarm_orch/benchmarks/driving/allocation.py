@@ -18,14 +18,14 @@ Burst: idle robots and 1,000 orders that come at once, to real coordinators in v
 
 from collections import Counter
 from dataclasses import dataclass
-import json
 import platform
 from random import Random
 from time import thread_time
 from typing import List
 
 import numpy as np
-from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.figures import above, summary
+from robot_swarm_orch.benchmarks.harness import timed
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import (
     allocate, ALLOCATORS, allowed, Candidate, travel_times, TravelTimes)
@@ -59,13 +59,6 @@ class AllocationBenchOptions:
     burst_s: float = 120.0
 
 
-def run_bench(options: AllocationBenchOptions, as_json: bool = False) -> int:
-    """Measure and print; return 0 if the bounds held, else 1."""
-    report = build_report(options)
-    print(json.dumps(report, indent=2) if as_json else '\n'.join(report_lines(report)))
-    return 1 if report['broken'] else 0
-
-
 def build_report(options: AllocationBenchOptions) -> dict:
     """Measure; return all figures as JSON can carry them."""
     warm_up()
@@ -79,14 +72,10 @@ def build_report(options: AllocationBenchOptions) -> dict:
 
 def broken_bounds(sizes, burst) -> List[str]:
     """Return which bounds broke, in words."""
-    broken = []
-    for size, (_, _, bound, way) in zip(sizes, SIZES):
-        p99_s = size['strategies'][way]['time_s']['p99']
-        if p99_s > bound:
-            broken.append(f'p99 of {size["robots"]} robots and {size["orders"]} orders is '
-                          f'{1000.0 * p99_s:.1f} ms, limit {1000.0 * bound:g} ms')
-    if burst is not None and burst['refused']:
-        broken.append(f'{burst["refused"]} orders of the burst were rejected')
+    broken = above('rejected orders of the burst', burst['refused'] if burst else 0)
+    for size, (robots, orders, bound, way) in zip(sizes, SIZES):
+        broken += above(f'p99 of {robots} robots and {orders} orders',
+                        size['strategies'][way]['time_s']['p99'], bound, ' s')
     return broken
 
 
@@ -122,7 +111,8 @@ def measure(robots: int, orders: int, options: AllocationBenchOptions) -> dict:
     scene = Scene(robots, orders)
     ways = {name: (strategy, None) for name, strategy in ALLOCATORS.items()}
     ways.update((name, (hungarian, box_s)) for name, box_s in _BOXES.items())
-    peers = {'SciPy, whole matrix': scipy_whole, 'most urgent to nearest': urgent_to_nearest}
+    peers = {'SciPy, whole matrix': linear_sum_assignment,
+             'most urgent to nearest': urgent_to_nearest}
     times_s = {name: [] for name in (*ways, *peers)}
     gaps_s = {name: [] for name in times_s}
     for run in range(options.runs):
@@ -136,9 +126,8 @@ def measure(robots: int, orders: int, options: AllocationBenchOptions) -> dict:
                                     for robot, order_id, _ in given))
         for name, peer in peers.items():
             if robots <= 100 or run < _PEER_RUNS:
-                started = thread_time()
-                rows, columns = peer(costs_s)
-                times_s[name].append(thread_time() - started)
+                spent_s, (rows, columns) = timed(peer, costs_s)
+                times_s[name].append(spent_s)
                 found[name] = float(costs_s[rows, columns].sum())
         least_s = min(found.values())
         for name, total_s in found.items():
@@ -172,11 +161,6 @@ def whole_matrix(scene, robots, backlog, now_ms):
            for order_id in queues.order_ids(lane, length)]
     return times_s[:, lanes] - bonus_s, {
         order_id: column for column, order_id in enumerate(ids)}
-
-
-def scipy_whole(costs_s):
-    """Return rows and columns of the least total cost, found on the whole matrix."""
-    return linear_sum_assignment(costs_s)
 
 
 def urgent_to_nearest(costs_s):
@@ -226,31 +210,3 @@ def measure_burst(options: AllocationBenchOptions) -> dict:
             'assigned': len(assigned_s),
             'per_robot': {'min': counts[0], 'median': counts[len(counts) // 2],
                           'max': counts[-1]}}
-
-
-def report_lines(report: dict) -> List[str]:
-    """Return the report as people read it."""
-    lines = [f'{report["setting"]["runs"]} decisions of each size, seed '
-             f'{report["setting"]["seed"]}; CPU time on one core, '
-             f'{"with" if report["setting"]["compiled"] else "without"} Numba']
-    for size in report['sizes']:
-        lines += ['', f"{size['robots']} robots, {size['orders']} orders in {size['lanes']} lanes",
-                  f'  {"":28}{"p50 [ms]":>10}{"p99":>10}{"max":>10}{"gap [s/robot]":>16}'
-                  f'{"x SciPy":>10}']
-        for name, figures in {**size['strategies'], **size['peers']}.items():
-            times = ''.join(f"{1000.0 * figures['time_s'][key]:10.1f}" for key, _ in _QUANTILES)
-            ratio = figures.get('times_faster_than_scipy')
-            lines.append(f"  {name:28}{times}{figures['gap_s']:16.3f}"
-                         + (f'{ratio:10.1f}' if ratio else ''))
-    burst = report['burst']
-    if burst is not None:
-        spread = burst['per_robot']
-        lines += ['', f'{burst["orders"]} orders at once to {burst["robots"]} idle robots, '
-                  f'{burst["seconds"]:g} s of virtual time: {burst["accepted"]} accepted, '
-                  f'{burst["refused"]} rejected, {burst["assigned"]} assigned; orders per robot '
-                  f'min {spread["min"]}, median {spread["median"]}, max {spread["max"]}']
-        if burst['each_robot_busy_s'] is not None:
-            lines.append(f"all accepted after {burst['all_accepted_s']:.2f} s; every robot had "
-                         f"one after {burst['each_robot_busy_s']:.2f} s")
-    return lines + ['', *(f'BROKEN: {text}' for text in report['broken'])] + (
-        [] if report['broken'] else ['all limits met'])

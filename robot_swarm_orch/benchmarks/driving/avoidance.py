@@ -15,7 +15,6 @@ With a Python that has `pyrvo`, RVO2 drives the same scene in the same run, with
 discs that move in any direction at once.
 """
 
-from dataclasses import dataclass
 import gc
 from itertools import chain
 import json
@@ -25,16 +24,16 @@ from pathlib import Path
 import platform
 import random
 import resource
-import subprocess
 import time
 from typing import List, NamedTuple
 
+from robot_swarm_orch.benchmarks.catalog import AvoidanceBenchOptions
 from robot_swarm_orch.benchmarks.driving.free_zone import (
     ARRIVED_M, circle_swap, Floor, FREE_ROBOT, Scene)
-from robot_swarm_orch.benchmarks.figures import quantile, summary
+from robot_swarm_orch.benchmarks.figures import above, below, quantile, summary
+from robot_swarm_orch.benchmarks.other_python import ask_python
 from robot_swarm_orch.edge.free_zones.avoidance import Avoider
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, Neighbours
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose
 from robot_swarm_orch.util.compiled import IS_COMPILED
@@ -47,26 +46,6 @@ _HALL_M = 20.0
 _WARM_UP = 50
 _CONTROL_S = 5e-5           # about as long as a decision takes by machine code
 _QUANTILES = (('p50', 0.5), ('p99', 0.99), ('p999', 0.999), ('max', 1.0))
-
-
-@dataclass(frozen=True)
-class AvoidanceBenchOptions:
-    """What to measure; the command line gives the defaults and explains them."""
-
-    robots: int = 20
-    loss: float = 0.0
-    delay_s: float = 0.1
-    seed: int = 1
-    decisions: int = 5000
-    peer: str = ''      # a Python that has pyrvo
-    repeats: int = 5    # of all decisions
-
-
-def run_bench(options: AvoidanceBenchOptions, as_json: bool = False) -> int:
-    """Measure and print; return 0 if the bounds held, else 1. Raises ConfigError for the peer."""
-    report = build_report(options)
-    print(json.dumps(report, indent=2) if as_json else '\n'.join(report_lines(report)))
-    return 1 if report['broken'] else 0
 
 
 def build_report(options: AvoidanceBenchOptions) -> dict:
@@ -105,18 +84,11 @@ def build_report(options: AvoidanceBenchOptions) -> dict:
 
 def broken_bounds(report: dict) -> List[str]:
     """Return in words which bounds a report breaks."""
-    broken = []
-    if report['contacts']:
-        broken.append(f'{report["contacts"]} contacts, must be 0')
     share = 1.0 if report['loss'] == 0.0 else ARRIVED_SHARE_MIN
-    if report['arrived'] < share * report['wanted'] - 1e-9:
-        broken.append(f'{report["arrived"]} of {report["wanted"]} arrived within {UNTIL_S:g} s, '
-                      f'must be {100.0 * share:g} %')
-    slow_s = report['decision_s']['p999']
-    if slow_s > DECISION_S_MAX:
-        broken.append(f'p99.9 of a decision is {1000.0 * slow_s:.2f} ms, limit '
-                      f'{1000.0 * DECISION_S_MAX:g} ms')
-    return broken
+    return [*above('contacts', report['contacts']),
+            *below(f'robots that arrived within {UNTIL_S:g} s', report['arrived'],
+                   round(share * report['wanted'], 6)),
+            *above('p99.9 of a decision', report['decision_s']['p999'], DECISION_S_MAX, ' s')]
 
 
 class Times(NamedTuple):
@@ -217,17 +189,9 @@ def ask_peer(options: AvoidanceBenchOptions, scene: Scene) -> dict:
         'horizon_s': avoidance.horizon_s, 'range_m': avoidance.range_m,
         'nearest': avoidance.nearest, 'step_s': FREE_ROBOT.tick_s, 'until_s': UNTIL_S,
         'arrived_m': ARRIVED_M, 'seed': options.seed}
-    script = Path(__file__).with_name('rvo_scene.py')
-    try:
-        done = subprocess.run([options.peer, '-I', str(script)], input=json.dumps(question),
-                              capture_output=True, text=True, timeout=UNTIL_S, check=False)
-    except (OSError, subprocess.TimeoutExpired) as error:
-        raise ConfigError(f'--peer {options.peer}: {error}') from error
-    if done.returncode:
-        last = (done.stderr.strip().splitlines() or ['no message'])[-1]
-        raise ConfigError(f'--peer {options.peer} could not run the scene: {last}; it must be a '
-                          'Python with pyrvo (python -m venv V; V/bin/pip install pyrvo)')
-    return json.loads(done.stdout)
+    return json.loads(ask_python(
+        options.peer, [str(Path(__file__).with_name('rvo_scene.py'))], question, UNTIL_S,
+        'pyrvo (python -m venv V; V/bin/pip install pyrvo)'))
 
 
 def compare(report: dict, answer: dict) -> dict:
@@ -242,53 +206,3 @@ def compare(report: dict, answer: dict) -> dict:
     result['decision_ratio'] = report['scene_decision_s']['p50'] / result['robot_step_s']['p50']
     result['last_ratio'] = ours['last'] / arrived[-1] if ours and arrived else None
     return result
-
-
-def report_lines(report: dict) -> List[str]:
-    """Return a report as people read it, the verdict last."""
-    words = report['words']
-    lines = [
-        report['setting'],
-        f'{report["scene"]}, loss {100.0 * report["loss"]:g} %, mean delay '
-        f'{1000.0 * report["delay_s"]:g} ms, seed {report["seed"]}: {report["virtual_s"]:.1f} s '
-        f'of virtual time in {report["wall_s"]:.1f} s; {words["lost"]} of {words["sent"]} '
-        'messages lost', '',
-        f'  {"":26}{"swarm":>10}' + _cell(report, lambda peer: 'pyrvo ' + peer['version'])]
-    peer = report.get('peer')
-    for name, of in (
-            ('contacts', lambda r: str(r['contacts'])),
-            ('arrived', lambda r: f'{r["arrived"]}/{report["wanted"]}'),
-            ('median arrival [s]', lambda r: _seconds(r['arrive_s'], 'p50')),
-            ('last arrival [s]', lambda r: _seconds(r['arrive_s'], 'last')),
-            ('minimum gap [m]', lambda r: f'{r["least_gap_m"]:.3f}')):
-        lines.append(f'  {name:26}{of(report):>10}' + _cell(report, of))
-    own = report['scene_decision_s']['p50']
-    lines.append(f'  {"per robot tick, p50 [us]":26}{1e6 * own:10.1f}' + _cell(
-        report, lambda peer: f'{1e6 * peer["robot_step_s"]["p50"]:.1f}'))
-    if peer:
-        lines.append(f'  ratio of these times: {peer["decision_ratio"]:.0f}')
-        lines.append('  pyrvo: perfect data, no kinematics; swarm: received messages, '
-                     'differential drive')
-    lines += ['', f'decision with new messages from all {_NEIGHBOURS} neighbors [ms]',
-              f'  {"":16}' + ''.join(f'{name:>8}' for name, _ in _QUANTILES) + f'{"count":>8}']
-    for title, figures in (('alone on core', report['decision_s']),
-                           ('all', report['decision_all_s']),
-                           ('CPU time', report['decision_cpu_s']),
-                           ('best of repeats', report['decision_least_s']),
-                           ('control: a sum', report['control_s'])):
-        lines.append(f'  {title:16}' + ''.join(
-            f'{1000.0 * figures[name]:8.3f}' for name, _ in _QUANTILES) + f'{figures["count"]:8}')
-    lines.append('')
-    broken = report['broken']
-    return lines + (['limits: BROKEN', *(f'  {one}' for one in broken)] if broken
-                    else ['limits: met'])
-
-
-def _cell(report, of):
-    """Return a figure of the peer as a cell, nothing without a peer."""
-    return f'{of(report["peer"]):>14}' if 'peer' in report else ''
-
-
-def _seconds(times, name):
-    """Return one of the times of arrival as text."""
-    return f'{times[name]:.1f}' if times else 'none'

@@ -19,10 +19,11 @@ from time import perf_counter
 from typing import Tuple
 
 from robot_swarm_orch.about import commit
-from robot_swarm_orch.benchmarks.driving.ledger import (
-    add_line, ledger_lines, next_seed, read_ledger)
-from robot_swarm_orch.benchmarks.driving.traffic import (
-    map_mapping, placed_goals, robot_for, TrafficBenchOptions)
+from robot_swarm_orch.benchmarks.catalog import ContactsOptions, TrafficBenchOptions
+from robot_swarm_orch.benchmarks.driving.ledger import add_line, next_seed, read_ledger, totals
+from robot_swarm_orch.benchmarks.driving.traffic import map_mapping, placed_goals, robot_for
+from robot_swarm_orch.benchmarks.harness import tell
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.routing.planning import Planner
@@ -32,6 +33,8 @@ from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.verification.verify import shared_out
 
 _SLICE_S = 0.5
+_SUMMED = ('robot_seconds', 'driven_m', 'goals', 'leader_kills', 'robot_kills', 'blackouts',
+           'contacts')
 _GROUP_EVERY = 100  # every so manieth seed runs through a group of three coordinators
 _LOSS_MAX, _DELAY_S_MAX = 0.7, 2.0
 # Half of the seeds: what a fleet can still drive in, since robots that stand touch nobody.
@@ -39,20 +42,6 @@ _LIVELY_LOSS_MAX, _LIVELY_DELAY_S_MAX = 0.4, 0.15
 # With long delays leases last so many times the mean delay, or nobody would ever drive on the old
 # words that such a network brings.
 _LEASE_DELAYS_MIN, _LEASE_DELAYS_MAX = 3.0, 8.0
-
-
-@dataclass(frozen=True)
-class ContactsOptions:
-    """What to run; the command line gives the defaults and explains them."""
-
-    map: str
-    robots: int = 100
-    robot_seconds: float = 1e6
-    seconds: float = 100.0   # of virtual time, each seed
-    first_seed: int = 0      # 0: the one after the last of this commit in the ledger
-    workers: int = 2
-    ledger: str = ''
-    ray: str = ''            # cluster whose processes share the seeds
 
 
 @dataclass(frozen=True)
@@ -75,52 +64,33 @@ class Trial:
     violations: Tuple[str, ...]
 
 
-def run_bench(options: ContactsOptions, say=print) -> int:
-    """
-    Run the seeds, print and write down what came of them; return 0 if all is clean, else 1.
-
-    Raises ConfigError for a ledger that cannot be read, before anything is run.
-    """
-    version, started, trials = commit(), perf_counter(), []
-    jobs = [(seed, options) for seed in _seeds(options, version, say)]
-    seeds = len(jobs)
+def build_report(options: ContactsOptions) -> dict:
+    """Run the seeds and return their sums; a bad ledger raises ConfigError before any runs."""
+    version, name, started, trials = commit(), Path(options.map).name, perf_counter(), []
+    entries = read_ledger(options.ledger) if options.ledger else []
+    if entries:
+        tell('\n'.join(report_lines({'ledger': totals(entries)})))
+    first = options.first_seed or next_seed(entries, version, name, options.robots)
+    count = max(1, round(options.robot_seconds / (options.robots * options.seconds)))
+    jobs = [(seed, options) for seed in range(first, first + count)]
     for trial in shared_out(run_trial, jobs, options.workers, options.ray):
         trials.append(trial)
         if options.ledger:
-            add_line(options.ledger, {'commit': version, 'map': Path(options.map).name,
-                                      **asdict(trial)})
-        if trial.violations:
-            say(f'seed {trial.seed} FAILED: {trial.contacts} contacts; '
-                + '; '.join(trial.violations[:5]))
-        if len(trials) % 10 == 0:
-            say(f'{len(trials)} of {seeds} seeds, {perf_counter() - started:.0f} s')
-    bad = [trial for trial in trials if trial.violations]
-    for line in summary(trials):
-        say(line)
-    if options.ledger:
-        _say_ledger(options.ledger, read_ledger(options.ledger), say)
-    say(f'{perf_counter() - started:.0f} s on {options.workers} processes: '
-        + (f'{len(bad)} seeds FAILED' if bad else 'all passed'))
-    return 1 if bad else 0
-
-
-def _seeds(options, version, say):
-    """Return the seeds to run, those after the ledger's if none was named; tell what it holds."""
-    first = options.first_seed or 1
-    if options.ledger:
-        entries = read_ledger(options.ledger)
-        _say_ledger(options.ledger, entries, say)
-        first = options.first_seed or next_seed(entries, version, Path(options.map).name,
-                                                options.robots)
-    seeds = max(1, round(options.robot_seconds / (options.robots * options.seconds)))
-    say(f'seeds {first} to {first + seeds - 1}, {options.robots} robots, {options.seconds:g} s '
-        'each')
-    return range(first, first + seeds)
-
-
-def _say_ledger(path, entries, say):
-    for line in ledger_lines(path, entries):
-        say(line)
+            add_line(options.ledger, {'commit': version, 'map': name, **asdict(trial)})
+        tell(f'seed {trial.seed}, {len(trials)} of {count}: '
+             + ('; '.join(trial.violations[:5]) or 'passed'))
+    return {
+        'first_seed': first, 'seeds': count, 'robots': options.robots,
+        **{key: sum(getattr(trial, key) for trial in trials) for key in _SUMMED},
+        'robot_seconds_with_three_coordinators': sum(
+            trial.robot_seconds for trial in trials if trial.coordinators > 1),
+        'violations': sum(len(trial.violations) for trial in trials),
+        'highest_loss': max(trial.loss for trial in trials),
+        'highest_mean_delay_s': max(trial.delay_s for trial in trials),
+        'wall_s': perf_counter() - started,
+        'ledger': totals(read_ledger(options.ledger)) if options.ledger else {},
+        'broken': [f'seed {trial.seed}: {trial.contacts} contacts; {trial.violations[0]}'
+                   for trial in trials if trial.violations]}
 
 
 @lru_cache(maxsize=1)
@@ -217,19 +187,3 @@ class _Trouble:
 
     def _later(self, seconds, act):
         self._due.append((self._cluster.now_s + seconds, act))
-
-
-def summary(trials) -> list:
-    """Return lines about a row of trials."""
-    def total(name):
-        return sum(getattr(trial, name) for trial in trials)
-    through_group = sum(trial.robot_seconds for trial in trials if trial.coordinators > 1)
-    return [
-        f'{total("robot_seconds"):.0f} robot-seconds, {through_group:.0f} of them through three '
-        f'coordinators; {total("driven_m") / 1000.0:.1f} km driven, {total("goals")} goals',
-        f'{total("leader_kills")} leaders and {total("robot_kills")} robots killed, '
-        f'{total("blackouts")} blackouts; loss up to '
-        f'{max(trial.loss for trial in trials):.2f}, delay up to '
-        f'{max(trial.delay_s for trial in trials):.2f} s on average',
-        f'{total("contacts")} contacts, {sum(len(trial.violations) for trial in trials)} '
-        'violations']

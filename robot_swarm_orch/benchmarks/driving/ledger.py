@@ -8,15 +8,15 @@ of the same commit, map and number of robots counts once, the longest run of it:
 shows nothing new.
 """
 
-from collections import Counter
 from dataclasses import dataclass, fields
 import json
 from math import isfinite
 import os
 from pathlib import Path
-from typing import List, Tuple
+from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.documents import Document
 
 
 @dataclass(frozen=True)
@@ -93,24 +93,15 @@ def next_seed(entries, commit: str, of_map: str, robots: int) -> int:
                 if entry.key[:3] == (commit, of_map, robots)), default=0) + 1
 
 
-def ledger_lines(path, entries) -> List[str]:
-    """Return what a ledger holds as people read it: by commit, then in all."""
-    if not entries:
-        return [f'{path}: the ledger is empty']
-    commits = list(Counter(entry.commit for entry in entries))
-    lines = [f'{path}:', f'  {"commit":24}{"seeds":>8}{"robot-seconds":>16}'
-             f'{"by a Raft group":>17}{"km":>9}{"contacts":>10}{"violations":>12}']
-    for commit in commits:
-        lines.append(_row(commit or 'unknown', [one for one in entries if one.commit == commit]))
-    return lines if len(commits) == 1 else [*lines, _row('all', entries)]
-
-
-def _row(title, entries):
-    """Return one row of the table: the share is that driven through a Raft group."""
-    total_s = sum(entry.robot_seconds for entry in entries)
-    group_s = sum(entry.robot_seconds for entry in entries if entry.coordinators > 1)
-    share = 100.0 * group_s / total_s if total_s else 0.0
-    return (f'  {title:24}{len(entries):8}{total_s:16.0f}{share:15.2f} %'
-            f'{sum(entry.driven_m for entry in entries) / 1000.0:9.1f}'
-            f'{sum(entry.contacts for entry in entries):10}'
-            f'{sum(entry.violations for entry in entries):12}')
+def totals(entries: Sequence[Entry]) -> Document:
+    """Return the sums of a ledger by commit, and over all if there are several."""
+    groups: Dict[str, List[Entry]] = {}
+    for entry in entries:
+        groups.setdefault(entry.commit or 'unknown', []).append(entry)
+    if len(groups) > 1:
+        groups['all'] = list(entries)
+    return {name: {
+        'seeds': len(some), **{key: sum(getattr(one, key) for one in some) for key in (
+            'robot_seconds', 'driven_m', 'contacts', 'violations')},
+        'of_them_replicated': sum(one.robot_seconds for one in some if one.coordinators > 1)}
+        for name, some in groups.items()}

@@ -16,8 +16,6 @@ Peers on the same graph: SciPy's Dijkstra over the same arcs and costs, and its 
 over the nodes, which knows neither turns nor streets and counts edges.
 """
 
-from dataclasses import dataclass
-import json
 from math import atan2
 import platform
 import random
@@ -27,8 +25,10 @@ from typing import List
 
 import numpy as np
 import psutil
+from robot_swarm_orch.benchmarks.catalog import RouteBenchOptions
 from robot_swarm_orch.benchmarks.driving.traffic import map_mapping, robot_for
-from robot_swarm_orch.benchmarks.figures import quantile, summary
+from robot_swarm_orch.benchmarks.figures import above, quantile, summary
+from robot_swarm_orch.benchmarks.harness import timed
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps.drawing import Drawing
@@ -53,24 +53,6 @@ _BLOCKED_S, _HELD_S = 600.0, 20.0
 _HELD_NEAR = 8
 # Racks of made grids: as in the `warehouse-10-20-10-2-1` of the MovingAI benchmark [cells].
 _MARGIN, _RACK_LONG, _RACK_DEEP, _AISLE = 25, 10, 2, 1
-
-
-@dataclass(frozen=True)
-class RouteBenchOptions:
-    """What to measure; the command line gives the defaults and explains them."""
-
-    map: str
-    robots: int = 100
-    seed: int = 1
-    orders: int = 2000
-    racks: bool = True
-
-
-def run_bench(options: RouteBenchOptions, as_json: bool = False) -> int:
-    """Measure and print; return 0 if the bound held, else 1."""
-    report = build_report(options)
-    print(json.dumps(report, indent=2) if as_json else '\n'.join(report_lines(report)))
-    return 1 if report['broken'] else 0
 
 
 def build_report(options: RouteBenchOptions) -> dict:
@@ -105,10 +87,9 @@ def build_report(options: RouteBenchOptions) -> dict:
 
 def broken_bounds(nodes: int, groups: dict) -> List[str]:
     """Return which bounds broke, in words; maps larger than all that are asked for have none."""
-    most_s = next((bound for count, bound in ROUTE_S_MAX if nodes <= count), None)
-    return [f'p99 of a route ({name}) is {1000.0 * figures["wall_s"]["p99"]:.2f} ms, limit '
-            f'{1000.0 * most_s:g} ms' for name, figures in groups.items()
-            if most_s is not None and name in _ROUTES and figures['wall_s']['p99'] > most_s]
+    most_s = next((bound for count, bound in ROUTE_S_MAX if nodes <= count), float('inf'))
+    return [line for name in _ROUTES if name in groups for line in above(
+        f'p99 of a route ({name})', groups[name]['wall_s']['p99'], most_s, ' s')]
 
 
 def mapping_of(options: RouteBenchOptions) -> dict:
@@ -233,15 +214,10 @@ def peer_times(planner: Planner, asked) -> dict:
     """Return the processor times of SciPy's searches for some (node, goal) pairs [s]."""
     graph, count = planner.graph, planner.site.real_count
     backwards = csr_matrix((np.ones(graph.count), (graph.end, graph.start)), (count, count))
-    times = {'dijkstra': [], 'breadth_first_order': []}
-    for node, goal in asked:
-        own = thread_time()
-        WholeSearch(graph, goal, graph.costs_to(goal, {}, ()), None)
-        times['dijkstra'].append(thread_time() - own)
-        own = thread_time()
-        fewest_edges(backwards, node, goal)
-        times['breadth_first_order'].append(thread_time() - own)
-    return times
+    return {
+        'dijkstra': [timed(lambda: WholeSearch(graph, goal, graph.costs_to(goal, {}, ()), None))[0]
+                     for _, goal in asked],
+        'breadth_first_order': [timed(fewest_edges, backwards, *pair)[0] for pair in asked]}
 
 
 def fewest_edges(backwards, node: int, goal: int) -> List[int]:
@@ -253,31 +229,3 @@ def fewest_edges(backwards, node: int, goal: int) -> List[int]:
             return []
         way.append(int(towards[way[-1]]))
     return way
-
-
-def report_lines(report: dict) -> List[str]:
-    """Return the report as people read it, the verdict last."""
-    setting = report['setting']
-    searched = 'compiled' if setting['compiled'] else 'without Numba'
-    lines = [
-        f'{setting["map"]}: {setting["nodes"]} nodes, {setting["robots"]} robots, seed '
-        f'{setting["seed"]}, {searched}; routes of {report["mean_route_nodes"]:.0f} nodes on '
-        f'average, {report["unreached"]} unreachable',
-        f'planner built in {report["start_up_s"]:.2f} s; {report["rss_bytes"] / 2 ** 20:.0f} MiB '
-        'in total', '',
-        f'  {"[ms]":22}' + ''.join(f'{name:>9}' for name, _ in _QUANTILES) + f'{"count":>9}']
-    for group, figures in report['groups'].items():
-        lines += [_row(f'{group}, wall', figures['wall_s']),
-                  _row(f'{group}, CPU', figures['processor_s'])]
-    for name, figures in report['peers'].items():
-        lines.append(_row(name, figures))
-    lines += [f'  ratio to {name}, p50 of new: {ratio:.2f}'
-              for name, ratio in report['ratios'].items()]
-    broken = report['broken']
-    return lines + (['limits: BROKEN', *(f'  {one}' for one in broken)] if broken
-                    else ['limits: met'])
-
-
-def _row(title, figures):
-    return f'  {title:22}' + ''.join(
-        f'{1000.0 * figures[name]:9.3f}' for name, _ in _QUANTILES) + f'{figures["count"]:9}'

@@ -9,13 +9,13 @@ is turned, and three nodes move, in one step. Orders are counted from when the c
 everywhere.
 """
 
-from concurrent.futures import ProcessPoolExecutor
-from dataclasses import dataclass
 import json
-from multiprocessing import get_context
 from random import Random
 from typing import List, Tuple
 
+from robot_swarm_orch.benchmarks.catalog import SiteBenchOptions
+from robot_swarm_orch.benchmarks.harness import side_by_side
+from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.verification.site_edits import SiteEdits
@@ -23,47 +23,20 @@ from robot_swarm_orch.site import load_site, read_site, Site, written_out
 from robot_swarm_orch.types import SiteChange
 from robot_swarm_orch.util.documents import Document
 
-Figures = Document
-
 _PATIENCE_S = 600.0
 
 
-@dataclass(frozen=True)
-class SiteBenchOptions:
-    """settle_s: before anything counts. count_s: for how long orders are counted, all virtual."""
-
-    site: str  # its file
-    robots: int = 100
-    seed: int = 1
-    settle_s: float = 150.0
-    count_s: float = 600.0
-
-
-def run_bench(options: SiteBenchOptions, as_json: bool = False) -> int:
-    """Measure, and print what was found; return 1 if a judge found something."""
-    with ProcessPoolExecutor(2, get_context('spawn')) as workers:
-        changed, peer = workers.map(measure, (options, options), (True, False))
-    figures = {'changed': changed, 'began_with_it': peer,
-               'ratio': changed['orders_per_hour'] / max(1.0, peer['orders_per_hour'])}
-    print(json.dumps(figures, indent=2) if as_json else '\n'.join(lines_of(figures)))
-    return int(bool(changed['violations'] or peer['violations']))
-
-
-def lines_of(figures: Figures) -> List[str]:
-    """Return the figures as lines."""
-    changed, peer = figures['changed'], figures['began_with_it']
-    return [
-        *changed['edits'],
-        f'active after {changed["took_s"]:.1f} s; robots moving: {changed["moving_before"]:.0%} '
-        f'in the minute before, {changed["moving_meanwhile"]:.0%} during the change',
-        f'orders per hour afterward: {changed["orders_per_hour"]:.0f}; for a fleet that started '
-        f'on the new site: {peer["orders_per_hour"]:.0f}; ratio {figures["ratio"]:.3f}',
-        *(f'VIOLATION: {line}' for row in (changed, peer) for line in row['violations'])]
+def build_report(options: SiteBenchOptions) -> Document:
+    """Measure both fleets."""
+    changed, peer = side_by_side(measure, [(options, True), (options, False)])
+    return {'changed': changed, 'began_with_it': peer,
+            'ratio': changed['orders_per_hour'] / max(1.0, peer['orders_per_hour']),
+            'broken': changed['violations'] + peer['violations']}
 
 
 def edited(options: SiteBenchOptions) -> Tuple[Site, str, Site, List[str]]:
     """Return the old site, the new one's file, what both have, and what changes, in words."""
-    drawing = written_out(read_site(options.site))
+    drawing = written_out(read_site(options.site or default_site_file()))
     edits = SiteEdits(drawing, Random(options.seed))
     words = [edits.do(act) for act in (
         edits.remove_aisle, edits.turn_street, edits.move_node, edits.move_node, edits.move_node)]
@@ -72,13 +45,13 @@ def edited(options: SiteBenchOptions) -> Tuple[Site, str, Site, List[str]]:
     return load_site(drawing), edits.text, both, words
 
 
-def measure(options: SiteBenchOptions, changes: bool) -> Figures:
+def measure(options: SiteBenchOptions, changes: bool) -> Document:
     """Let one fleet drive; return its figures."""
     old, text, both, words = edited(options)
     cluster = Cluster(old if changes else load_site(json.loads(text)), options.robots,
                       options.seed)
     cluster.client = Client(both, options.seed, options.robots)
-    figures: Figures = {}
+    figures: Document = {}
     cluster.run(options.settle_s - 60.0)
     before = _moving(cluster, 60.0)
     if changes:

@@ -9,15 +9,15 @@ reaches of that says what traffic costs. Goals are counted after `settle_s`. Thi
 seed; `traffic_run.py` runs several, asks the peers and draws.
 """
 
-from dataclasses import dataclass
 import platform
 import random
 from time import perf_counter
-from typing import Tuple
 
+from robot_swarm_orch.benchmarks.catalog import TrafficBenchOptions
 from robot_swarm_orch.benchmarks.driving.tracks import Tracks
 from robot_swarm_orch.benchmarks.driving.traffic_report import broken_bounds, WAIT_S_MAX
 from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps.checked import checked_site
@@ -35,26 +35,6 @@ from robot_swarm_orch.types import Reason
 _SLICE_S = 1.0
 # Goals take no commands to get to: as soon as it is reached, the next one is given.
 _ALLOCATION_S = 0.1
-
-
-@dataclass(frozen=True)
-class TrafficBenchOptions:
-    """What to measure; the command line gives the defaults and explains them."""
-
-    map: str
-    scenario: str = ''
-    robots: int = 100
-    loss: float = 0.0
-    delay_s: float = 0.0
-    seed: int = 1
-    duration_s: float = 600.0
-    settle_s: float = 120.0
-    coordinators: int = 1
-    seeds: Tuple[int, ...] = ()  # several: medians over them, and `seed` is of no use
-    workers: int = 2             # processes that share the seeds
-    peer: str = ''               # a Python that has pypibt
-    plot: str = ''               # folder of reports and pictures
-    physics: str = 'kinematic'
 
 
 class _Judges(Judges):
@@ -75,12 +55,12 @@ class _Judges(Judges):
             self._freed.add(robot.name)
 
 
-def measure(options: TrafficBenchOptions, say=None):
+def measure(options: TrafficBenchOptions):
     """
     Drive one seed; return (report, where robots drove).
 
     The report holds all figures as JSON can carry them; the latter is None unless the options ask
-    for pictures. `say` takes lines of progress.
+    for pictures.
     """
     if options.settle_s >= options.duration_s:
         raise ConfigError(f'--settle {options.settle_s:g} must be less than --duration '
@@ -93,8 +73,10 @@ def measure(options: TrafficBenchOptions, say=None):
     ghosts = alone(Planner(load_site({**mapping, 'against_cost_s': 0}), robot), starts, goals(),
                    options.duration_s)
     tracks = Tracks() if options.plot else None
-    fleet = _run(options, site, robot, starts, Errands(goals()), say, tracks)
-    figures = {**fleet, **_compared(options, fleet, ghosts)}
+    fleet = _run(options, site, robot, starts, Errands(goals()), tracks)
+    bound = per_hour(ghosts, options)
+    figures = {**fleet, 'ghost_goals_per_hour': bound,
+               'ghost_ratio': fleet['goals_per_hour'] / bound if bound else 0.0}
     return {**figures, 'broken': broken_bounds(figures)}, tracks
 
 
@@ -166,7 +148,7 @@ def _scenario_nodes(site, options):
     return list(nodes.items())
 
 
-def _run(options, site, robot, starts, errands, say, tracks) -> dict:
+def _run(options, site, robot, starts, errands, tracks) -> dict:
     """Let the fleet drive; return its figures."""
     decisions = []
 
@@ -194,9 +176,9 @@ def _run(options, site, robot, starts, errands, say, tracks) -> dict:
                     stuck.add(one.name)
         if tracks is not None:
             tracks.add(cluster)
-        if say is not None and round(cluster.now_s) % 60 == 0:
-            say(f'{cluster.now_s:6.0f} s: {len(errands.reached)} goals reached, longest wait '
-                f'{longest_s:.0f} s, {perf_counter() - started:.0f} s wall time')
+        if round(cluster.now_s) % 60 == 0:
+            tell(f'{cluster.now_s:6.0f} s: {len(errands.reached)} goals reached, longest wait '
+                 f'{longest_s:.0f} s, {perf_counter() - started:.0f} s wall time')
     violations = cluster.judges.violations()
     return {
         'setting': {'map': options.map, 'scenario': options.scenario, 'nodes': site.real_count,
@@ -222,10 +204,3 @@ def per_hour(reached, options) -> float:
     """Return goals an hour in the time that counts; reached: rows that begin with a time [s]."""
     counted = sum(options.settle_s < row[0] <= options.duration_s for row in reached)
     return 3600.0 * counted / (options.duration_s - options.settle_s)
-
-
-def _compared(options, fleet, ghosts) -> dict:
-    """Return the ghost bound and what the fleet reached of it."""
-    ghost = per_hour(ghosts, options)
-    return {'ghost_goals_per_hour': ghost,
-            'ghost_ratio': fleet['goals_per_hour'] / ghost if ghost else 0.0}

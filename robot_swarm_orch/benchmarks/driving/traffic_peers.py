@@ -14,14 +14,14 @@ SciPy's tables say how fast the machine is, by code that is not ours. All times 
 
 import json
 from pathlib import Path
-import subprocess
-from time import thread_time
 from typing import List, Tuple
 
 import numpy as np
 from robot_swarm_orch.benchmarks.driving.traffic import (
     map_mapping, per_hour, placed_goals, robot_for)
 from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.harness import tell, timed
+from robot_swarm_orch.benchmarks.other_python import ask_python
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps.importer import format_of, MOVINGAI
 from robot_swarm_orch.site import load_site
@@ -43,7 +43,7 @@ def check_peer(options) -> None:
     if format_of(options.map) != MOVINGAI:
         raise ConfigError(f'--peer does not apply to {options.map}: PIBT needs the cells of a '
                           'MovingAI .map')
-    _ask(options.peer, '-c', 'import pypibt', patience_s=60.0)
+    ask_python(options.peer, ['-c', 'import pypibt'], None, 60.0, f'pypibt ({HOW})')
 
 
 def compare(report: dict, options) -> dict:
@@ -57,27 +57,13 @@ def compare(report: dict, options) -> dict:
     if not options.peer:
         return {**peers, 'not_compared': [
             f'PIBT: pass a Python that has pypibt with --peer PYTHON ({HOW})']}
+    tell(f'seed {options.seed}: running PIBT on the same goals')
     step_s = step_virtual_s(site, robot_for(site))
     errands, alone = grid_errands(hops, starts, goals(), int(options.duration_s / step_s))
-    answer = json.loads(_ask(
-        options.peer, str(Path(__file__).with_name('pibt_run.py')), patience_s=_PATIENCE_S,
-        question=question(site, starts, errands, options, step_s)))
+    answer = json.loads(ask_python(
+        options.peer, [str(Path(__file__).with_name('pibt_run.py'))],
+        question(site, starts, errands, options, step_s), _PATIENCE_S, f'pypibt ({HOW})'))
     return {**peers, 'pypibt': read_answer(answer, alone, step_s, report, options)}
-
-
-def _ask(python, *arguments, patience_s, question=None) -> str:
-    """Return what a peer's Python prints; ConfigError if it fails."""
-    try:
-        done = subprocess.run(
-            [python, '-I', *arguments], input=None if question is None else json.dumps(question),
-            capture_output=True, text=True, timeout=patience_s, check=False)
-    except (OSError, subprocess.TimeoutExpired) as error:
-        raise ConfigError(f'--peer {python}: {error}') from error
-    if done.returncode:
-        last = (done.stderr.strip().splitlines() or ['no message'])[-1]
-        raise ConfigError(f'--peer {python} could not run PIBT: {last}; it must be a Python with '
-                          f'pypibt ({HOW})')
-    return done.stdout
 
 
 class Hops:
@@ -102,16 +88,11 @@ class Hops:
 
 def table_times(hops: Hops, goals) -> dict:
     """Return what a table of distances to each of some goals costs SciPy [s]."""
-    breadth, shortest = [], []
-    for goal in goals:
-        started = thread_time()
-        breadth_first_order(hops.graph, goal, return_predecessors=True)
-        between = thread_time()
-        dijkstra(hops.graph, indices=goal, return_predecessors=True)
-        breadth.append(between - started)
-        shortest.append(thread_time() - between)
-    return {'version': scipy.__version__, 'breadth_first_s': summary(breadth),
-            'dijkstra_s': summary(shortest)}
+    def times(search, name):
+        return summary([timed(search, hops.graph, return_predecessors=True, **{name: goal})[0]
+                        for goal in goals])
+    return {'version': scipy.__version__, 'breadth_first_s': times(breadth_first_order, 'i_start'),
+            'dijkstra_s': times(dijkstra, 'indices')}
 
 
 def step_virtual_s(site, robot) -> float:

@@ -1,9 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""What a traffic report says: its bounds, its medians over seeds, and its lines for people."""
+"""The limits of a traffic report, and its medians over seeds."""
 
-from statistics import median
 from typing import List
+
+from robot_swarm_orch.benchmarks.figures import above, below, middle
 
 WAIT_S_MAX = 60.0           # at rest on the way for longer is called stuck
 NUISANCE_STOPS_MAX = 10.0   # safe stops an hour and robot while a coordinator leads
@@ -15,35 +16,20 @@ GHOST_RATIOS_MIN = ((100, 0.80), (300, 0.70), (600, 0.54))
 _SUMMED = ('contacts', 'robots_stuck', 'robot_seconds', 'wall_s')
 _WORST = ('longest_wait_s',)
 _OF_EACH = ('setting', 'violations', 'broken')
-_ROWS = (
-    ('goals per hour', 'goals_per_hour', '.0f'),
-    ('without congestion', 'ghost_goals_per_hour', '.0f'),
-    ('ratio', 'ghost_ratio', '.3f'),
-    ('contacts', 'contacts', 'd'),
-    ('longest wait [s]', 'longest_wait_s', '.1f'),
-    ('stuck robots', 'robots_stuck', 'd'),
-    ('safe stops / robot h', 'safe_stops_per_robot_hour', '.2f'),
-    ('cores for traffic', 'leader_traffic_share', '.4f'))
 
 
 def broken_bounds(figures: dict) -> List[str]:
     """Return in words which bounds the figures of one seed, or those over seeds, break."""
-    robots, broken = figures['setting']['robots'], []
-    if figures['violations']:
-        broken.append(f'{len(figures["violations"])} violations, the first: '
-                      f'{figures["violations"][0]}')
-    if figures['robots_stuck']:
-        broken.append(f'{figures["robots_stuck"]} robots waited en route for more than '
-                      f'{WAIT_S_MAX:g} s')
-    least = next((bound for most, bound in GHOST_RATIOS_MIN if robots <= most), 0.0)
-    if figures['ghost_ratio'] < least:
-        broken.append(f'ghost_ratio {figures["ghost_ratio"]:.3f} is less than {least:g}')
-    stops, share = figures['safe_stops_per_robot_hour'], figures['leader_traffic_share']
-    if stops > NUISANCE_STOPS_MAX:
-        broken.append(f'{stops:.1f} safe stops per robot-hour, more than {NUISANCE_STOPS_MAX:g}')
-    if share > LEADER_SHARE_MAX and robots <= 100:
-        broken.append(f'traffic takes {share:.3f} of a core, more than {LEADER_SHARE_MAX:g}')
-    return broken
+    robots, violations = figures['setting']['robots'], figures['violations']
+    return [
+        *(f'{len(violations)} violations, the first: {text}' for text in violations[:1]),
+        *above(f'robots that waited en route over {WAIT_S_MAX:g} s', figures['robots_stuck']),
+        *below('share of the congestion-free upper bound', figures['ghost_ratio'],
+               next((bound for most, bound in GHOST_RATIOS_MIN if robots <= most), 0.0)),
+        *above('safe stops per robot-hour', figures['safe_stops_per_robot_hour'],
+               NUISANCE_STOPS_MAX),
+        *above('cores for traffic', figures['leader_traffic_share'],
+               LEADER_SHARE_MAX if robots <= 100 else float('inf'))]
 
 
 def over_seeds(reports: List[dict]) -> dict:
@@ -63,74 +49,3 @@ def over_seeds(reports: List[dict]) -> dict:
         'violations': [f'seed {one["setting"]["seed"]}: {text}' for one in reports
                        for text in one['violations']]}
     return {**figures, 'broken': broken_bounds(figures), 'seeds': reports}
-
-
-def middle(values: list):
-    """Return the median of numbers, of dicts key by key, and what is the same in all others."""
-    first = values[0]
-    if isinstance(first, dict):
-        return {name: middle([value[name] for value in values]) for name in first}
-    if isinstance(first, (int, float)) and not isinstance(first, bool):
-        return median(values)
-    return first if all(value == first for value in values) else None
-
-
-def report_lines(report: dict) -> List[str]:
-    """Return the report as people read it, the verdict last."""
-    setting, seeds = report['setting'], report.get('seeds', ())
-    name = (f'seed {setting["seed"]}' if not seeds
-            else f'medians of seeds {", ".join(map(str, setting["seeds"]))}')
-    lines = [f'{setting["map"]}: {setting["nodes"]} nodes, {setting["robots"]} robots, loss '
-             f'{setting["loss"]:g}, delay {setting["delay_s"]:g} s, {name}']
-    if seeds:
-        lines.append(f'  {"":21}{"overall":>10}' + ''.join(
-            f'{"seed " + str(one["setting"]["seed"]):>10}' for one in seeds))
-    lines += [f'  {title:21}' + ''.join(f'{one[key]:10{form}}' for one in (report, *seeds))
-              for title, key, form in _ROWS]
-    lines.append(f'  {report["robot_seconds"]:.0f} robot-seconds in {report["wall_s"]:.0f} s')
-    if 'peers' in report:
-        lines += peer_lines(report)
-    return lines + ([f'BROKEN: {text}' for text in report['broken']] or ['all limits met'])
-
-
-def peer_lines(report: dict) -> List[str]:
-    """Return what peers did with the same goals, and what was not compared."""
-    peers, lines = report['peers'], ['']
-    pibt, tables = peers.get('pypibt'), peers['scipy']
-    if pibt:
-        lines += _pibt_lines(report, pibt)
-    breadth_ms, shortest_ms, decision_ms = (1e3 * times['p50'] for times in (
-        tables['breadth_first_s'], tables['dijkstra_s'], report['decision_s']))
-    lines.append(
-        f'a traffic decision: {decision_ms:.2f} ms of CPU time (p50), '
-        f'{peers["decision_in_tables"]:.1f} times one Dijkstra search of this map with SciPy '
-        f'{tables["version"]} ({shortest_ms:.2f} ms; breadth first {breadth_ms:.2f} ms)')
-    return lines + [f'not compared: {text}' for text in peers['not_compared']]
-
-
-def _pibt_lines(report, pibt):
-    """Return the table beside PIBT."""
-    decision = report['decision_s']
-    lines = [
-        f'compared with pypibt {pibt["version"]}: it has perfect data, and its robots move one '
-        f'node per step of {pibt["step_virtual_s"]:.2f} s (full speed) without turns or ramps',
-        f'  {"":30}{"swarm":>10}{"pypibt":>10}']
-    for title, ours, theirs, form in (
-            ('goals per robot and step', pibt['swarm_goals_per_robot_step'],
-             pibt['goals_per_robot_step'], '.4f'),
-            ('goals per hour', report['goals_per_hour'], pibt['goals_per_hour'], '.0f'),
-            ('without congestion, per hour', report['ghost_goals_per_hour'],
-             pibt['alone_goals_per_hour'], '.0f'),
-            ('ratio to without congestion', report['ghost_ratio'], pibt['alone_ratio'], '.3f'),
-            ('decision or step, p50 [ms]', 1e3 * decision['p50'], 1e3 * pibt['decision_s']['p50'],
-             '.2f'),
-            ('decision or step, p99 [ms]', 1e3 * decision['p99'], 1e3 * pibt['decision_s']['p99'],
-             '.2f'),
-            ('cores for deciding', report['leader_traffic_share'], pibt['core_share'], '.4f')):
-        lines.append(f'  {title:30}{ours:10{form}}{theirs:10{form}}')
-    lines.append(
-        f'  a decision takes {pibt["decision_ratio"]:.2f} of a pypibt step (p50), not counting '
-        f'its distance tables ({1e3 * pibt["table_s"]["p50"]:.1f} ms each, p50)')
-    if pibt['conflicts']:
-        lines.append(f'  pypibt broke its own rules {pibt["conflicts"]} times')
-    return lines

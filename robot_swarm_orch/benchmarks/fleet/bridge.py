@@ -6,34 +6,27 @@
 Three coordinators, a gateway at which clients order, and one that does nothing but carry events
 to the broker. First commits are timed, with the broker frozen and not, in turns: a bridge whose
 broker is frozen asks nothing of the fleet. Then orders come, and all sides are killed in turns.
-
-Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
 """
 
 import asyncio
-from contextlib import suppress
-import json
-import os
+from contextlib import closing, suppress
 from pathlib import Path
 import shutil
 import signal
-import sys
 from threading import Thread
 import time
-from typing import Awaitable, Callable, Dict, Iterator, List
-import uuid
+from typing import Awaitable, Callable, Dict, List
 
-from robot_swarm_orch.benchmarks.fleet.rig import ENOUGH, Rig, UNLIMITED
+from robot_swarm_orch.benchmarks.catalog import BridgeOptions
+from robot_swarm_orch.benchmarks.fleet.rig import Rig, UNLIMITED
 from robot_swarm_orch.benchmarks.fleet.swarm_group import Client
-from robot_swarm_orch.benchmarks.services.bridge import (
-    bridge_lines, bridge_report, BridgeOptions, Customers, judge, LIFE, once)
+from robot_swarm_orch.benchmarks.harness import tell
+from robot_swarm_orch.benchmarks.services.bridge import bridge_report, Customers, judge, LIFE, once
 from robot_swarm_orch.benchmarks.services.brokers import Broker, BROKERS, LOST
+from robot_swarm_orch.benchmarks.services.webhook_receivers import receiver_parameters
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
-from robot_swarm_orch.benchmarks.text import publish
-from robot_swarm_orch.bringup import default_site_file, FleetPlan
 from robot_swarm_orch.sim.orders import OrderStream
-from robot_swarm_orch.site import load_site, Site
-from robot_swarm_orch.types import Order
+from robot_swarm_orch.util.documents import Document
 
 _BRIDGE, _DOWN_S = 'gateway_2', 1.0
 _START_S, _QUIET_S = 900.0, 180.0  # nothing is lost because a machine is busy
@@ -42,45 +35,28 @@ _PATIENT = {'heartbeat_s': 0.2, 'election_min_s': 4.0, 'election_max_s': 8.0, 'l
             'robot_silent_s': 60.0}
 
 
-def run_bench(options: BridgeOptions, out: str, as_json: bool = False) -> int:
-    """Measure, write report.json into `out`, print it; 0 if the bounds held, else 1."""
+def build_report(options: BridgeOptions, folder: Path) -> Document:
+    """Start the broker and the fleet, and run the trial."""
     kind = BROKERS[options.broker]
     if not kind.program:
         raise BenchFailed(f'no {options.broker} server is installed: apt install nats-server '
                           'mosquitto rabbitmq-server')
-    folder, site = Path(out).resolve(), load_site(default_site_file())
     shutil.rmtree(folder / 'broker', ignore_errors=True)
-    shutil.rmtree(folder / 'places', ignore_errors=True)
-    (folder / 'broker').mkdir(parents=True)
-    broker = kind(folder / 'broker')
-    receivers = folder / 'receivers.yaml'
-    receivers.write_text(json.dumps({'bench': {'url': broker.address, 'timeout_s': 5.0}}),
-                         encoding='utf-8')
-    os.chmod(receivers, 0o600)
-    plan = FleetPlan(
-        site_file=default_site_file(), site_id=site.name, data_dir=str(folder / 'run' / 'data'),
-        cluster_id='bench', coordinator_parameters={
-            'queue_bound': ENOUGH, **_PATIENT})
-    try:
-        with Rig(plan, folder, [UNLIMITED, {
-                **UNLIMITED, 'webhooks_file': str(receivers),
-                'webhooks_dir': str(folder / 'places')}]) as rig:
-            rig.wait_until_ready(_START_S)
-            figures = _Trial(rig, broker, site, options, folder / 'places').figures()
-    finally:
-        broker.close()
-    return publish(figures, bridge_lines(figures), folder, as_json)
+    (folder / 'broker').mkdir()
+    with closing(kind(folder / 'broker')) as broker:
+        bridge = receiver_parameters(folder, {'bench': {'url': broker.address, 'timeout_s': 5.0}})
+        with Rig(folder, 0, [UNLIMITED, {**UNLIMITED, **bridge}], _PATIENT) as rig:
+            return _Trial(rig, broker, options, folder / 'places').figures()
 
 
 class _Trial:
     """One run; its event loop, in a thread of its own, is that of customers and of the reader."""
 
-    def __init__(self, rig: Rig, broker: Broker, site: Site, options: BridgeOptions,
-                 places: Path):
+    def __init__(self, rig: Rig, broker: Broker, options: BridgeOptions, places: Path):
         """Wait until the broker stores events, and the bridge has begun."""
         self._rig, self._broker, self._options = rig, broker, options
-        self._stream, self._boot = OrderStream(site, 1, 0), uuid.uuid4().hex[:8]
-        self._client = Client(site.name, site.node_count)
+        self._stream = OrderStream(rig.site, 1, 0)
+        self._client = Client(rig.site.name, rig.site.node_count)
         self._loop = asyncio.new_event_loop()
         Thread(target=self._loop.run_forever, daemon=True).start()
         self._when_up(broker.prepare)
@@ -91,14 +67,16 @@ class _Trial:
         options = self._options
         try:
             commits = self._commits()
-            _tell('commit timing is done')
-            customers = Customers(self._rig.ports[0], self._rig.token('bench'), self._orders())
+            tell('commit timing is done')
+            customers = Customers(self._rig.ports[0], self._rig.token(), (
+                {'order_id': one.order_id, 'kind': 'move', 'pick': one.pick, 'drop': one.drop}
+                for one in iter(self._stream.next, None)))
             reader = asyncio.run_coroutine_threadsafe(self._read(), self._loop)
             handing_in = asyncio.run_coroutine_threadsafe(
                 customers.run(options.orders), self._loop)
             kills = self._kill_in_turns(customers)
             handing_in.result(_START_S + options.orders)
-            _tell('all orders submitted')
+            tell('all orders submitted')
             self._hear_out(customers)
             reader.cancel()
             return bridge_report(judge(customers.told, self._broker.heard), kills,
@@ -117,13 +95,6 @@ class _Trial:
         if tasks:
             await asyncio.wait(tasks, timeout=5.0)
 
-    def _orders(self) -> Iterator[Dict[str, str]]:
-        """Yield orders with ids that no earlier run has used."""
-        while True:
-            order = self._stream.next()
-            yield {'order_id': f'{self._boot}-{order.order_id}', 'kind': 'move',
-                   'pick': order.pick, 'drop': order.drop}
-
     # -- what the bridge takes from consensus ---------------------------------------------------
 
     def _commits(self) -> Dict[str, List[float]]:
@@ -139,10 +110,8 @@ class _Trial:
 
     def _commit(self) -> float:
         """Return how long an order took until it was accepted [s], at the rate that is asked."""
-        order = self._stream.next()
-        name = f'{self._boot}-{order.order_id}'
-        began_s = time.monotonic()
-        self._client.hand_in(Order(name, name, order.kind, order.pick, order.drop))
+        order, began_s = self._stream.next(), time.monotonic()
+        self._client.hand_in(order)
         while self._client.unanswered:
             self._client.hear(0.5)
         took_s = time.monotonic() - began_s
@@ -153,7 +122,7 @@ class _Trial:
 
     def _kill_in_turns(self, customers: Customers) -> Dict[str, int]:
         """Kill bridge, broker and leader, evenly over all orders; return how often."""
-        sides = {'bridge': self._kill_bridge, 'broker': self._kill_broker,
+        sides = {'bridge': lambda: self._restart(_BRIDGE), 'broker': self._kill_broker,
                  'leader': self._kill_leader}
         turns, kills = list(sides) * self._options.kills, dict.fromkeys(sides, 0)
         for number, side in enumerate(turns, 1):
@@ -161,20 +130,17 @@ class _Trial:
             self._until(lambda: len(customers.told) >= due, f'{due} orders were not answered')
             sides[side]()
             kills[side] += 1
-            _tell(f'{due} orders, {len(self._broker.heard)} events received: killed the {side}')
+            tell(f'{due} orders, {len(self._broker.heard)} events received: killed the {side}')
         return kills
-
-    def _kill_bridge(self) -> None:
-        self._restart(_BRIDGE)
 
     def _kill_leader(self) -> None:
         self._until(lambda: self._client.leader, 'no leader')
         self._restart(f'coordinator_{self._client.leader}')
 
     def _restart(self, name: str) -> None:
-        self._rig.supervisor.kill(name)
+        self._rig.kill(name)
         time.sleep(_DOWN_S)
-        self._rig.supervisor.start(name)
+        self._rig.start(name)
 
     def _kill_broker(self) -> None:
         self._broker.kill()
@@ -200,30 +166,18 @@ class _Trial:
                 if sum(one.order_id in names for one in once(self._broker.heard)) >= wanted:
                     return
             time.sleep(0.5)
-            self._rig.supervisor.check()
+            self._rig.check()
 
     def _when_up(self, step: Callable[[], Awaitable[None]]) -> None:
         """Carry out a step of the broker as soon as it is up."""
-        end_s = time.monotonic() + _START_S
-        while True:
-            try:
+        def is_done() -> bool:
+            with suppress(*LOST):
                 asyncio.run_coroutine_threadsafe(
                     asyncio.wait_for(step(), 10.0), self._loop).result()
-                return
-            except LOST as error:
-                if time.monotonic() > end_s:
-                    raise BenchFailed(f'the broker is not up: {error}') from error
-                time.sleep(0.2)
+                return True
+            return False
+        self._until(is_done, 'the broker was not up')
 
     def _until(self, holds: Callable[[], object], otherwise: str) -> None:
         """Hear the fleet until something holds; raises BenchFailed."""
-        end_s = time.monotonic() + _START_S
-        while not holds():
-            if time.monotonic() > end_s:
-                raise BenchFailed(f'{otherwise} within {_START_S:g} s')
-            self._client.hear(0.05)
-            self._rig.supervisor.check()
-
-
-def _tell(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
+        self._rig.until(holds, otherwise, _START_S, lambda: self._client.hear(0.05))

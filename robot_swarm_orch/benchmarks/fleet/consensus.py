@@ -1,72 +1,53 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""
-`swarm bench consensus`: measure three coordinators and, if installed, a three-node etcd.
+"""`swarm bench consensus`: measure three coordinators and, if installed, a three-node etcd."""
 
-Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
-"""
-
-import gc
-import json
 import os
 from pathlib import Path
 import platform
 import random
-import sys
-from typing import Dict, List
+from typing import List
 
-from robot_swarm_orch.benchmarks.figures import compare, group_report, signing
+from robot_swarm_orch.benchmarks.catalog import BenchOptions
 from robot_swarm_orch.benchmarks.fleet.swarm_group import SwarmGroup
+from robot_swarm_orch.benchmarks.harness import quiet_collector
 from robot_swarm_orch.benchmarks.services.consensus import (
-    AT_ONCE, BenchOptions, measure, Samples)
+    AT_ONCE, compare, group_report, measure, time_ratios)
 from robot_swarm_orch.benchmarks.services.etcd import EtcdGroup, find_etcd
-from robot_swarm_orch.benchmarks.subjects import Timers
-from robot_swarm_orch.benchmarks.text import report_lines
+from robot_swarm_orch.benchmarks.subjects import Group, Timers
+from robot_swarm_orch.benchmarks.text import histogram
+from robot_swarm_orch.util.documents import Document
 
 _ALONE = ('etcd is not installed, so there is nothing to compare with (Debian: apt-get install '
           'etcd-server)')
 
 
-def run_bench(options: BenchOptions, out: str, robots: int = 0, as_json: bool = False,
-              signed: bool = False) -> int:
-    """Measure, write report.txt and report.json into `out`; 0 if the bounds held, else 1."""
-    timers, folder = Timers(), Path(out).resolve()
-    folder.mkdir(parents=True, exist_ok=True)
-    groups: List = [SwarmGroup(folder / 'swarm', timers, robots, options.seed)]
-    if signed:
+def build_report(options: BenchOptions, folder: Path) -> Document:
+    """Measure all groups in turns."""
+    timers, robots, executable = Timers(), options.robots, find_etcd()
+    groups: List[Group] = [SwarmGroup(folder / 'swarm', timers, robots, options.seed)]
+    if options.signed:
         groups.append(SwarmGroup(folder / 'signed', timers, robots, options.seed, signed=True))
-    executable = find_etcd()
     if executable:
         groups.append(EtcdGroup(executable, folder / 'etcd', timers))
-    # The client's own pauses would be measured as the groups'.
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(50_000, 50, 100)
-    samples = measure(groups, options, random.Random(options.seed),
-                      lambda line: print(line, file=sys.stderr, flush=True))
-    report = build_report(samples, timers, options, robots)
-    text = '\n'.join(report_lines(report))
-    (folder / 'report.txt').write_text(text + '\n', encoding='utf-8')
-    content = json.dumps(report, indent=2)
-    (folder / 'report.json').write_text(content + '\n', encoding='utf-8')
-    print(content if as_json else text)
-    return 1 if report.get('compared', {}).get('broken') else 0
+    quiet_collector()
+    found = {name: group_report(one.commits_s, one.writes_per_s, one.failovers)
+             for name, one in measure(groups, options, random.Random(options.seed)).items()}
+    report: Document = {'setting': setting(timers, robots), 'robots': robots, 'seed': options.seed,
+                        'at_once': AT_ONCE, 'groups': found}
+    if options.signed:
+        report['signing'] = time_ratios(found['signed'], found['swarm'])
+    if not executable:
+        return {**report, 'alone': _ALONE}
+    compared = compare(found['swarm'], found['etcd'])
+    return {**report, 'compared': compared, 'broken': compared['broken']}
 
 
-def build_report(samples: Dict[str, Samples], timers: Timers, options: BenchOptions,
-                 robots: int) -> dict:
-    """Return all figures as JSON can carry them; `text.report_lines` prints them."""
-    groups = {name: group_report(one.commits_s, one.writes_per_s, one.failovers)
-              for name, one in samples.items()}
-    report = {'setting': setting(timers, robots), 'robots': robots, 'seed': options.seed,
-              'at_once': AT_ONCE, 'groups': groups}
-    if 'signed' in groups:
-        report['signing'] = signing(groups['signed'], groups['swarm'])
-    if 'etcd' in groups:
-        report['compared'] = compare(groups['swarm'], groups['etcd'])
-    else:
-        report['alone'] = _ALONE
-    return report
+def appendix(report: Document) -> List[str]:
+    """Return a histogram of the failover times."""
+    trials = {name: [write_s for write_s, _ in group['trials_s']]
+              for name, group in report['groups'].items() if 'trials_s' in group}
+    return histogram(trials) if trials else []
 
 
 def setting(timers: Timers, robots: int) -> List[str]:

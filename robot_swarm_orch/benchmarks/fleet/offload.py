@@ -1,19 +1,18 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""
-`swarm bench offload`: offloaded inference with a failing, slow or faulty perception node.
+"""`swarm bench offload`: offloaded inference with a failing, slow or faulty perception node."""
 
-Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
-"""
-
+from contextlib import closing
 import os
 from pathlib import Path
 import shutil
 from typing import Callable, Dict, List, Tuple
 
+from robot_swarm_orch.benchmarks.catalog import OffloadOptions
+from robot_swarm_orch.benchmarks.figures import above
 from robot_swarm_orch.benchmarks.fleet.offload_rig import EDGE, OffloadRig, PERCEPTION
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
-from robot_swarm_orch.benchmarks.text import publish
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.metrics import Metrics
 
 TICK_S_MAX, TRIP_S_MAX = 0.010, 0.030
@@ -24,21 +23,16 @@ _RESULTS = ('asked', 'answered', 'missed', 'late', 'refused')
 Figures = Dict[str, Dict[str, float]]
 
 
-def run_bench(span_s: float, out: str, ray: str = '', workers: int = 1,
-              as_json: bool = False) -> int:
-    """Measure, write report.json into `out`, print it; 0 if the bounds held, else 1."""
-    folder = Path(out).resolve()
+def build_report(options: OffloadOptions, folder: Path) -> Document:
+    """Measure a span after each fault."""
     shutil.rmtree(folder / 'run', ignore_errors=True)
-    rig = OffloadRig(folder / 'run', int(os.environ.get('ROS_DOMAIN_ID', 0)), dict(os.environ),
-                     ray=ray, ray_cpu_workers=workers)
-    try:
+    with closing(OffloadRig(
+            folder / 'run', int(os.environ.get('ROS_DOMAIN_ID', 0)), dict(os.environ),
+            ray=options.ray, ray_cpu_workers=options.workers)) as rig:
         if not rig.start(_START_S):
             raise BenchFailed(f'no offload request was answered within {_START_S:g} s')
-        figures = {name: _span(rig, change, span_s) for name, change in _spans(rig)}
-    finally:
-        rig.close()
-    report = {'spans': figures, 'broken': _broken(figures)}
-    return publish(report, _lines(figures), folder, as_json)
+        figures = {name: _span(rig, change, options.span_s) for name, change in _spans(rig)}
+    return {'spans': figures, 'broken': _broken(figures)}
 
 
 def _spans(rig: OffloadRig) -> List[Tuple[str, Callable[[], object]]]:
@@ -81,21 +75,7 @@ def _quantile(metrics: Metrics, name: str, share: float) -> float:
 
 def _broken(figures: Figures) -> List[str]:
     """Return which bounds broke."""
-    broken = [f'{name}: p99 of {what} is {1e3 * span[key]:.1f} ms'
-              for what, key, most_s in (('ticks', 'tick_p99_s', TICK_S_MAX),
-                                        ('answers', 'answer_p99_s', TRIP_S_MAX))
-              for name, span in figures.items() if span[key] > most_s]
-    return broken + [f'{name}: the robot acted on an invalid response'
-                     for name, span in figures.items() if span['lanes blocked']]
-
-
-def _lines(figures: Figures) -> List[str]:
-    """Return the report for people."""
-    heads = (*_RESULTS, 'paused', 'lanes blocked')
-    lines = [f'{"perception node":16}' + ''.join(f'{head:>{len(head) + 2}}' for head in heads)
-             + '  tick p99  answer p50     p99 [ms]']
-    for name, span in figures.items():
-        lines.append(f'{name:16}' + ''.join(f'{span[head]:{len(head) + 2}.0f}' for head in heads)
-                     + f'{1e3 * span["tick_p99_s"]:10.2f}{1e3 * span["answer_p50_s"]:12.2f}'
-                     f'{1e3 * span["answer_p99_s"]:8.2f}')
-    return lines + [f'BROKEN: {text}' for text in _broken(figures)]
+    return [line for name, span in figures.items() for line in (
+        *above(f'{name}, p99 of ticks', span['tick_p99_s'], TICK_S_MAX, ' s'),
+        *above(f'{name}, p99 of answers', span['answer_p99_s'], TRIP_S_MAX, ' s'),
+        *above(f'{name}, invalid responses that the robot acted on', span['lanes blocked']))]

@@ -3,24 +3,22 @@
 """
 How long a robot takes from an image message to what it says of its lane.
 
-    python -m robot_swarm_orch.benchmarks.fleet.perception [--frames N] [--rate HZ]
-    [--model FILE] [--params-file YAML]
-
 Pictures of several sizes and encodings, serialized as the middleware hands them over, go through
 the same code as in an edge node: reading, trust, fitting, `session.run`, verdict, and a detector's
 things as a message. They come at a steady rate, as a camera's do, so that caches are as cold as
 they are on a robot; `--rate 0` runs at full speed.
 """
 
-import argparse
+import os
 import sys
 from time import perf_counter, sleep
 
 import cv2
 import numpy as np
 from rclpy.serialization import serialize_message
+from robot_swarm_orch.benchmarks.catalog import PerceptionOptions
+from robot_swarm_orch.benchmarks.figures import above
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.nodes.launch_checks import settings_in
 from robot_swarm_orch.nodes.messages.camera_wire import (
     read_image_bytes, write_detections, write_image)
@@ -87,54 +85,29 @@ def _messages(encoding: str, rows: int, columns: int) -> list:
     return found
 
 
-def run_bench(frames: int = 500, rate: float = 50.0, model_file: str = '',
-              params_file: str = '') -> int:
-    """
-    Measure and print all cases; return 0 if the bounds held, else 1.
-
-    params_file: of a robot; says which model, unless model_file does, and what it means.
-    """
-    options, good = DetectorOptions(), True
-    if params_file:
-        options = settings_in(params_file, DetectorOptions)
-        model_file = model_file or settings_in(params_file, EdgeParams).camera_model
-    model = load_model(model_file, options)
-    print(f'model {model.name}, {frames} images per row, '
-          + (f'{rate:g} per second' if rate else 'at full speed') + '; times in ms')
-    print(f'{"image":22} {"session.run p50":>16} {"p99":>8} {"overhead p50":>14} '
-          f'{"total p50":>14} {"p99":>8} {"max":>8}')
+def build_report(options: PerceptionOptions) -> dict:
+    """Measure all cases."""
+    detector, model_file = DetectorOptions(), options.model
+    if options.params_file:
+        detector = settings_in(options.params_file, DetectorOptions)
+        model_file = model_file or settings_in(options.params_file, EdgeParams).camera_model
+    model, images = load_model(model_file, detector), {}
     for encoding, rows, columns in CASES:
-        whole, inference, beside = measure(model, encoding, rows, columns, frames, rate)
-        rest_p50, whole_p99 = beside.quantile(0.5), whole.quantile(0.99)
-        good &= rest_p50 <= _BOUND_BESIDE_S and whole_p99 <= _BOUND_WHOLE_S
-        print(f'{f"{columns} x {rows} {encoding}":22} {1e3 * inference.quantile(0.5):16.3f} '
-              f'{1e3 * inference.quantile(0.99):8.3f} {1e3 * rest_p50:14.3f} '
-              f'{1e3 * whole.quantile(0.5):14.3f} {1e3 * whole_p99:8.3f} '
-              f'{1e3 * whole.largest:8.3f}')
-    print(f'limits: {1e3 * _BOUND_BESIDE_S:g} ms median overhead, {1e3 * _BOUND_WHOLE_S:g} ms p99 '
-          'in total: ' + ('met' if good else 'BROKEN'))
-    return 0 if good else 1
+        whole, inference, beside = measure(model, encoding, rows, columns, options.frames,
+                                           options.rate_per_s)
+        images[f'{columns} x {rows} {encoding}'] = {
+            'inference_p50_s': inference.quantile(0.5),
+            'inference_p99_s': inference.quantile(0.99),
+            'overhead_p50_s': beside.quantile(0.5), 'p50_s': whole.quantile(0.5),
+            'p99_s': whole.quantile(0.99), 'max_s': whole.largest}
+    beside_s, whole_s = (max(one[key] for one in images.values())
+                         for key in ('overhead_p50_s', 'p99_s'))
+    return {'model': model.name, 'frames': options.frames, 'images_per_s': options.rate_per_s,
+            'worst_p99_s': whole_s, 'images': images,
+            'broken': [*above('median overhead', beside_s, _BOUND_BESIDE_S, ' s'),
+                       *above('p99 in total', whole_s, _BOUND_WHOLE_S, ' s')]}
 
 
-def main() -> int:
-    """Run the benchmark from the command line."""
-    parse = argparse.ArgumentParser(description='Measure the latency from an image message to the '
-                                    'lane check result.')
-    parse.add_argument('--frames', type=int, default=500, help='number of images per case '
-                       '(default: %(default)s)')
-    parse.add_argument('--rate', type=float, default=50.0, help='images per second; 0 is full '
-                       'speed (default: %(default)g)')
-    parse.add_argument('--model', default='', help='ONNX model file (default: the bundled model)')
-    parse.add_argument('--params-file', default='', help='robot parameters that describe the '
-                       'model (default: the built-in values)')
-    chosen = parse.parse_args()
-    try:
-        return run_bench(max(1, chosen.frames), max(0.0, chosen.rate), chosen.model,
-                         chosen.params_file)
-    except SwarmError as error:
-        print(f'perception_bench: {error}', file=sys.stderr)
-        return 2
-
-
-if __name__ == '__main__':
-    sys.exit(main())
+if __name__ == '__main__':  # as earlier releases ran it
+    os.execv(sys.executable, [sys.executable, '-m', 'robot_swarm_orch.cli', 'bench', 'perception',
+                              *sys.argv[1:]])

@@ -1,158 +1,167 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-What the gateway's benchmarks share: a fleet with gateways as processes, keys, and a load process.
+A fleet's processes on this machine, and a client that keeps its robots at work.
 
 Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
 """
 
-import asyncio
+from contextlib import AbstractContextManager, ExitStack
 from dataclasses import replace
-import gc
 import json
-import multiprocessing
 import os
 from pathlib import Path
 import shutil
-import socket
 import time
-from typing import Dict, List, Tuple
-from urllib.error import URLError
+from typing import Any, Callable, Dict, Optional, Sequence, Tuple
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.benchmarks.services.gateway import hand_in, Load
-from robot_swarm_orch.benchmarks.subjects import BenchFailed
-from robot_swarm_orch.bringup import FleetPlan, gateway_process, processes
+from robot_swarm_orch.benchmarks.harness import Child, free_ports, HOST, tell, wait_until
+from robot_swarm_orch.benchmarks.services.audience import Audience
+from robot_swarm_orch.benchmarks.services.gateway import GatewayBenchOptions, send_load
+from robot_swarm_orch.bringup import (
+    default_site_file, FleetPlan, gateway_process, processes, simulated_fleet)
 from robot_swarm_orch.bringup.supervisor import Supervisor
+from robot_swarm_orch.evaluation.demo.observation import Observation
+from robot_swarm_orch.evaluation.demo.orders import OrderDesk
+from robot_swarm_orch.evaluation.trials.demo_client import DemoClient
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
 from robot_swarm_orch.gateway.middleware.tokens import issue
+from robot_swarm_orch.sim.orders import OrderStream
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Order
+from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.metrics import Metrics
 
-HOST = '127.0.0.1'
-PER_CLIENT = 10  # streams that one client may have open at a gateway as it is
+PER_CLIENT = 10  # streams that a gateway allows one client by default
 ENOUGH = 1_000_000  # the benchmark's orders must wait, not be refused
-_START_S, _ANSWER_S = 180.0, 60.0
+START_S = 300.0
 UNLIMITED = {
     'requests_per_s': 1e6, 'requests_burst': ENOUGH, 'in_flight_max': 10_000,
     'connections_max': 10_000, 'connections_per_address_max': 10_000,
     'orders_pending_max': 100_000}
+_POLL_S = 0.05
 
 
-class Rig:
-    """
-    A fleet's processes with a gateway or more, from `__enter__` to `__exit__`.
+class Rig(Supervisor, AbstractContextManager):
+    """The processes run during a `with` block, with their data and logs in `folder/run`."""
 
-    gateways: the parameters of each; the first is `gateway`, the others `gateway_2`, ...
-    """
+    def __init__(self, folder: Path, robots: int = 0, gateways: Sequence[Document] = (),
+                 coordinator: Optional[Document] = None, **options: Any):
+        """
+        Write parameters and keys for so many simulated robots; options: of the `FleetPlan`.
 
-    def __init__(self, plan: FleetPlan, folder: Path, gateways: List[dict]):
-        """Write parameters and keys; start nothing yet."""
-        shutil.rmtree(folder / 'run', ignore_errors=True)
-        self.plan, self._key = plan, make_key('bench', 'EdDSA')
-        keys_file = folder / 'run' / 'keys.json'
-        add_to_set(keys_file, self._key)
+        gateways: the parameters of `gateway`, `gateway_2`, ... coordinator: those of coordinators.
+        """
+        self.run = folder / 'run'
+        shutil.rmtree(self.run, ignore_errors=True)
+        site_file = options.pop('site_file', default_site_file())
+        self.site = load_site(site_file)
+        options.update(data_dir=str(self.run / 'data'), site_id=self.site.name, cluster_id='bench',
+                       coordinator_parameters={'queue_bound': ENOUGH, **(coordinator or {})})
+        self.plan = (simulated_fleet(site_file, robots, **options) if robots
+                     else FleetPlan(site_file, **options))
+        super().__init__(processes(self.plan), self.run, dict(os.environ))
         self.ports = free_ports(len(gateways))
-        specs = processes(plan)
+        if gateways:
+            self._key = make_key('bench', 'EdDSA')
+            add_to_set(self.run / 'keys.json', self._key)
         for number, (port, parameters) in enumerate(zip(self.ports, gateways), 1):
-            spec = gateway_process(replace(plan, gateway_parameters={
-                'port': port, 'keys_file': str(keys_file), **parameters}))
-            specs += (replace(spec, name='gateway' if number == 1 else f'gateway_{number}'),)
-        self.supervisor = Supervisor(specs, folder / 'run', dict(os.environ))
+            spec = gateway_process(replace(self.plan, gateway_parameters={
+                'port': port, 'keys_file': str(self.run / 'keys.json'), **parameters}))
+            self.add(replace(spec, name='gateway' if number == 1 else f'gateway_{number}'))
 
-    def __enter__(self):
-        """Start all processes."""
-        self.supervisor.start()
+    def __enter__(self) -> 'Rig':
+        """Start all processes, and wait until all gateways know a leader."""
+        with ExitStack() as stack:
+            stack.callback(self.stop)
+            self.start()
+            self.until(lambda: all(get(port, '/health/ready')[0] == 200 for port in self.ports),
+                       'the gateways were not ready')
+            stack.pop_all()
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, *_: object) -> None:
         """Stop them."""
-        self.supervisor.stop()
+        self.stop()
 
-    def token(self, subject: str, role: str = 'operator') -> str:
+    def until(self, holds: Callable[[], object], failure: str, for_s: float = START_S,
+              step: Callable[[], object] = lambda: time.sleep(0.1)) -> None:
+        """Repeat a step until something holds; raises BenchFailed, or ProcessDied."""
+        def checked_step() -> None:
+            step()
+            self.check()
+        wait_until(holds, for_s, failure, checked_step)
+
+    def token(self, subject: str = 'bench', role: str = 'operator') -> str:
         """Return a token that is good for the whole benchmark: it is checked but once."""
         return issue(self._key, subject, role, 'swarm', self.plan.site_id, 3600.0, time.time())
 
-    def listeners(self, websockets: int, server_sent: int = 0) -> List[Tuple[bool, str]]:
-        """Return who shall listen: (whether on a WebSocket, token), as `Audience` takes them."""
-        count = websockets + server_sent
-        tokens = [self.token(f'screen{number}', 'viewer')
-                  for number in range(-(-count // PER_CLIENT))]
-        return [(number < websockets, tokens[number // PER_CLIENT]) for number in range(count)]
+    def audience(self, websockets: int, server_sent: int = 0) -> Audience:
+        """Return clients that begin to listen to the first gateway's streams."""
+        return Audience(HOST, self.ports[0], [
+            (number < websockets, self.token(f'screen{number // PER_CLIENT}', 'viewer'))
+            for number in range(websockets + server_sent)])
 
-    def wait_until_ready(self, for_s: float = _START_S) -> None:
-        """Wait until all gateways hear a leader; raises BenchFailed."""
-        end_s = time.monotonic() + for_s
-        while any(get(port, '/health/ready')[0] != 200 for port in self.ports):
-            if time.monotonic() > end_s:
-                raise BenchFailed(f'the gateways were not ready within {for_s:g} s')
-            self.supervisor.check()
-            time.sleep(0.1)
+    def load(self, gateway: int, requests: Sequence[Tuple[str, object]], rate_per_s: float
+             ) -> Child:
+        """Return a process that sends requests to a gateway; see `send_load`."""
+        options = GatewayBenchOptions(rate_per_s, len(requests) / rate_per_s, connections=8)
+        return Child('load generator', send_load, self.ports[gateway], self.token(), requests,
+                     options)
 
-    def cores(self, before: Dict[str, object], wall_s: float) -> Dict[str, float]:
-        """Return how many cores each process took since `before` (`Supervisor.usage`)."""
-        after = self.supervisor.usage()
-        return {name: round((after[name].cpu_s - before[name].cpu_s) / wall_s, 3)
-                for name in after}
+    def meter(self) -> Callable[[], Dict[str, float]]:
+        """Return a function that tells how many cores each process has used since now."""
+        before, began_s = self.usage(), time.monotonic()
+        return lambda: {
+            name: round((used.cpu_s - before[name].cpu_s) / (time.monotonic() - began_s), 3)
+            for name, used in self.usage().items()}
 
 
-class LoadProcess:
-    """Orders over HTTP from a process of their own; `result` waits for its end."""
+class FleetClient(DemoClient, AbstractContextManager):
+    """Observes a rig's fleet during a `with` block, and submits what `orders` returns."""
 
-    def __init__(self, port: int, token: str, bodies: list, options):
-        """Begin at once. options: as `bench.gateway.hand_in` takes them."""
-        spawn = multiprocessing.get_context('spawn')
-        self._pipe, theirs = spawn.Pipe(duplex=False)
-        self._process = spawn.Process(target=_load, args=(theirs, port, token, bodies, options),
-                                      daemon=True)
-        self._process.start()
+    def __init__(self, rig: Rig, watch: Optional[Observation] = None, seed: int = 1):
+        """Join ROS."""
+        self.rig, self.watch = rig, watch or Observation(rig.site, rig.plan.robots)
+        self.desk = OrderDesk(OrderStream(rig.site, seed, len(self.watch.robots)))
+        super().__init__(rig.plan.site_id, rig.site.node_count, self.watch, self.desk)
 
-    def wait_until_begun(self) -> float:
-        """Return when the first order was due [s, steady clock]."""
-        return self._receive(_ANSWER_S)
+    def __exit__(self, *_: object) -> None:
+        """Leave ROS."""
+        self.close()
 
-    def result(self, for_s: float) -> Load:
-        """Return what came of the load; raises BenchFailed if it takes longer than told."""
-        load = self._receive(for_s + _ANSWER_S)
-        self.end()
-        return load
+    def orders(self, now_s: float) -> Sequence[Order]:
+        """Return as many orders as the robots need."""
+        self.desk.refill(now_s)
+        return self.desk.due(now_s)
 
-    def end(self) -> None:
-        """End the process."""
-        self._process.terminate()
-        self._process.join()
+    def go_on(self, for_s: float) -> float:
+        """Submit orders for a while; return the average share of robots that moved."""
+        end_s, moving = time.monotonic() + for_s, []
+        while time.monotonic() < end_s:
+            self.poll(_POLL_S)
+            self.send(self.orders(time.monotonic()))
+            self.rig.check()
+            moving.append(self.watch.moving())
+        return sum(moving) / max(1, len(moving) * len(self.watch.robots))
 
-    def _receive(self, for_s):
-        if not self._pipe.poll(for_s):
-            raise BenchFailed('the load generator process does not respond')
-        try:
-            return self._pipe.recv()
-        except EOFError as error:
-            raise BenchFailed('the load generator process has exited') from error
+    def wait_until_ready(self) -> None:
+        """Wait until all robots have joined; raises BenchFailed."""
+        self.rig.until(lambda: self.watch.leader and not self.watch.missing(),
+                       'not all robots were ready', step=lambda: self.poll(_POLL_S))
+        tell('the fleet is ready')
 
-
-def _load(pipe, port, token, bodies, options):
-    """Be the process of a load."""
-    gc.freeze()
-    pipe.send(time.monotonic())
-    pipe.send(asyncio.run(hand_in(HOST, port, token, iter(bodies), options)))
+    def metrics(self, process: str) -> Metrics:
+        """Return what a process has last published of itself."""
+        return self.watch.metrics.get(process, Metrics())
 
 
-def free_ports(count: int) -> List[int]:
-    """Return ports that nobody has."""
-    probes = [socket.socket() for _ in range(count)]
-    try:
-        for probe in probes:
-            probe.bind((HOST, 0))
-        return [probe.getsockname()[1] for probe in probes]
-    finally:
-        for probe in probes:
-            probe.close()
-
-
-def get(port: int, path: str, token: str = ''):
+def get(port: int, path: str, token: str = '') -> Tuple[int, Json]:
     """Return (status, content) of a GET; (0, None) when nobody listens."""
     headers = {'Authorization': f'Bearer {token}'} if token else {}
     try:
         with urlopen(Request(f'http://{HOST}:{port}{path}', headers=headers), timeout=5.0) as told:
             return told.status, json.load(told)
-    except (URLError, OSError) as error:
+    except OSError as error:
         return getattr(error, 'code', 0), None

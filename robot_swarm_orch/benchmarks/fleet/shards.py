@@ -7,23 +7,22 @@ Two shards of three coordinators each, on domains of their own. The quiet one ge
 another at a steady rate, each timed from handing it in to ACCEPTED. The other one gets its usual
 rate and ten times as much, in turns, from a process of its own. Windows of both kinds alternate,
 so that what else happens on the machine meets both.
-
-Needs an environment that keeps DDS on this machine (`bringup.one_host_environment`).
 """
 
-from dataclasses import dataclass
+from contextlib import closing
 import gc
-import json
 import multiprocessing
 from pathlib import Path
-import sys
 import time
 from typing import Dict, List
 
-from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.catalog import ShardBenchOptions
+from robot_swarm_orch.benchmarks.figures import above, summary
 from robot_swarm_orch.benchmarks.fleet.swarm_group import Client, SwarmGroup
+from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.benchmarks.subjects import BenchFailed, Timers
 from robot_swarm_orch.sim.orders import OrderStream
+from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order
 
 RATIO_MAX = 1.2  # p99 of a commit in the quiet shard, with its neighbour flooded over calm
@@ -32,38 +31,18 @@ _PATIENCE_S = 10.0
 _WARM_S = 2.0  # of each window, not counted: the other shard's queue fills or drains
 
 
-@dataclass(frozen=True)
-class ShardBenchOptions:
-    """What to run; the command line gives the defaults and explains them."""
-
-    windows: int = 6         # of each kind
-    window_s: float = 10.0
-    rate_per_s: float = 20.0  # orders of each shard, usually
-    seed: int = 1
-    domains: tuple = (83, 84)
-
-
-def run_bench(options: ShardBenchOptions, out: str, as_json: bool = False) -> int:
-    """Measure and write report.json into `out`; return 0 if the bound held, else 1."""
-    folder = Path(out).resolve()
-    folder.mkdir(parents=True, exist_ok=True)
+def build_report(options: ShardBenchOptions, folder: Path) -> dict:
+    """Start both shards, and measure."""
     quiet = SwarmGroup(folder / 'quiet', Timers(), seed=options.seed, site_id='quiet',
                        domain=options.domains[0])
     busy = SwarmGroup(folder / 'busy', Timers(), seed=options.seed + 1, site_id='busy',
                       domain=options.domains[1])
     gc.collect()
     gc.freeze()
-    try:
+    with closing(quiet), closing(busy):
         quiet.open()
         busy.open()
-        report = _report(options, _measure(options, quiet, busy))
-    finally:
-        quiet.close()
-        busy.close()
-    content = json.dumps(report, indent=2)
-    (folder / 'report.json').write_text(content + '\n', encoding='utf-8')
-    print(content if as_json else '\n'.join(_lines(report)))
-    return 0 if report['kept'] else 1
+        return _report(options, _measure(options, quiet, busy))
 
 
 def _measure(options, quiet, busy) -> Dict[str, dict]:
@@ -87,8 +66,7 @@ def _measure(options, quiet, busy) -> Dict[str, dict]:
                 (accepted.value - before) / (time.monotonic() - began_s))
             if not flooder.is_alive():
                 raise BenchFailed('the process that floods the other shard has exited')
-            print(f'window {number + 1} of {2 * options.windows}, {kind}', file=sys.stderr,
-                  flush=True)
+            tell(f'window {number + 1} of {2 * options.windows}, {kind}')
     finally:
         client.close()
         flooder.terminate()
@@ -116,7 +94,6 @@ def _window(options, client: Client, order_of, for_s: float) -> List[float]:
 
 def _flood(rate, accepted, plan, seed) -> None:
     """Hand orders in at a rate that changes, and count those that are accepted."""
-    from robot_swarm_orch.site import load_site
     site = load_site(plan.site_file)
     client, stream = Client(plan.site_id, site.node_count, plan.domain), OrderStream(
         site, seed, 0)
@@ -140,18 +117,6 @@ def _report(options, found) -> dict:
              for name in ('p50', 'p99')}
     return {'rate_per_s': options.rate_per_s, 'flood': FLOOD, 'windows': options.windows,
             'window_s': options.window_s, **kinds, 'ratio': ratio, 'bound': RATIO_MAX,
-            'kept': ratio['p99'] <= RATIO_MAX}
-
-
-def _lines(report) -> List[str]:
-    """Return the report for people."""
-    lines = [f'commits of the quiet shard, {report["rate_per_s"]:g} orders/s [ms]:',
-             f'  {"other shard":20}{"p50":>8}{"p99":>8}{"max":>8}{"count":>8}'
-             f'{"other shard, orders/s":>22}']
-    for kind in ('calm', 'flooded'):
-        figures = report[kind]['commit_s']
-        lines.append(f'  {kind:20}' + ''.join(f'{1000 * figures[name]:8.2f}' for name in (
-            'p50', 'p99', 'max')) + f'{figures["count"]:8}{report[kind]["busy_per_s"]:22.1f}')
-    return [*lines, f'flooded over calm: p50 {report["ratio"]["p50"]:.2f}, p99 '
-            f'{report["ratio"]["p99"]:.2f} (at most {report["bound"]:g}): '
-            + ('met' if report['kept'] else 'BROKEN')]
+            'kept': ratio['p99'] <= RATIO_MAX,
+            'broken': above('commit p99 beside a flood over that without', ratio['p99'],
+                            RATIO_MAX)}

@@ -14,10 +14,9 @@ from pathlib import Path
 import shutil
 import time
 from typing import Optional, Set
-import uuid
 
-import rclpy
-from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.benchmarks.fleet.rig import ENOUGH
+from robot_swarm_orch.benchmarks.harness import wait_until
 from robot_swarm_orch.benchmarks.subjects import (
     BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
 from robot_swarm_orch.bringup import default_site_file, FleetPlan, processes, simulated_fleet
@@ -27,10 +26,8 @@ from robot_swarm_orch.client.retries import Unanswered
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.evaluation.demo.keys import with_keys
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
-from robot_swarm_orch.nodes.process.signed_endpoints import guard_of_user
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.security.key_files import KEYS
 from robot_swarm_orch.sim.orders import OrderStream
@@ -41,12 +38,11 @@ from robot_swarm_orch.util.metrics import Metrics
 _START_S = 120.0   # for a fleet of 100 robots to be under way
 RESEND_S = 0.5     # as the command line's client
 _IDS = tuple(f'c{number + 1}' for number in range(MEMBERS))
-_QUEUE = 1_000_000  # the benchmark's orders must wait, not be refused
 
 
 class SwarmGroup:
     """
-    The group of three coordinators; see `bench.group.Group`. `robots` run beside them.
+    The group of three coordinators; see `subjects.Group`. `robots` run beside them.
 
     site_id, domain: as a shard of its own; else the demo's site on the domain of the environment.
     signed: all of them have keys, and sign what they say.
@@ -65,11 +61,10 @@ class SwarmGroup:
             'seed': seed, 'site_id': site_id or self._site.name, 'domain': domain,
             'coordinator_parameters': {
                 'heartbeat_s': timers.heartbeat_s, 'election_min_s': timers.election_s,
-                'election_max_s': 2.0 * timers.election_s, 'queue_bound': _QUEUE}}
+                'election_max_s': 2.0 * timers.election_s, 'queue_bound': ENOUGH}}
         self.plan = simulated_fleet(site_file, robots, **options) if robots else FleetPlan(
             site_file=site_file, **options)
         self._stream = OrderStream(self._site, seed, robots)
-        self._boot = uuid.uuid4().hex[:8]
         self._supervisor = self._client = None
         self._killed = ''
 
@@ -95,10 +90,8 @@ class SwarmGroup:
         return Client(self.plan.site_id, self._site.node_count, self.plan.domain)
 
     def order(self):
-        """Return the next order, with an id that no earlier run has used."""
-        order = self._stream.next()
-        name = f'{self._boot}-{order.order_id}'
-        return type(order)(name, name, order.kind, order.pick, order.drop)
+        """Return the next order."""
+        return self._stream.next()
 
     def close(self) -> None:
         """Stop the processes and leave ROS."""
@@ -129,13 +122,10 @@ class SwarmGroup:
 
     def _await(self, holds, for_s, otherwise):
         """Hear the group until something holds; raises BenchFailed."""
-        end_s = time.monotonic() + for_s
-        while not holds():
-            if time.monotonic() > end_s:
-                raise BenchFailed(f'{otherwise} within {for_s:g} s; the logs are in '
-                                  f'{self._folder / "logs"}')
+        def step():
             self._client.hear(RETRY_S)
             self._supervisor.check()
+        wait_until(holds, for_s, f'{otherwise} (logs: {self._folder / "logs"})', step)
 
     # -- the client -----------------------------------------------------------------------------
 
@@ -186,19 +176,15 @@ class Client:
     def __init__(self, site_id: str, node_count: int, domain: Optional[int] = None):
         """Join ROS, on the domain of the environment if None; signals stay with the caller."""
         self.commits = {}  # process id -> the commit index that it told last
-        self._wire = Wire(site_id, node_count)
-        self._context = rclpy.Context()
-        rclpy.init(context=self._context, signal_handler_options=SignalHandlerOptions.NO,
-                   domain_id=domain)
-        self._node = rclpy.create_node('swarm_bench', context=self._context,
-                                       start_parameter_services=False, enable_rosout=False)
-        self._endpoints = Endpoints(self._node, site_id, Traffic(),
-                                    guard_of_user(self._wire))
+        self._fleet = Connection(Wire(site_id, node_count), 'swarm_bench', domain_id=domain,
+                                 make_clock=lambda *_: None)
+        self._wire, self._node, self._endpoints = (
+            self._fleet.wire, self._fleet.node, self._fleet.endpoints)
         self._orders = self._endpoints.outlet(self._node, topics.ORDER)
         self._statuses, self._leases, self._views, self._health = (
             self._endpoints.inbox(self._node, topic) for topic in (
                 topics.TASK_STATUS, topics.LEASE, topics.FLEET_STATUS, topics.DIAGNOSTICS))
-        self._ears = WaitSet(self._context, (self._statuses, self._leases))
+        self._ears = WaitSet(self._node.context, (self._statuses, self._leases))
         self._reign = CurrentLeader()
         self._accepted: Set[str] = set()
         self._unanswered: Unanswered[Order] = Unanswered(RESEND_S)
@@ -277,9 +263,7 @@ class Client:
 
     def close(self) -> None:
         """Leave ROS."""
-        self._endpoints.close()
-        self._node.destroy_node()
-        rclpy.try_shutdown(context=self._context)
+        self._fleet.close()
 
 
 def _commit_index(text: Optional[str]) -> Optional[int]:

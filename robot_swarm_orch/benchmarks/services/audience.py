@@ -11,17 +11,15 @@ import asyncio
 from collections import Counter
 from dataclasses import dataclass, field
 import gc
-import multiprocessing
 import random
-import time
 from typing import Dict, List, Tuple
 
+from robot_swarm_orch.benchmarks.harness import Child, wait_until
 from robot_swarm_orch.benchmarks.services.listeners import (
     by_server_sent_events, by_websocket, Journal, listen)
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 
 LOOK_S = 0.02
-_ANSWER_S = 60.0
 
 
 @dataclass
@@ -47,57 +45,35 @@ class AudienceReport:
     late_s: List[float]
 
 
-class Audience:
+class Audience(Child):
     """
-    The process, from `__init__` to `finish` or `end`.
+    The process, from `__init__` to `end`.
 
     places: (is_websocket, token) of each client. seed: of the random waits.
     """
 
     def __init__(self, host: str, port: int, places: List[Tuple[bool, str]], seed: int = 1):
         """Start to listen."""
-        spawn = multiprocessing.get_context('spawn')
+        super().__init__('stream client', _run, host, port, places, seed)
         self._count = len(places)
-        self._pipe, theirs = spawn.Pipe()
-        self._process = spawn.Process(target=_run, args=(theirs, host, port, places, seed),
-                                      daemon=True)
-        self._process.start()
 
     def wait_until_open(self, for_s: float) -> None:
-        """Wait until all streams stand; raises BenchFailed."""
-        end_s, standing, refusals = time.monotonic() + for_s, 0, {}
-        while standing < self._count:
-            if time.monotonic() > end_s:
-                raise BenchFailed(f'{standing} of {self._count} streams were connected after '
-                                  f'{for_s:g} s; failed attempts: {refusals}')
-            time.sleep(0.1)
-            standing, refusals = self._ask(('standing',))
-
-    def forget(self) -> None:
-        """Count only what is heard from now on."""
-        self._ask(('forget',))
+        """Wait until all streams stand, and count from then on; raises BenchFailed."""
+        try:
+            wait_until(lambda: self.ask(('standing',))[0] == self._count, for_s,
+                       f'not all {self._count} streams were connected')
+        except BenchFailed as error:
+            raise BenchFailed(f'{error}; failed attempts: {self.ask(("standing",))[1]}') from error
+        self.ask(('forget',))
 
     def finish(self, stamps: Dict[Tuple[str, int], float]) -> AudienceReport:
         """
-        End, and return what came of it.
+        Return what came of it.
 
         stamps: (order id, log index) -> when it was told [s, steady clock], of all events that
         each client should have heard.
         """
-        report = self._ask(('finish', stamps))
-        self.end()
-        return report
-
-    def end(self) -> None:
-        """End the process."""
-        self._process.terminate()
-        self._process.join()
-
-    def _ask(self, question):
-        self._pipe.send(question)
-        if not self._pipe.poll(_ANSWER_S):
-            raise BenchFailed('the stream client process does not respond')
-        return self._pipe.recv()
+        return self.ask(('finish', stamps))
 
 
 def _run(pipe, host, port, places, seed):

@@ -8,10 +8,12 @@ three coordinators, where robots share processes: each process checks a word onc
 """
 
 from dataclasses import dataclass
-import json
-import time
+from statistics import median
 from typing import Callable, FrozenSet, List, Tuple
 
+from robot_swarm_orch.benchmarks.catalog import AuthenticationOptions
+from robot_swarm_orch.benchmarks.figures import above
+from robot_swarm_orch.benchmarks.harness import timed
 from robot_swarm_orch.security.keyring import Keyring
 from robot_swarm_orch.security.keys import Secret
 from robot_swarm_orch.security.message_authentication import Proof, Rule, Signer, Verifier
@@ -81,26 +83,13 @@ def _role(name: str) -> FrozenSet[str]:
 
 def _time_us(act: Callable[[], object], rounds: int) -> float:
     """Return the processor time of one act, the median of five parts of all rounds [us]."""
-    times, part = [], max(1, rounds // 5)
-    for _ in range(5):
-        began_s = time.thread_time()
-        for _ in range(part):
-            act()
-        times.append((time.thread_time() - began_s) / part)
-    return 1e6 * sorted(times)[2]
+    part = max(1, rounds // 5)
+    return 1e6 * median(timed(lambda: [act() for _ in range(part)])[0] for _ in range(5)) / part
 
 
-def run_bench(robots: int, rounds: int, as_json: bool = False) -> int:
-    """Measure, and print what was found; 1 if signing costs more than 0.15 core."""
-    rows = measure(robots, rounds)
+def build_report(options: AuthenticationOptions) -> Document:
+    """Measure each kind of message, and sum up."""
+    rows = measure(options.robots, options.rounds)
     cores = sum(row['cores'] for row in rows)
-    if as_json:
-        print(json.dumps({'robots': robots, 'cores': cores, 'words': rows}, indent=2))
-    else:
-        print(f'{"message":22}{"added bytes":>12}{"sign, us":>10}{"check, us":>10}'
-              f'{"per s":>10}{"cores":>8}')
-        for row in rows:
-            print(f'{row["word"]:22}{row["bytes"]:>12}{row["seal_us"]:>10.1f}'
-                  f'{row["open_us"]:>10.1f}{row["per_s"]:>10.0f}{row["cores"]:>8.4f}')
-        print(f'{robots} robots: {cores:.3f} cores in total (limit {BOUND_CORES})')
-    return int(cores > BOUND_CORES)
+    return {'robots': options.robots, 'cores': cores, 'words': rows,
+            'broken': above('cores for message authentication', cores, BOUND_CORES)}

@@ -16,7 +16,7 @@ import json
 from typing import Dict, Iterable, Iterator, List, Mapping, NamedTuple, Sequence
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.figures import above, summary
 from robot_swarm_orch.util.documents import Json
 
 LIFE = ('order.accepted', 'order.cancelled')
@@ -33,18 +33,6 @@ class Heard(NamedTuple):
     id: str
     kind: str
     order_id: str
-
-
-@dataclass(frozen=True)
-class BridgeOptions:
-    """What is done; `kills`: of each of the three. rounds: with and without the bridge, each."""
-
-    broker: str = 'nats'
-    orders: int = 5000
-    kills: int = 3
-    rounds: int = 12
-    round_s: float = 5.0
-    rate_per_s: float = 100.0
 
 
 @dataclass
@@ -123,15 +111,5 @@ def bridge_report(judged: Dict[str, object], kills: Dict[str, int], repeated: in
     if len(times) == 2:
         ratio = times['at_work']['p99'] / times['at_rest']['p99']
         figures.update(commit_s=times, p99_ratio=round(ratio, 3))
-        if ratio > P99_RATIO_MAX:
-            broken.append(f'commit p99 with the bridge is {ratio:.3f} times that without, limit '
-                          f'{P99_RATIO_MAX:g}')
+        broken += above('commit p99 with the bridge over that without', ratio, P99_RATIO_MAX)
     return {**figures, 'broken': broken}
-
-
-def bridge_lines(figures: Dict[str, object]) -> List[str]:
-    """Return the report for people."""
-    broken = figures['broken']
-    assert isinstance(broken, list)
-    return [f'{name}: {value}' for name, value in figures.items() if name != 'broken'] + [
-        f'BROKEN: {text}' for text in broken]

@@ -15,7 +15,6 @@ import os
 from pathlib import Path
 import shutil
 import signal
-import socket
 import subprocess
 from typing import Dict, List, Optional, Tuple
 from urllib.parse import quote
@@ -27,11 +26,12 @@ from nats.js.api import AckPolicy, ConsumerConfig, DeliverPolicy
 from paho.mqtt import client as mqtt
 from paho.mqtt.enums import CallbackAPIVersion
 import psutil
+from robot_swarm_orch.benchmarks.harness import free_ports, HOST
 from robot_swarm_orch.benchmarks.services.bridge import Heard
 
 LOST = (OSError, asyncio.TimeoutError, nats.errors.Error, aio_pika.exceptions.AMQPError)
 """What a broker that is not up lets happen."""
-HOST, USER = '127.0.0.1', 'fleet'
+USER = 'fleet'
 VIRTUAL_HOST = 'plant/1'
 """The only virtual host of a RabbitMQ that has a password."""
 _RABBIT = '/usr/lib/rabbitmq/bin/rabbitmq-server'  # Debian's other one asks for a certain user
@@ -44,7 +44,7 @@ class Broker:
 
     def __init__(self, folder: Path, password: str = ''):
         """Start it, with its data and its log in a folder; with a password only USER may in."""
-        self.folder, self.port, self.password = folder, _free_port(), password
+        self.folder, self.port, self.password = folder, free_ports(1)[0], password
         self.heard: List[Heard] = []
         self.robots = 0  # words on how all robots do
         self.process: Optional['subprocess.Popen[bytes]'] = None
@@ -237,7 +237,7 @@ class Amqp(Broker):
 
     def __init__(self, folder: Path, password: str = ''):
         """Start it."""
-        self._own = {'ERL_EPMD_PORT': str(_free_port()), 'ERL_EPMD_ADDRESS': HOST}
+        self._own = {'ERL_EPMD_PORT': str(free_ports(1)[0]), 'ERL_EPMD_ADDRESS': HOST}
         (folder / 'rabbitmq.conf').write_text(
             f'default_user = {USER}\ndefault_pass = {password}\ndefault_vhost = {VIRTUAL_HOST}\n'
             if password else '', encoding='utf-8')
@@ -257,7 +257,7 @@ class Amqp(Broker):
         folder = str(self.folder)
         return {**os.environ, **self._own, 'HOME': folder, 'RABBITMQ_NODENAME': 'test@localhost',
                 'RABBITMQ_NODE_PORT': str(self.port), 'RABBITMQ_NODE_IP_ADDRESS': HOST,
-                'RABBITMQ_DIST_PORT': str(_free_port()), 'RABBITMQ_MNESIA_BASE': folder,
+                'RABBITMQ_DIST_PORT': str(free_ports(1)[0]), 'RABBITMQ_MNESIA_BASE': folder,
                 'RABBITMQ_LOG_BASE': folder, 'RABBITMQ_ENABLED_PLUGINS_FILE': f'{folder}/plugins',
                 'RABBITMQ_CONFIG_FILE': f'{folder}/rabbitmq.conf',
                 'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS':
@@ -309,9 +309,3 @@ class Amqp(Broker):
 
 
 BROKERS = {'nats': Nats, 'mqtt': Mqtt, 'amqp': Amqp}
-
-
-def _free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind((HOST, 0))
-        return int(probe.getsockname()[1])

@@ -10,24 +10,19 @@ open (a fleet that takes a minute to start) is told so by `stays_open`.
 
 from dataclasses import dataclass, field
 import time
-from typing import Callable, Dict, List, Sequence
+from typing import Dict, List, Sequence
 
+from robot_swarm_orch.benchmarks.catalog import BenchOptions
+from robot_swarm_orch.benchmarks.figures import above, quantile, ratios, summary
+from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.benchmarks.subjects import Failover, Group
+from robot_swarm_orch.benchmarks.text import duration
 
 WARM_UP = 20     # writes before the first that counts
 SETTLE_S = 0.5   # after a member has come back, before the next kill
 AT_ONCE = 32     # writes under way when throughput is measured
-
-
-@dataclass(frozen=True)
-class BenchOptions:
-    """What to measure; the command line gives the defaults and explains them."""
-
-    trials: int = 100         # leaders killed in each group
-    block: int = 10           # trials of one group before the other's turn
-    writes: int = 100         # sequential writes of a block
-    burst: int = 1000         # writes for throughput
-    seed: int = 1
+# Limits on ours over etcd's: (figure, quantile, ratio).
+RATIOS_MAX = (('commit', 'p50', 1.5), ('failover', 'p50', 1.0), ('failover', 'max', 2.0))
 
 
 @dataclass
@@ -39,24 +34,21 @@ class Samples:
     writes_per_s: float = 0.0
 
 
-def measure(groups: Sequence[Group], options: BenchOptions, rng,
-            tell: Callable[[str], None]) -> Dict[str, Samples]:
+def measure(groups: Sequence[Group], options: BenchOptions, rng) -> Dict[str, Samples]:
     """
     Measure all groups in turns and return their samples by name.
 
-    rng: random.Random that spreads the kills over the heartbeat period. tell: is given a line
-    about each block. Raises BenchFailed; every group is closed then.
+    rng: random.Random that spreads the kills over the heartbeat period. Raises BenchFailed;
+    every group is closed then.
     """
     samples = {group.name: Samples() for group in groups}
     try:
-        left = options.trials
-        first = True
-        while left > 0 or first:
+        for done in range(0, max(1, options.trials), options.block):
+            trials = min(options.trials - done, options.block)
             for group in groups:
-                trials = min(left, options.block)
-                _block(group, samples[group.name], trials, options, rng, first)
-                tell(_line(group.name, samples[group.name], options))
-            left, first = left - options.block, False
+                _block(group, samples[group.name], trials, options, rng, not done)
+                tell(f'{group.name}: {done + trials} of {options.trials} trials, commit p50 '
+                     f'{duration(quantile(samples[group.name].commits_s, 0.5))}')
     finally:
         for group in groups:
             group.close()
@@ -85,10 +77,28 @@ def _block(group, samples, trials, options, rng, is_first):
         group.close()
 
 
-def _line(name, samples, options):
-    """Return what was measured of a group so far, for people who wait."""
-    times_ms = sorted(1000.0 * trial.write_s for trial in samples.failovers)
-    middle = f', failover {times_ms[len(times_ms) // 2]:.0f} ms' if times_ms else ''
-    commits_ms = sorted(1000.0 * commit_s for commit_s in samples.commits_s)
-    return (f'{name:6} {len(times_ms):3} of {options.trials} trials: commit '
-            f'{commits_ms[len(commits_ms) // 2]:.2f} ms{middle} (medians so far)')
+def group_report(commits: Sequence[float], writes_per_s: float,
+                 failovers: Sequence[Failover]) -> dict:
+    """Return the figures of one group: summaries [s] and the trials themselves."""
+    report = {'commit_s': summary(commits), 'writes_per_s': writes_per_s}
+    if failovers:
+        report.update(
+            failover_s=summary([trial.write_s for trial in failovers]),
+            lead_change_s=summary([trial.lead_s for trial in failovers]),
+            trials_s=[[trial.write_s, trial.lead_s] for trial in failovers])
+    return report
+
+
+def time_ratios(ours: dict, theirs: dict) -> dict:
+    """Return the ratios of the times in two group reports."""
+    return {name: ratios(ours[f'{name}_s'], theirs[f'{name}_s'])
+            for name in ('commit', 'failover', 'lead_change') if f'{name}_s' in ours}
+
+
+def compare(ours: dict, theirs: dict) -> dict:
+    """Return the ratios ours/etcd and which bounds broke, of two group reports."""
+    result = time_ratios(ours, theirs)
+    broken = [line for name, part, most in RATIOS_MAX if name in result
+              for line in above(f"{name} {part} over etcd's", result[name][part], most)]
+    return {**result, 'writes_per_s': ours['writes_per_s'] / theirs['writes_per_s'],
+            'broken': broken}

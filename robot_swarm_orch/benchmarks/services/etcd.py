@@ -23,13 +23,13 @@ import socket
 import time
 from typing import Dict, List, Optional
 
+from robot_swarm_orch.benchmarks.harness import free_ports, HOST
 from robot_swarm_orch.benchmarks.subjects import (
     BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.bringup.supervisor import Supervisor
 from robot_swarm_orch.config import check
 
-HOST = '127.0.0.1'
 PUT, STATUS = '/v3/kv/put', '/v3/maintenance/status'
 _LOOK_S = 0.02
 _VALUE = base64.b64encode(b'x' * 100).decode()
@@ -114,7 +114,7 @@ class EtcdGroup:
         """Start a fresh group, and wait until one leads and all are in step."""
         shutil.rmtree(self._folder, ignore_errors=True)
         self._folder.mkdir(parents=True)
-        ports = _free_ports(2 * MEMBERS)
+        ports = free_ports(2 * MEMBERS)
         names = [f'etcd_{number + 1}' for number in range(MEMBERS)]
         self._ports = dict(zip(names, ports))
         peers = dict(zip(names, ports[MEMBERS:]))
@@ -284,15 +284,3 @@ class EtcdGroup:
             for line in lines:
                 line.close()
         self._lines.clear()
-
-
-def _free_ports(count: int) -> List[int]:
-    """Return ports of this machine that nobody uses now."""
-    sockets = [socket.socket() for _ in range(count)]
-    try:
-        for one in sockets:
-            one.bind((HOST, 0))
-        return [one.getsockname()[1] for one in sockets]
-    finally:
-        for one in sockets:
-            one.close()

@@ -11,25 +11,25 @@ carries one request at a time.
 import asyncio
 from collections import Counter, deque
 from dataclasses import dataclass, field
+import gc
 import json
+import time
 from typing import Dict, List
+
+from robot_swarm_orch.benchmarks.figures import above, below
+from robot_swarm_orch.benchmarks.harness import HOST
 
 PATIENCE_S = 20.0
 
 
 @dataclass(frozen=True)
 class GatewayBenchOptions:
-    """
-    What is measured; `p99_max_s` is the bound that it is judged by.
-
-    webhooks: receivers of all events.
-    """
+    """What is measured; `p99_max_s` is the bound that it is judged by."""
 
     rate_per_s: float = 300.0
     duration_s: float = 60.0
     connections: int = 16
     p99_max_s: float = 0.1
-    webhooks: int = 0
 
 
 @dataclass
@@ -108,12 +108,18 @@ async def _request(reader, writer, host, token, order_id, body) -> int:
     return int(lines[0].split(b' ')[1])
 
 
-def order_bodies(stream, prefix: str):
-    """Yield (order id, bytes of the body) of the orders of a `sim.orders.OrderStream`."""
-    while True:
-        order = stream.next()
-        yield f'{prefix}-{order.order_id}', json.dumps(
-            {'kind': 'move', 'pick': order.pick, 'drop': order.drop}).encode()
+def order_bodies(orders, **fields):
+    """Yield (order id, bytes of the body) of some orders, with more fields."""
+    for order in orders:
+        yield order.order_id, json.dumps(
+            {'kind': 'move', 'pick': order.pick, 'drop': order.drop, **fields}).encode()
+
+
+def send_load(pipe, port, token, bodies, options):
+    """Be the process of a load: send when the first order is due, then the Load."""
+    gc.freeze()
+    pipe.send(time.monotonic())
+    pipe.send(asyncio.run(hand_in(HOST, port, token, iter(bodies), options)))
 
 
 def report(load: Load, options: GatewayBenchOptions) -> Dict[str, object]:
@@ -130,26 +136,7 @@ def report(load: Load, options: GatewayBenchOptions) -> Dict[str, object]:
             load.statuses.items(), key=str)},
         'p50_s': quantile(0.5), 'p90_s': quantile(0.9), 'p99_s': quantile(0.99),
         'max_s': times[-1] if times else None, 'waiting_max': load.waiting_max}
-    broken = []
-    if len(times) < asked:
-        broken.append(f'{asked - len(times)} of {asked} orders were not accepted')
-    if figures['accepted_per_s'] < 0.98 * options.rate_per_s:
-        broken.append(f'{figures["accepted_per_s"]} orders/s, not {options.rate_per_s:g}')
-    if figures['p99_s'] is None or figures['p99_s'] > options.p99_max_s:
-        broken.append(f'p99 {figures["p99_s"]} s is above {options.p99_max_s:g} s')
-    return {**figures, 'broken': broken}
-
-
-def report_lines(figures: Dict[str, object]) -> List[str]:
-    """Return the report for people."""
-    def ms(name):
-        value = figures[name]
-        return '-' if value is None else f'{1000 * value:.1f} ms'
-    lines = [f'{figures["accepted"]} of {figures["asked"]} orders accepted in '
-             f'{figures["wall_s"]} s: {figures["accepted_per_s"]} orders/s',
-             f'latency: p50 {ms("p50_s")}, p90 {ms("p90_s")}, p99 {ms("p99_s")}, max '
-             f'{ms("max_s")}', f'responses: {figures["statuses"]}']
-    lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
-    if 'letters' in figures:
-        lines.append(f'webhooks: {figures["letters"]} events delivered')
-    return lines + [f'BROKEN: {text}' for text in figures['broken']]
+    return {**figures, 'broken': [
+        *below('accepted orders', len(times), asked),
+        *below('orders per second', figures['accepted_per_s'], 0.98 * options.rate_per_s),
+        *above('p99', figures['p99_s'] if times else float('inf'), options.p99_max_s, ' s')]}

@@ -10,7 +10,7 @@ due. Windows: `before` a kill, `during` (from the kill on), and `after` that.
 from dataclasses import dataclass
 from typing import Dict, List, Sequence
 
-from robot_swarm_orch.benchmarks.figures import quantile, summary
+from robot_swarm_orch.benchmarks.figures import above, below, quantile, summary
 from robot_swarm_orch.benchmarks.services.audience import AudienceReport
 from robot_swarm_orch.benchmarks.services.gateway import Load
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
@@ -29,7 +29,6 @@ class KillBenchOptions:
     sockets: int = 200
     kills: int = 3
     rate_per_s: float = 50.0
-    connections: int = 8
     warm_s: float = 5.0  # orders before the first window: connections open, code is loaded
     back_max_s: float = 10.0
     ratio_max: float = 2.0  # commit p99 during and after, over that before
@@ -104,42 +103,15 @@ def _broken(figures, options) -> List[str]:
     """Return what was not kept."""
     broken = []
     for number, (count, times) in enumerate(zip(figures['came_back'], figures['back_s']), 1):
-        if count < options.sockets:
-            broken.append(f'kill {number}: {count} of {options.sockets} clients reconnected')
-        if times and times['max'] > options.back_max_s:
-            broken.append(f'kill {number}: the last client reconnected after {times["max"]:.1f} '
-                          f's, limit {options.back_max_s:g} s')
-    before_s = figures['commit_s']['before']['p99']
+        broken += below(f'kill {number}, clients that reconnected', count, options.sockets)
+        broken += above(f'kill {number}, the last reconnection', times['max'] if times else 0.0,
+                        options.back_max_s, ' s')
+    p99_s = {name: times['p99'] for name, times in figures['commit_s'].items()}
     for name in WINDOWS[1:]:
-        ratio = figures['commit_s'][name]['p99'] / before_s
-        if ratio > options.ratio_max:
-            broken.append(f'commit p99 {name} a kill is {ratio:.1f} times that before, limit '
-                          f'{options.ratio_max:g}')
-    if figures['accepted'] < figures['asked']:
-        broken.append(f'{figures["asked"] - figures["accepted"]} of {figures["asked"]} orders '
-                      'were not accepted')
-    if figures['left_out_silently']:
-        broken.append(f'{figures["left_out_silently"]} events were dropped without a gap notice')
-    if figures['gaps_told'] < sum(figures['came_back']):
-        broken.append(f'{figures["gaps_told"]} gap notices for {sum(figures["came_back"])} '
-                      'reconnections')
-    if figures['behind_in_the_end'] > BEHIND_MAX:
-        broken.append(f'a client is {figures["behind_in_the_end"]} events behind at the end')
-    return broken
-
-
-def kill_lines(figures: Dict[str, object]) -> List[str]:
-    """Return the report for people."""
-    lines = [f'{figures["accepted"]} of {figures["asked"]} orders accepted through the other '
-             f'gateway; {figures["kills"]} kills of the one with {figures["sockets"]} WebSockets']
-    for name, times in figures['commit_s'].items():
-        lines.append(f'commits {name} a kill: p50 {1000 * times["p50"]:.1f} ms, p99 '
-                     f'{1000 * times["p99"]:.1f} ms, max {1000 * times["max"]:.1f} ms')
-    for number, (count, times) in enumerate(zip(figures['came_back'], figures['back_s']), 1):
-        lines.append(f'kill {number}: {count} clients received events again' + (
-            f', half of them after {times["p50"]:.1f} s, the last after {times["max"]:.1f} s'
-            if times else ''))
-    lines.append(f'{figures["gaps_told"]} gap notices, {figures["left_out_silently"]} events '
-                 f'dropped silently; failed attempts: {figures["attempts_failed"]}')
-    lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
-    return lines + [f'BROKEN: {text}' for text in figures['broken']]
+        broken += above(f'commit p99 {name} a kill over that before',
+                        p99_s[name] / p99_s['before'], options.ratio_max)
+    return [*broken, *below('accepted orders', figures['accepted'], figures['asked']),
+            *above('events dropped without a gap notice', figures['left_out_silently']),
+            *below('gap notices', figures['gaps_told'], sum(figures['came_back'])),
+            *above('events that a client is behind at the end', figures['behind_in_the_end'],
+                   BEHIND_MAX)]

@@ -9,12 +9,11 @@ same robots and the same gateway, so their late ticks can be compared.
 """
 
 from dataclasses import dataclass
-import json
 from typing import Dict, List, Tuple
 
-from robot_swarm_orch.benchmarks.figures import summary
+from robot_swarm_orch.benchmarks.figures import above, below, summary
 from robot_swarm_orch.benchmarks.services.audience import AudienceReport
-from robot_swarm_orch.benchmarks.services.gateway import Load
+from robot_swarm_orch.benchmarks.services.gateway import Load, order_bodies
 from robot_swarm_orch.benchmarks.services.gateway_kill import refuse_if_late
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 
@@ -28,7 +27,6 @@ class MovingBenchOptions:
     """What is measured; what ends with `_min` and `_max` are the bounds."""
 
     robots: int = 100
-    robots_per_process: int = 50
     websockets: int = 4
     server_sent: int = 2
     rate_per_s: float = 120.0  # orders and cancellations, together
@@ -61,32 +59,26 @@ class Span:
         return self.late_ticks / self.ticks
 
 
-def work(stream, prefix: str, count: int) -> List[Tuple[str, bytes]]:
+def work(stream, count: int) -> List[Tuple[str, bytes]]:
     """Return orders for the robots, as `hand_in` takes them."""
-    return [_body(stream.next(), prefix, WORK_PRIORITY) for _ in range(count)]
+    return list(order_bodies([stream.next() for _ in range(count)], priority=WORK_PRIORITY))
 
 
-def bustle(stream, prefix: str, options: MovingBenchOptions) -> List[Tuple[str, object]]:
+def bustle(stream, options: MovingBenchOptions) -> List[Tuple[str, object]]:
     """Return work for the robots, among many orders that are cancelled after a while."""
     count = round(options.rate_per_s * options.duration_s)
     delay = max(1, round(CANCEL_AFTER_S * options.rate_per_s / 2))
     requests, cancelled, given = [], [], 0
     while len(requests) < count:
         if len(requests) >= given * options.rate_per_s / options.work_per_s:
-            requests.append(_body(stream.next(), prefix, WORK_PRIORITY))
+            requests += work(stream, 1)
             given += 1
             continue
-        requests.append(_body(stream.next(), prefix, 0))
+        requests += order_bodies([stream.next()], priority=0)
         cancelled.append(requests[-1][0])
         if len(cancelled) > delay:
             requests.append((cancelled[-1 - delay], None))
     return requests[:count]
-
-
-def _body(order, prefix, priority):
-    return f'{prefix}-{order.order_id}', json.dumps(
-        {'kind': 'move', 'pick': order.pick, 'drop': order.drop,
-         'priority': priority}).encode()
 
 
 def moving_report(load: Load, audience: AudienceReport, stamps: Dict, spans: Dict[str, Span],
@@ -118,40 +110,15 @@ def _broken(figures, options) -> List[str]:
     broken = []
     for number, client in enumerate(figures['clients'], 1):
         who = f'client {number} ({client["kind"]})'
-        if client['events_per_s'] < options.events_per_s_min:
-            broken.append(f'{who} received {client["events_per_s"]} events/s, not '
-                          f'{options.events_per_s_min:g}')
-        if client['missed'] or client['gaps'] or client['left_out_silently']:
-            broken.append(f'{who} missed {client["missed"]} events: {client["gaps"]} gap notices, '
-                          f'{client["left_out_silently"]} dropped silently')
-        if client['lag_s'] and client['lag_s']['p99'] > options.lag_p99_s_max:
-            broken.append(f'{who}: p99 from commit to client is {client["lag_s"]["p99"]:.3f} s, '
-                          f'above {options.lag_p99_s_max:g} s')
+        broken += [
+            *below(f'{who}, events per second', client['events_per_s'], options.events_per_s_min),
+            *above(f'{who}, missed events', client['missed']),
+            *above(f'{who}, gap notices', client['gaps']),
+            *above(f'{who}, events dropped silently', client['left_out_silently']),
+            *above(f'{who}, p99 from commit to client', (client['lag_s'] or {}).get('p99', 0.0),
+                   options.lag_p99_s_max, ' s')]
     calm, told = (figures['spans'][name] for name in ('calm', 'told'))
-    more = told['late_ticks_ratio'] - calm['late_ticks_ratio']
-    if more > options.late_ticks_more_max:
-        broken.append(f"{100 * more:.2f} % more of the robots' ticks were late than without the "
-                      'streams')
-    if told['moving_ratio'] < options.moving_min:
-        broken.append(f'{100 * told["moving_ratio"]:.0f} % of the robots moved, not '
-                      f'{100 * options.moving_min:g} %')
-    return broken
-
-
-def moving_lines(figures: Dict[str, object]) -> List[str]:
-    """Return the report for people."""
-    lines = []
-    for number, client in enumerate(figures['clients'], 1):
-        lag = client['lag_s']
-        lines.append(f'client {number}, {client["kind"]}: {client["events_per_s"]} events/s, '
-                     f'{client["missed"]} missed' + (
-                         f'; from commit to client p50 {1000 * lag["p50"]:.1f} ms, p99 '
-                         f'{1000 * lag["p99"]:.1f} ms, max {1000 * lag["max"]:.1f} ms'
-                         if lag else ''))
-    for name, span in figures['spans'].items():
-        lines.append(f'{name}: {100 * span["late_ticks_ratio"]:.3f} % of {span["ticks"]} ticks '
-                     f'were late, {100 * span["moving_ratio"]:.0f} % of {figures["robots"]} '
-                     'robots moved')
-    lines.append(f'responses: {figures["statuses"]}')
-    lines += [f'{name}: {share:.2f} cores' for name, share in figures.get('cores', {}).items()]
-    return lines + [f'BROKEN: {text}' for text in figures['broken']]
+    return [*broken, *below('share of robots moving', told['moving_ratio'], options.moving_min),
+            *above("share of the robots' ticks that the streams made late",
+                   told['late_ticks_ratio'] - calm['late_ticks_ratio'],
+                   options.late_ticks_more_max)]

@@ -15,12 +15,10 @@ freezes its state, or packs a slice of it.
 
 from contextlib import contextmanager
 from dataclasses import dataclass
-import json
 from pathlib import Path
-import resource
-import tempfile
 import time
 
+from robot_swarm_orch.benchmarks.harness import MIB, resident_mib, timed
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
@@ -32,7 +30,6 @@ from robot_swarm_orch.raft import Entry, Snapshot
 from robot_swarm_orch.types import CommandKind, first_seq, Outcome
 from robot_swarm_orch.util.codec import pack
 
-_MIB = 1 << 20
 _WRITE_EVERY = 250  # entries that the scribe writes in one go
 _PREFIX = 'order-'  # ids are as long as UUIDs
 _CONTENT = 1 << 62  # digests are random, and so mostly as long as this
@@ -40,27 +37,17 @@ _CONTENT = 1 << 62  # digests are random, and so mostly as long as this
 
 @dataclass(frozen=True)
 class MemoryBenchOptions:
-    """orders: to finish, by so many robots. rate: orders a second of log time. out: folder."""
+    """orders: to finish, by so many robots. rate: orders a second of log time."""
 
     orders: int = 1_000_000
     robots: int = 100
     rate: float = 20.0
     remembered: int = CoordinatorConfig().orders_remembered
-    out: str = ''
 
 
-def run_bench(options: MemoryBenchOptions, as_json: bool = False) -> int:
-    """Measure, and print what was found."""
-    with tempfile.TemporaryDirectory(prefix='swarm-bench-orders-') as folder:
-        report = measure(Path(options.out or folder), options, CoordinatorConfig(
-            orders_remembered=options.remembered))
-    print(json.dumps(report, indent=2) if as_json else '\n'.join(lines_of(report)))
-    return 0
-
-
-def measure(folder: Path, options, config) -> dict:
+def measure(folder: Path, options) -> dict:
     """Return the figures."""
-    replica = _Replica(folder, options, config)
+    replica = _Replica(folder, options, CoordinatorConfig(orders_remembered=options.remembered))
     rows, started_s = [], time.perf_counter()
     done, step = 0, max(1, options.robots // 4)
     while done < options.orders:
@@ -173,31 +160,8 @@ class _Replica:
         """Return the figures after so many orders; pauses since the last row."""
         self._take_snapshot()
         data = self._snapshot
-        memory_mib, pause_s, self._pause_s = _resident_mib(), self._pause_s, 0.0
-        started_s = time.thread_time()
-        FleetState.restore(data)
+        memory_mib, pause_s, self._pause_s = resident_mib(), self._pause_s, 0.0
         return {'orders': number, 'remembered': len(self.state.ended), 'memory_mib': memory_mib,
-                'snapshot_mib': len(data) / _MIB, 'pause_ms': 1000 * pause_s,
-                'restore_s': time.thread_time() - started_s,
-                'event_log_mib': self._chronicle.used_bytes() / _MIB}
-
-
-def _resident_mib():
-    """Return the memory of this process now [MiB]."""
-    pages = int(Path('/proc/self/statm').read_text().split()[1])
-    return pages * resource.getpagesize() / _MIB
-
-
-def lines_of(report) -> list:
-    """Return the figures as lines."""
-    lines = [f'{report["orders"]} orders, {report["robots"]} robots, {report["entries"]} entries, '
-             f'at most {report["remembered"]} IDs retained (plus one minute of orders): '
-             f'{report["seconds"]:.0f} s, of which {report["writing_s"]:.0f} s writing the event '
-             'log', f'{"orders":>10}{"retained":>12}{"memory MiB":>12}{"snapshot MiB":>14}'
-             f'{"pause ms":>10}{"restored in s":>15}{"event log MiB":>15}']
-    for row in report['rows']:
-        lines.append(
-            f'{row["orders"]:>10}{row["remembered"]:>12}{row["memory_mib"]:>12.0f}'
-            f'{row["snapshot_mib"]:>14.1f}{row["pause_ms"]:>10.1f}{row["restore_s"]:>15.3f}'
-            f'{row["event_log_mib"]:>15.0f}')
-    return lines
+                'snapshot_mib': len(data) / MIB, 'pause_ms': 1000 * pause_s,
+                'restore_s': timed(FleetState.restore, data)[0],
+                'event_log_mib': self._chronicle.used_bytes() / MIB}

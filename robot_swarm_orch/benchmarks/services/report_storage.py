@@ -13,14 +13,12 @@ for the others: an hour has as many rows, and as large numbers, as if it had bee
 from contextlib import closing
 from dataclasses import dataclass
 from itertools import islice
-import json
 from pathlib import Path
-import resource
 import sqlite3
-import tempfile
 import time
 from typing import Dict, Iterator, List, Tuple
 
+from robot_swarm_orch.benchmarks.harness import MIB, resident_mib, timed
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportWriter
 from robot_swarm_orch.coordinator.state import events
@@ -30,7 +28,6 @@ from robot_swarm_orch.domain.report_fields import bounds, GROUPS, HOUR_S, SUMS
 from robot_swarm_orch.types import OrderKind, OrderState
 
 START_S = 24 * 20_000 * HOUR_S
-_MIB = 1 << 20
 _AT_ONCE = 2000
 _LIFE = (OrderState.ACCEPTED, OrderState.ASSIGNED, OrderState.ASSIGNED, OrderState.PICKING,
          OrderState.CARRYING, OrderState.CARRYING, OrderState.DROPPING, OrderState.DONE)
@@ -48,30 +45,22 @@ class YearBenchOptions:
     stations: int = 40
 
 
-def run_bench(options: YearBenchOptions, as_json: bool = False) -> int:
-    """Measure, and print what was found."""
-    with tempfile.TemporaryDirectory(prefix='swarm-bench-year-') as folder:
-        report = measure(Path(folder), options)
-    print(json.dumps(report, indent=2) if as_json else '\n'.join(lines_of(report)))
-    return 0
-
-
 def measure(folder: Path, options: YearBenchOptions) -> dict:
     """Return the figures."""
-    hours, before_mib = ReportWriter(folder / NAME), _resident_mib()
+    hours, before_mib = ReportWriter(folder / NAME), resident_mib()
     log, started_s = entries(options), time.thread_time()
     for some in iter(lambda: list(islice(log, _AT_ONCE)), []):
         hours.take(some)
-    folding_s, folded_mib = time.thread_time() - started_s, _resident_mib()
+    folding_s, folded_mib = time.thread_time() - started_s, resident_mib()
     _repeat(folder / NAME, options)
     end_s = START_S + options.days * 24 * HOUR_S
     report = {'orders': hours.report((START_S, end_s)).rows[0].sums[1],
               'fold_us': 1e6 * folding_s / (24 * options.folded * options.rate),
               'fold_mib': folded_mib - before_mib, 'store_mib': _size_mib(folder),
-              'report_s': {f'{group or "fleet"}, {period or "in one"}': _seconds(
-                  hours, bounds(START_S, end_s, period), group)
+              'report_s': {f'{group or "fleet"}, {period or "in one"}': timed(
+                  hours.report, bounds(START_S, end_s, period), group)[0]
                   for group in ('', *GROUPS) for period in ('', 'day')},
-              'memory_mib': _resident_mib() - folded_mib}
+              'memory_mib': resident_mib() - folded_mib}
     hours.close()
     return report
 
@@ -85,12 +74,6 @@ def _repeat(path: Path, options: YearBenchOptions) -> None:
                 'INSERT OR REPLACE INTO sums SELECT dimension, hours, hour + ?, name, '
                 f'{", ".join(SUMS)} FROM sums WHERE hour >= ? AND hour < ?',
                 (begin, first, first + length))
-
-
-def _seconds(hours: ReportWriter, spans: List[int], group: str) -> float:
-    started_s = time.thread_time()
-    hours.report(spans, group)
-    return time.thread_time() - started_s
 
 
 def entries(options: YearBenchOptions) -> Iterator[Applied]:
@@ -131,20 +114,4 @@ def _what(number: int, options: YearBenchOptions) -> Tuple[int, str, str, str]:
 
 
 def _size_mib(folder: Path) -> float:
-    return sum(path.stat().st_size for path in folder.iterdir()) / _MIB
-
-
-def _resident_mib() -> float:
-    """Return the memory of this process now [MiB]."""
-    pages = int(Path('/proc/self/statm').read_text().split()[1])
-    return pages * resource.getpagesize() / _MIB
-
-
-def lines_of(report: dict) -> List[str]:
-    """Return the figures as lines."""
-    return [f'{report["orders"]} orders; aggregating one takes {report["fold_us"]:.0f} us; the '
-            f'store uses {report["store_mib"]:.0f} MiB',
-            f'memory: {report["fold_mib"]:.1f} MiB for aggregation, {report["memory_mib"]:.1f} '
-            'more for reports',
-            *(f'full report by {name}: {seconds:.2f} s'
-              for name, seconds in report['report_s'].items())]
+    return sum(path.stat().st_size for path in folder.iterdir()) / MIB

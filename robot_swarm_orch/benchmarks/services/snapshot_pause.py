@@ -11,12 +11,11 @@ and processor, beside the longest of those before, in processor time.
 
 from dataclasses import dataclass
 import gc
-import json
 from pathlib import Path
 from random import Random
-import tempfile
 import time
 
+from robot_swarm_orch.benchmarks.harness import quiet_collector
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state import events
@@ -32,42 +31,27 @@ _ENTRIES = 1500  # from the start until the snapshot is due
 
 @dataclass(frozen=True)
 class SnapshotBenchOptions:
-    """sizes: how many orders live. runs: of each, of which the median is told. out: folder."""
+    """sizes: how many orders live. runs: of each, of which the median is told."""
 
     sizes: tuple = (1_000, 18_000, 100_000)
     runs: int = 5
-    out: str = ''
 
 
-def run_bench(options: SnapshotBenchOptions, as_json: bool = False) -> int:
-    """Measure, and print what was found."""
-    site = load_site({'name': 'bench', 'warehouse': {}})
-    rows = []
+def measure_sizes(folder: Path, options: SnapshotBenchOptions) -> list:
+    """Return the median run of each size."""
+    site, rows = load_site({'name': 'bench', 'warehouse': {}}), []
     for size in options.sizes:
-        with tempfile.TemporaryDirectory(dir=options.out or None) as folder:
-            runs = sorted((measure(site, size, Path(folder) / str(number))
-                           for number in range(options.runs)), key=lambda row: row['pause_ms'])
+        runs = sorted((measure(site, size, folder / f'{size}-{number}')
+                       for number in range(options.runs)), key=lambda row: row['pause_ms'])
         rows.append({**runs[len(runs) // 2], 'worst_ms': runs[-1]['pause_ms']})
-    print(json.dumps(rows, indent=2) if as_json else '\n'.join(lines_of(rows)))
-    return 0
-
-
-def lines_of(rows) -> list:
-    """Return the figures as lines."""
-    return [f'{"orders":>8}{"MiB":>8}{"polls":>8}{"longest, ms":>13}{"of all runs":>13}'
-            f'{"with waits":>12}{"before":>8}'] + [
-        f'{row["orders"]:>8}{row["mib"]:>8.1f}{row["polls"]:>8}{row["pause_ms"]:>13.1f}'
-        f'{row["worst_ms"]:>13.1f}{row["wall_ms"]:>12.1f}{row["before_ms"]:>8.1f}'
-        for row in rows]
+    return rows
 
 
 def measure(site, size, folder) -> dict:
     """Return the figures of one snapshot."""
     replica = _replica(site, size, folder)
     was, now_s = replica.raft.log.snapshot_index, 100.0
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(50_000, 50, 100)  # as a coordinator's process has it
+    quiet_collector()
     before, polls, number = [], [], 0
     while replica.raft.log.snapshot_index == was:
         now_s += _STEP_S

@@ -15,10 +15,13 @@ import threading
 import time
 from typing import Any, Dict, List, Sequence, Tuple, TYPE_CHECKING
 
+from robot_swarm_orch.benchmarks.catalog import DeskOptions
+from robot_swarm_orch.benchmarks.figures import above, below
 from robot_swarm_orch.benchmarks.services.recorded_fleet import Moment, record, RecordedFleet
 from robot_swarm_orch.client.viewers import message_sizes
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import load_site, Site
+from robot_swarm_orch.util.documents import Document
 
 if TYPE_CHECKING:
     from playwright.sync_api import Page
@@ -93,12 +96,31 @@ def drawn_s(page: 'Page') -> float:
     return page.evaluate("(performance.getEntriesByName('robots')[0]?.startTime ?? 0) / 1000")
 
 
-def run_bench(site: Site, repeats: int = 5, look_s: float = 10.0) -> Dict[str, float]:
+def build_report(options: DeskOptions) -> Document:
+    """Measure, or take the manual's screenshots."""
+    if options.url:
+        with Browser() as browser:
+            page = browser.open(options.url)
+            return {'frames_per_s': median(_pictures_a_second(page, options.span_s)
+                                           for _ in range(options.repeats))}
+    site = load_site(options.site_file or {'name': 'warehouse', 'warehouse': {}})
+    if options.pictures:
+        return {'written': list(map(str, take_pictures(site, Path(options.pictures))))}
+    figures = measure(site, options.repeats, options.span_s)
+    return {**figures, 'broken': broken(figures)}
+
+
+def appendix(report: Document) -> List[str]:
+    """Return the units and limits, which the keys of this report do not show."""
+    return [f'{name}: limit {bound:g} {unit}' for name, (unit, bound) in BOUNDS.items()
+            if name in report]
+
+
+def measure(site: Site, repeats: int, look_s: float) -> Dict[str, float]:
     """Measure everything in `BOUNDS`; medians of `repeats`."""
     moments = record(site, RECORDED, RECORDING_S)
     figures: Dict[str, List[float]] = {name: [] for name in BOUNDS}
-    names = iter(BOUNDS)
-    load, sent, few, many, memory, core, network = names
+    load, sent, few, many, memory, core, network = BOUNDS
     with Browser() as browser:
         with RecordedFleet(moments, site, FEW) as fleet:
             for _ in range(repeats):
@@ -121,13 +143,6 @@ def run_bench(site: Site, repeats: int = 5, look_s: float = 10.0) -> Dict[str, f
             page = browser.open(fleet.url)
             figures[many] += [_pictures_a_second(page, look_s) for _ in range(repeats)]
     return {name: median(values) for name, values in figures.items()}
-
-
-def pictures_of(url: str, repeats: int = 5, look_s: float = 10.0) -> float:
-    """Return how many pictures a second the page of a running gateway draws; the median."""
-    with Browser() as browser:
-        page = browser.open(url)
-        return median(_pictures_a_second(page, look_s) for _ in range(repeats))
 
 
 def _pictures_a_second(page: 'Page', for_s: float) -> float:
@@ -177,20 +192,9 @@ def further_viewer(fleet: RecordedFleet, for_s: float) -> Tuple[float, float]:
 
 
 def broken(figures: Dict[str, float]) -> List[str]:
-    """Return the names of figures that break their bounds."""
-    return [name for name, (_, bound) in BOUNDS.items()
-            if (figures[name] < bound if _is_least(name) else figures[name] > bound)]
-
-
-def _is_least(name: str) -> bool:
-    return name.startswith(_PICTURES.partition('{')[0])
-
-
-def lines_of(figures: Dict[str, float]) -> List[str]:
-    """Return figures as the rows of a table in Markdown."""
-    return ['| Metric | Measured | Limit |', '|---|---|---|', *(
-        f'| {name} | {figures[name]:.3g} {unit} | {"at least" if _is_least(name) else "at most"} '
-        f'{bound:g} {unit} |'.replace('  |', ' |') for name, (unit, bound) in BOUNDS.items())]
+    """Return which figures break their bounds; those without a unit are frame rates."""
+    return [line for name, (unit, bound) in BOUNDS.items()
+            for line in (above if unit else below)(name, figures[name], bound, unit)]
 
 
 def take_pictures(site: Site, folder: Path, moments: Sequence[Moment] = ()) -> List[Path]:

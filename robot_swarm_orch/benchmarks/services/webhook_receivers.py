@@ -5,44 +5,42 @@
 import base64
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import json
-import multiprocessing
 from multiprocessing.connection import Connection
-import os
 from pathlib import Path
+import shutil
 from threading import Thread
 from typing import Dict
+
+from robot_swarm_orch.benchmarks.harness import Child, HOST
+from robot_swarm_orch.util.documents import Document
 
 _SECRET = base64.b64encode(bytes(32)).decode()
 
 
-class WebhookReceivers:
+class WebhookReceivers(Child):
     """The process; `parameters` are those of a gateway that sends to it. End it after use."""
 
     def __init__(self, folder: Path, receivers: int):
         """Start it, and write who the receivers are into a folder."""
-        spawn = multiprocessing.get_context('spawn')
-        self._pipe, theirs = spawn.Pipe()
-        self._process = spawn.Process(target=_take, args=(theirs,), daemon=True)
-        self._process.start()
-        port = self._pipe.recv()
-        (folder / 'places').mkdir(parents=True, exist_ok=True)
-        names = folder / 'webhooks.yaml'
-        names.write_text(json.dumps({f'receiver_{number}': {
-            'url': f'http://127.0.0.1:{port}/{number}', 'secret': f'whsec_{_SECRET}'}
-            for number in range(receivers)}), encoding='utf-8')
-        os.chmod(names, 0o600)
-        self.parameters = {'webhooks_file': str(names), 'webhooks_dir': str(folder / 'places')}
+        super().__init__('webhook receiver', _take)
+        port = self.receive()
+        self.parameters = receiver_parameters(folder, {f'receiver_{number}': {
+            'url': f'http://{HOST}:{port}/{number}', 'secret': f'whsec_{_SECRET}'}
+            for number in range(receivers)})
 
     def taken(self) -> int:
         """Return how many events it has taken."""
-        self._pipe.send(None)
-        count: int = self._pipe.recv()
-        return count
+        return self.ask(None)
 
-    def end(self) -> None:
-        """End the process."""
-        self._process.terminate()
-        self._process.join()
+
+def receiver_parameters(folder: Path, receivers: Document) -> Document:
+    """Write a file of receivers; return the parameters of a gateway that sends to them."""
+    shutil.rmtree(folder / 'places', ignore_errors=True)
+    (folder / 'places').mkdir(parents=True)
+    names = folder / 'webhooks.yaml'
+    names.write_text(json.dumps(receivers), encoding='utf-8')
+    names.chmod(0o600)
+    return {'webhooks_file': str(names), 'webhooks_dir': str(folder / 'places')}
 
 
 def _take(pipe: Connection) -> None:

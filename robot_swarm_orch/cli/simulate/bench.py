@@ -1,87 +1,94 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`swarm bench`: the benchmark command and the perception benchmarks."""
+"""`swarm bench`: makes a subcommand of each class in `benchmarks/catalog.py`."""
 
 import argparse
+from contextlib import ExitStack
+from dataclasses import Field, fields, MISSING
+from functools import partial
+from inspect import getdoc
+from typing import Any, Dict, get_args, Tuple
 
-from robot_swarm_orch.cli.arguments import a_count, a_positive, stay_on_this_machine
+from robot_swarm_orch.benchmarks.catalog import BENCHMARKS
+from robot_swarm_orch.benchmarks.harness import run_bench
+from robot_swarm_orch.cli.arguments import (
+    a_count, a_delay, a_domain, a_positive, a_share, a_whole, stay_on_this_machine)
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_domain, add_json
-from robot_swarm_orch.cli.simulate.bench_driving import (
-    add_bench_avoidance, add_bench_contacts, add_bench_route, add_bench_site, add_bench_traffic)
-from robot_swarm_orch.cli.simulate.bench_services import (
-    add_bench_bridge, add_bench_consensus, add_bench_desk, add_bench_gateway, add_bench_orders,
-    add_bench_overload, add_bench_seals, add_bench_shards, add_bench_vda5050)
+
+
+def some_seeds(text: str) -> Tuple[int, ...]:
+    """Read seeds with commas between, each once."""
+    try:
+        seeds = tuple(map(int, text.split(',')))
+    except ValueError:
+        seeds = ()
+    if not seeds or len(set(seeds)) < len(seeds):
+        raise argparse.ArgumentTypeError(
+            f'{text!r} must be distinct whole numbers separated by commas, such as 1,2,3')
+    return seeds
+
+
+# A field's annotation -> how its option is read, and what the help calls the value.
+_READERS = {
+    int: (int, 'N'), 'count': (a_count, 'N'), 'whole': (a_whole, 'N'), 'domain': (a_domain, 'N'),
+    'seconds': (a_positive, 'SECONDS'), 'delay': (a_delay, 'SECONDS'), 'share': (a_share, 'SHARE'),
+    'rate': (a_positive, 'PER_SECOND'), 'positive': (a_positive, 'N'),
+    'seeds': (some_seeds, 'N,N,...')}
 
 
 def add_bench(verbs: Subcommands) -> None:
     """Add `swarm bench`."""
     parts = verbs.add_parser(
-        'bench', help=help_of('bench'),
-        description='Run a benchmark on this machine. The exit status is 1 if a limit is exceeded.'
+        'bench', help=help_of('bench'), description='Run a benchmark on this machine. The exit '
+        'status is 1 if a limit is exceeded. See docs/reference/performance.md.'
         ).add_subparsers(metavar='BENCHMARK', required=True)
-    _add_bench_perception(parts)
-    _add_bench_offload(parts)
-    add_bench_consensus(parts)
-    add_bench_avoidance(parts)
-    add_bench_traffic(parts)
-    add_bench_contacts(parts)
-    add_bench_route(parts)
-    add_bench_shards(parts)
-    add_bench_gateway(parts)
-    add_bench_bridge(parts)
-    add_bench_overload(parts)
-    add_bench_orders(parts)
-    add_bench_desk(parts)
-    add_bench_site(parts)
-    add_bench_vda5050(parts)
-    add_bench_seals(parts)
+    for kind, declared in BENCHMARKS.items():
+        summary, _, more = (getdoc(kind) or '').partition('\n\n')
+        command = parts.add_parser(declared.name, help=summary[0].lower() + summary[1:-1],
+                                   description=' '.join(more.split()) or summary)
+        options = [one for one in fields(kind) if one.metadata]
+        # `one_of` marks options that exclude each other, and says whether one is required.
+        groups = {required: command.add_mutually_exclusive_group(required=required) for required
+                  in {one.metadata['one_of'] for one in options if 'one_of' in one.metadata}}
+        for one in options:
+            groups.get(one.metadata.get('one_of'), command).add_argument(
+                one.metadata['flag'], **_argument(one))
+        if declared.out:
+            command.add_argument('--out', default=declared.out, metavar='DIR', help='folder for '
+                                 'the report, logs and data, on the disk to measure (default: '
+                                 '%(default)s)')
+            if not hasattr(kind, 'domains'):
+                add_domain(command)
+        add_json(command)
+        command.set_defaults(verb=partial(_run, kind))
 
 
-def _add_bench_perception(parts: Subcommands) -> None:
-    """Add `swarm bench perception`."""
-    text = 'latency from a camera image to the lane check result'
-    command = parts.add_parser('perception', help=text, description=f'Measure the {text}.')
-    command.add_argument('--frames', type=a_count, default=500, metavar='N',
-                         help='number of images of each kind (default: %(default)s)')
-    command.add_argument('--model', default='', metavar='ONNX',
-                         help='model file (default: from the parameters, else the bundled model)')
-    command.add_argument('--params-file', default='', metavar='YAML',
-                         help='robot parameters that describe the model, in the format of '
-                         'config/robot.yaml (default: the built-in values)')
-    command.set_defaults(verb=_bench_perception)
+def _argument(option: 'Field[Any]') -> Dict[str, Any]:
+    """Return what `add_argument` needs for a field."""
+    given = {key: value for key, value in option.metadata.items() if key not in ('flag', 'one_of')}
+    default = option.default
+    if option.metadata['flag'].startswith('-'):
+        given.update(dest=option.name, required=default is MISSING)
+    if option.type is bool:
+        return {**given, 'action': 'store_false' if default else 'store_true'}
+    reader, metavar = _READERS.get((get_args(option.type) or [option.type])[-1], (str, None))
+    if default is not MISSING:
+        given['default'] = default
+        if '(default' not in given['help']:
+            shown = [f'{one:g}' if isinstance(one, float) else str(one)
+                     for one in (default if isinstance(default, tuple) else [default]) if one]
+            joined = (',' if reader is some_seeds else ' ').join(shown)
+            given['help'] += f' (default: {joined or "none"})'
+    return {'type': reader, 'metavar': None if 'choices' in given else metavar, **given}
 
 
-def _bench_perception(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.benchmarks.fleet.perception import run_bench
-    return run_bench(options.frames, model_file=options.model,
-                     params_file=options.params_file)
-
-
-def _add_bench_offload(parts: Subcommands) -> None:
-    """Add `swarm bench offload`."""
-    command = parts.add_parser(
-        'offload', help='offloaded inference when the perception node fails, lags or is faulty',
-        description='Offload every image from a robot to a perception node. Measure the response '
-        'time, and how the robot reacts when the node is killed, answers 200 ms late or returns '
-        'invalid results. See docs/reference/performance.md.')
-    add = command.add_argument
-    add('--span', type=a_positive, default=20.0, metavar='SECONDS',
-        help='duration of each measurement in seconds (default: %(default)g)')
-    add('--ray', default='', metavar='ADDRESS',
-        help='run inference on this Ray cluster; local starts one here (default: no Ray)')
-    add('--workers', type=a_count, default=1, metavar='N',
-        help='number of inference workers (default: %(default)s)')
-    add('--out', default='swarm-bench-offload', metavar='DIR',
-        help='folder for the report and logs (default: %(default)s)')
-    add_domain(command)
-    add_json(command)
-    command.set_defaults(verb=_bench_offload)
-
-
-def _bench_offload(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.evaluation.demo.main import reserved_domain
-    domain = stay_on_this_machine(options.domain)
-    from robot_swarm_orch.benchmarks.fleet.offload import run_bench
-    with reserved_domain(domain):
-        return run_bench(options.span, options.out, options.ray, options.workers, options.json)
+def _run(kind: type, given: argparse.Namespace) -> int:
+    """Run a benchmark; one that starts a fleet keeps DDS on this machine."""
+    options = kind(**{one.name: getattr(given, one.name) for one in fields(kind) if one.metadata})
+    with ExitStack() as stack:
+        if 'out' in given:
+            from robot_swarm_orch.evaluation.demo.main import reserved_domain
+            stack.enter_context(reserved_domain(stay_on_this_machine(
+                given.domain if 'domain' in given else given.domains[0])))
+        return run_bench(options, given.json, getattr(given, 'out', ''))

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The benchmark of VDA 5050 breaks its bounds where it must."""
 
-from robot_swarm_orch.benchmarks.services.vda5050 import vda_lines, vda_report, VdaOptions
+from robot_swarm_orch.benchmarks.catalog import VdaOptions
+from robot_swarm_orch.benchmarks.services.vda5050 import vda_report
+from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.util.metrics import Metrics
 
 
@@ -20,8 +22,8 @@ def figures(cpu_s=20.0, late_s=0.05, held_twice=0):
 
 def test_each_bound_is_broken_by_what_it_is_about_and_by_nothing_else():
     assert figures()['cores'] == 0.2 and not figures()['broken']
-    for broken, word in ((figures(cpu_s=60.0), '0.60 cores'), (figures(late_s=0.3), '0.3'),
-                         (figures(late_s=0.0), 'no vehicle got an order'),
-                         (figures(held_twice=1), '1 nodes were reserved twice')):
+    for broken, word in ((figures(cpu_s=60.0), 'process: 0.6'), (figures(late_s=0.3), '0.3'),
+                         (figures(late_s=0.0), 'order updates: 0'),
+                         (figures(held_twice=1), 'reserved twice: 1')):
         assert len(broken['broken']) == 1 and word in broken['broken'][0]
-        assert vda_lines(broken)[-1].startswith('BROKEN: ')
+        assert report_lines(broken)[-1].startswith('BROKEN: ')

@@ -1,0 +1,375 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The subcommands of `swarm bench` and their options; importing this starts and loads nothing.
+
+A docstring's first line is the subcommand's line in the list, and the rest its description. Fields
+without `option` are not on the command line.
+"""
+
+from dataclasses import dataclass, field, MISSING
+from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TypeVar
+
+Count = Annotated[int, 'count']
+Whole = Annotated[int, 'whole']
+Seconds = Annotated[float, 'seconds']
+Delay = Annotated[float, 'delay']
+Rate = Annotated[float, 'rate']
+Positive = Annotated[float, 'positive']
+Share = Annotated[float, 'share']
+Seeds = Annotated[Tuple[int, ...], 'seeds']
+Domains = Annotated[Sequence[int], 'domain']
+
+_MAP = 'site file, or any map that `swarm map import` reads'
+_Class = TypeVar('_Class', bound=type)
+
+
+@dataclass(frozen=True)
+class Benchmark:
+    """A subcommand of `swarm bench`. out: its default folder, '' if it starts no processes."""
+
+    name: str
+    module: str
+    out: str
+
+
+BENCHMARKS: Dict[type, Benchmark] = {}
+"""By the class of their options, whose docstring is the help text."""
+
+
+def benchmark(name: str, module: str, out: str = '') -> Callable[[_Class], _Class]:
+    """Declare a dataclass as the options of a subcommand, which `module.build_report` measures."""
+    def register(options: _Class) -> _Class:
+        BENCHMARKS[options] = Benchmark(name, f'{__package__}.{module}', out)
+        return options
+    return register
+
+
+def option(flag: str, default: Any, text: str, metavar: str = '', **more: Any) -> Any:
+    """Return a field that is an option; MISSING makes it required. more: for `add_argument`."""
+    return field(default=default, metadata={
+        'flag': flag, 'help': text, **({'metavar': metavar} if metavar else {}), **more})
+
+
+def _robots(default: int = 100) -> Any:
+    return option('--robots', default, 'number of robots')
+
+
+def _seed(of: str) -> Any:
+    return option('--seed', 1, f'random seed for {of}')
+
+
+@benchmark('perception', 'fleet.perception')
+@dataclass(frozen=True)
+class PerceptionOptions:
+    """Latency from a camera image to the lane check result."""
+
+    frames: Count = option('--frames', 500, 'number of images of each kind')
+    rate_per_s: Whole = option('--rate', 50, 'images per second; 0 is full speed')
+    model: str = option('--model', '', 'model file (default: from the parameters, else the '
+                        'bundled model)', 'ONNX')
+    params_file: str = option('--params-file', '', 'robot parameters that describe the model, in '
+                              'the format of config/robot.yaml (default: built-in values)', 'YAML')
+
+
+@benchmark('offload', 'fleet.offload', 'swarm-bench-offload')
+@dataclass(frozen=True)
+class OffloadOptions:
+    """
+    Offloaded inference when the perception node fails, lags or is faulty.
+
+    Offload every image from a robot to a perception node. Measure the response time, and how the
+    robot reacts when the node is killed, answers 200 ms late or returns invalid results.
+    """
+
+    span_s: Seconds = option('--span', 20.0, 'duration of each measurement')
+    ray: str = option('--ray', '', 'run inference on this Ray cluster; local starts one here',
+                      'ADDRESS')
+    workers: Count = option('--workers', 1, 'number of inference workers')
+
+
+@benchmark('consensus', 'fleet.consensus', 'swarm-bench')
+@dataclass(frozen=True)
+class BenchOptions:
+    """
+    Commit latency and failover time, compared with etcd.
+
+    Measure commit latency, throughput and failover time of three coordinators over DDS,
+    alternating with a three-node etcd that uses the same timers. Without etcd (Debian:
+    etcd-server), only the coordinators are measured.
+    """
+
+    trials: Whole = option('--trials', 100, 'number of leader kills; 0 measures commits only')
+    block: Count = option('--block', 10, 'number of trials before switching to the other cluster')
+    writes: Count = option('--writes', 100, 'number of sequential writes per block')
+    burst: int = 1000  # writes for throughput
+    seed: int = _seed('the times at which leaders are killed')
+    robots: Whole = option('--robots', 0, 'number of simulated robots that run alongside')
+    signed: bool = option('--signed', False, 'also measure a cluster with message authentication')
+
+
+@benchmark('avoidance', 'driving.avoidance')
+@dataclass(frozen=True)
+class AvoidanceBenchOptions:
+    """
+    Collision avoidance in a free zone.
+
+    Robots cross a circle in virtual time, over a network that loses and delays messages. Check for
+    contacts every 10 ms, then time decisions with 99 neighbors.
+    """
+
+    robots: Count = _robots(20)
+    loss: Share = option('--loss', 0.0, 'fraction of messages lost')
+    delay_s: Delay = option('--delay', 0.1, 'mean random message delay')
+    seed: int = _seed('the network, clocks and pose errors')
+    decisions: Count = option('--decisions', 5000, 'number of decisions to time')
+    peer: str = option('--peer', '', 'Python interpreter with pyrvo, to compare with RVO2 on '
+                       'perfect data and without kinematics', 'PYTHON')
+    repeats: int = 5  # of all decisions
+
+
+@benchmark('traffic', 'driving.traffic_run')
+@dataclass(frozen=True)
+class TrafficBenchOptions:
+    """
+    Throughput, waiting and contacts of a fleet on a map, in virtual time.
+
+    Robots drive from goal to goal on a map in virtual time, with real agents, a real coordinator,
+    invariant checkers and a network that loses and delays messages. Throughput is compared with
+    the congestion-free upper bound.
+    """
+
+    map: str = option('--map', MISSING, _MAP, 'FILE')
+    scenario: str = option('--scen', '', 'MovingAI scenario with starts and goals; {seed} in its '
+                           'name is replaced by the seed (default: random ones)', 'FILE')
+    robots: Count = _robots()
+    loss: Share = option('--loss', 0.0, 'fraction of messages lost')
+    delay_s: Delay = option('--delay', 0.0, 'minimum message delay')
+    seed: int = option('--seed', 1, 'random seed for goals and the network', one_of=False)
+    duration_s: Seconds = option('--duration', 600.0, 'duration in virtual time')
+    settle_s: Seconds = option('--settle', 120.0, 'warm-up before goals are counted')
+    coordinators: int = option('--coordinators', 1, 'number of coordinators', choices=(1, 3, 5))
+    seeds: Seeds = option('--seeds', (), 'run several seeds and report each one and the medians',
+                          one_of=False)
+    workers: Count = option('--workers', 2, 'number of worker processes for --seeds')
+    peer: str = option('--peer', '', 'Python interpreter with pypibt, to compare with PIBT on '
+                       'perfect data and without turns or acceleration', 'PYTHON')
+    plot: str = option('--plot', '', 'save the report in this folder and plot throughput.png (all '
+                       'reports there) and space_time.png (this run)', 'DIR')
+    physics: str = option(
+        '--physics', 'kinematic', 'physics engine: kinematic follows commands exactly; mujoco and '
+        'gazebo simulate wheel slip, mass and contacts and must be installed',
+        choices=('kinematic', 'mujoco', 'gazebo'))
+
+
+@benchmark('contacts', 'driving.contacts')
+@dataclass(frozen=True)
+class ContactsOptions:
+    """
+    Collisions under network faults and crashes.
+
+    Run traffic in virtual time for many seeds, with lossy networks, killed leaders and robots, and
+    total network outages. Check for contacts and invariant violations, and sum the results in a
+    ledger.
+    """
+
+    map: str = option('--map', MISSING, _MAP, 'FILE')
+    robots: Count = _robots()
+    robot_seconds: Positive = option('--robot-seconds', 1e6, 'total robot-seconds to simulate')
+    seconds: Seconds = option('--seconds', 100.0, 'virtual time per seed')
+    first_seed: Count = option('--first-seed', 0, "first seed (default: after the ledger's last "
+                               'seed for this commit, map and number of robots, else 1)')
+    workers: Count = option('--workers', 2, 'number of worker processes')
+    ledger: str = option('--ledger', '', 'append one line per seed to this file, and print its '
+                         'totals at the start and end', 'JSONL')
+    ray: str = option('--ray', '', 'run the workers on this Ray cluster, which needs the map at '
+                      'the same path', 'ADDRESS')
+
+
+@benchmark('route', 'driving.route')
+@dataclass(frozen=True)
+class RouteBenchOptions:
+    """
+    Route planning latency after a new order.
+
+    Give robots one order after another and time route planning: to new and known goals, around
+    blocked nodes, and for all robots at once. Compares with SciPy's searches on the same graph.
+    """
+
+    map: str = option('--map', MISSING, f'{_MAP}, or COLUMNSxROWS for a generated grid, such as '
+                      '500x140', 'FILE')
+    robots: Count = _robots()
+    seed: int = _seed('starts and goals')
+    orders: Count = option('--orders', 2000, 'number of orders of each kind')
+    racks: bool = option('--no-racks', True, 'generate the grid without racks')
+
+
+@benchmark('shards', 'fleet.shards', 'swarm-bench-shards')
+@dataclass(frozen=True)
+class ShardBenchOptions:
+    """
+    Isolation between two sites when one is flooded with orders.
+
+    Run two sites with three coordinators each on this machine. One gets orders at a constant rate
+    and its commits are timed; the other alternates between that rate and ten times as much. The
+    p99 may rise by a fifth.
+    """
+
+    windows: Count = option('--windows', 6, 'number of measurement windows of each kind')
+    window_s: Seconds = option('--window', 10.0, 'duration of a window')
+    rate_per_s: Rate = option('--rate', 20.0, 'normal order rate of each site')
+    seed: int = _seed('orders')
+    domains: Domains = option('--domains', (83, 84), 'ROS domain IDs of the two sites; traffic '
+                              'stays on this machine', nargs=2)
+
+
+@benchmark('gateway', 'fleet.gateway', 'swarm-bench-gateway')
+@dataclass(frozen=True)
+class GatewayOptions:
+    """
+    Latency of orders submitted over HTTP.
+
+    Submit orders over HTTP at a constant rate to a gateway with three coordinators, and time each
+    from its scheduled start to the response, which comes once a quorum has stored it. No robots
+    run. The rate must be sustained and every order accepted. --kill and --robots measure the event
+    streams instead.
+    """
+
+    rate_per_s: Rate = option('--rate', 0.0, 'order rate (default: 300; 50 with --kill, 120 with '
+                              '--robots)')
+    duration_s: Seconds = option('--duration', 60.0, 'duration; --kill takes 30 s per kill')
+    connections: Count = option('--connections', 16, 'number of open client connections')
+    p99_max_s: Seconds = option('--p99', 0.1, 'limit on the 99th percentile latency')
+    kills: Count = option('--kill', 0, 'kill a gateway this many times; measure WebSocket '
+                          'reconnection, and commits through a second gateway', 'TIMES')
+    sockets: Count = option('--sockets', 200, 'number of WebSockets with --kill')
+    robots: Count = option('--robots', 0, 'measure the event streams with this many moving '
+                           "robots, and their effect on the robots' ticks")
+    webhooks: Count = option('--webhooks', 0, 'also send all events to this many webhook '
+                             'receivers, at most 16')
+
+
+@benchmark('bridge', 'fleet.bridge', 'swarm-bench-bridge')
+@dataclass(frozen=True)
+class BridgeOptions:
+    """
+    Event delivery to a message broker while processes are killed.
+
+    Time commits with the gateway active and idle, then submit and cancel orders while the gateway,
+    a real broker and the leader are killed in turn. No event may be lost, duplicated under another
+    ID or reordered, and commits must not slow down.
+    """
+
+    broker: str = option('broker', MISSING, 'broker to use, which must be installed: NATS '
+                         'JetStream, mosquitto or RabbitMQ', choices=('nats', 'mqtt', 'amqp'))
+    orders: Count = option('--orders', 5000, 'number of orders; each produces two events')
+    kills: Whole = option('--kills', 3, 'number of kills each of gateway, broker and leader')
+    rounds: Whole = option('--rounds', 12, 'number of timing rounds of each kind')
+    round_s: Seconds = option('--round', 5.0, 'duration of a round')
+    rate_per_s: float = 100.0
+
+
+@benchmark('overload', 'fleet.overload', 'swarm-bench-overload')
+@dataclass(frozen=True)
+class OverloadOptions:
+    """
+    Fleet behavior when the coordinators are overloaded.
+
+    Run the demo fleet, alternating normal operation with overload: each coordinator gets a
+    fraction of the CPU time that the leader used before, while orders overflow its queue. Compares
+    telemetry, motion and emergency stop latency.
+    """
+
+    robots: Count = _robots()
+    rounds: Count = option('--rounds', 3, 'number of rounds of each kind')
+    span_s: Seconds = option('--span', 30.0, 'duration of a round')
+    share: Positive = option('--share', 0.9, 'CPU time under overload, as a fraction of what the '
+                             'leader used in the previous normal round', 'SHARE')
+    flood_per_s: Rate = option('--flood', 100.0, 'order rate under overload')
+    lease_s: Seconds = option('--lease', 2.0, 'lease duration; the leader repeats messages at '
+                              'least four times per lease')
+
+
+@benchmark('orders', 'services.orders')
+@dataclass(frozen=True)
+class OrdersOptions:
+    """
+    Cost of order allocation, storage and snapshots.
+
+    Measure what orders cost a coordinator, without a running fleet. For the acceptance rate, use
+    `swarm bench gateway`.
+    """
+
+    allocation: bool = option(
+        '--allocation', False, 'allocate random orders to random robots with each strategy and '
+        'with reference solvers, then submit 1,000 at once in virtual time', one_of=True)
+    memory: Count = option('--memory', 0, 'measure memory, snapshots and event log size for N '
+                           'finished orders', one_of=True)
+    snapshots: bool = option('--snapshots', False, 'measure the snapshot pause with 1,000, 18,000 '
+                             'and 100,000 open orders', one_of=True)
+    days: Count = option('--days', 0, 'measure disk space, time and memory of reports over N days '
+                         'at 2,500 orders per hour', one_of=True)
+    rows: Count = option('--spreadsheet', 0, 'time the reading of N orders from an XLSX and a CSV '
+                         'file', one_of=True)
+    runs: Count = option('--runs', 20, 'number of allocations per size and strategy, or readings')
+    seed: int = _seed('robots and orders')
+    burst_robots: Count = option('--burst-robots', 100, 'number of robots for the 1,000 orders')
+
+
+@benchmark('desk', 'services.web_ui')
+@dataclass(frozen=True)
+class DeskOptions:
+    """
+    Web UI load time, frame rate, memory and viewers.
+
+    Measure the web UI with headless Chromium, on a fleet that is recorded first (about a minute).
+    """
+
+    repeats: Count = option('--repeats', 5, 'number of repetitions for each median')
+    span_s: Seconds = option('--span', 10.0, 'duration of each repetition')
+    pictures: str = option('--pictures', '', "write the manual's screenshots to this folder "
+                           'instead of measuring', 'DIR')
+    url: str = option('--url', '', 'measure only the frame rate of the web UI at this URL, such '
+                      'as that of a running demo', 'URL')
+    site_file: str = option('--site-file', '', 'site file (default: the demo warehouse)', 'FILE')
+
+
+@benchmark('site', 'driving.site_change')
+@dataclass(frozen=True)
+class SiteBenchOptions:
+    """
+    Cost of changing the site of a working fleet.
+
+    Run a fleet in virtual time while an aisle is removed, a lane is reversed, three nodes move and
+    a place is added. Compare it with a fleet that started on the new site.
+    """
+
+    site: str = option('--map', '', 'site file (default: the demo warehouse)', 'FILE')
+    robots: Count = _robots()
+    seed: int = _seed('orders, the network and edits')
+    settle_s: float = 150.0
+    count_s: Seconds = option('--duration', 600.0, 'virtual time during which orders are counted')
+
+
+@benchmark('vda5050', 'fleet.vda5050', 'swarm-bench-vda5050')
+@dataclass(frozen=True)
+class VdaOptions:
+    """
+    Cost of driving VDA 5050 vehicles.
+
+    Run virtual vehicles for a coordinator through mosquitto. Measure the CPU time of the process
+    that drives them and its latency in forwarding a grant.
+    """
+
+    vehicles: Count = option('--vehicles', 100, 'number of vehicles')
+    span_s: Seconds = option('--span', 60.0, 'duration of the measurement')
+    seed: int = _seed('orders')
+
+
+@benchmark('seals', 'services.authentication')
+@dataclass(frozen=True)
+class AuthenticationOptions:
+    """Cost of message authentication."""
+
+    robots: Count = _robots()
+    rounds: Count = option('--rounds', 5000, 'number of messages of each kind')
