@@ -290,7 +290,7 @@ class OverloadOptions:
                               'least four times per lease')
 
 
-@benchmark('orders', 'services.orders')
+@benchmark('orders', 'orders')
 @dataclass(frozen=True)
 class OrdersOptions:
     """
