@@ -170,7 +170,7 @@ _MODULES = {
         'floor_wire=obstacle_wire look_wire=offload_wire view_wire=fleet_status_wire '
         'work_wire=action_parameter_wire',
     ('nodes.messages', 'nodes.messages.packed'):
-        'cdr envelopes=raft_bytes flat order_bytes report_glance',
+        'cdr envelopes=raft_bytes flat=codec order_bytes=codec report_glance',
     ('nodes.process', 'nodes.process'):
         'aftermath=crash_reports ends=polled_endpoints glance=ready_subscriptions '
         'seal_rules=authentication_rules sealing=signed_endpoints',

@@ -25,7 +25,7 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import (
-    fill_odometry, read_motion, write_load_reading, write_pose)
+    read_motion, write_load_reading, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg
 from robot_swarm_orch.nodes.params import EdgeParams
@@ -42,6 +42,7 @@ from std_msgs.msg import Header
 
 sys.path.insert(0, str(Path(__file__).parent.parent / 'edge'))
 from edge_rig import line_site, Rig  # noqa: E402,I100
+from odometry_messages import fill_odometry  # noqa: E402
 
 BEAMS = 360
 

@@ -18,7 +18,6 @@ from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
-from robot_swarm_orch.nodes.messages.camera_wire import read_detections  # noqa: E402
 from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL  # noqa: E402
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
@@ -63,13 +62,13 @@ def test_a_robot_stops_before_a_pallet_that_only_its_camera_sees(tmp_path, drawi
         watcher.until(lambda: watcher.reports['r001'].safety == Reason.DETECTION
                       and watcher.reports['r001'].speed_mps < 0.02, 'the robot stands before it')
         pose = watcher.reports['r001'].pose
-        words = [read_detections(msg) for msg in detections.all()]
+        words = detections.all()
         watcher.until(lambda: watcher.statuses['o1'][-1].state == OrderState.DONE,
                       'the pallet is gone and the order done')
         name = json.loads(LANE_MODEL.with_suffix('.json').read_text())['model']
         assert words and all(
-            robot == 'r001' and model == name and inference_s < 0.5
-            for robot, _, model, inference_s, _ in words)
+            msg.robot_id == 'r001' and msg.model == name and msg.inference_time < 0.5
+            for msg in words)
         assert (pose.x_m - 6.0) ** 2 + (pose.y_m - 3.6) ** 2 > (0.75 + 0.4) ** 2
     finally:
         watcher.close()

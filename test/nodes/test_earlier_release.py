@@ -13,7 +13,7 @@ from robot_swarm_orch import msg as messages  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import GROWN, message_of  # noqa: E402
-from robot_swarm_orch.nodes.messages.packed.report_glance import sound  # noqa: E402
+from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
@@ -123,7 +123,7 @@ def test_fields_are_added_behind_all_that_an_earlier_release_reads(name):
 
 
 def test_a_robot_of_an_earlier_release_is_read_at_a_glance_and_follows_nobody():
-    report = sound(sent('RobotReport')[0], 'north', 10)
+    report = Wire('north', 10).read_report_bytes(sent('RobotReport')[0])
     assert (report.held, report.follows, report.heir_of) == ((4, 5), False, ())
 
 

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reports, states and authorities packed by hand equal those that ROS serializes and reads."""
+"""Reports, states and authorities as bytes equal those that ROS serializes and reads."""
 
 from dataclasses import replace
 from math import inf
@@ -15,11 +15,8 @@ from rclpy.serialization import deserialize_message, serialize_message  # noqa: 
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import MovementAuthority, RobotState  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa: E402
-from robot_swarm_orch.nodes.messages.packed.fleet_bytes import (  # noqa: E402
-    sound_grant, sound_state)
-from robot_swarm_orch.nodes.messages.packed.lease_bytes import LeaseReader  # noqa: E402
-from robot_swarm_orch.nodes.messages.robot_wire import (  # noqa: E402
-    read_battery, read_battery_bytes)
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields  # noqa: E402
+from robot_swarm_orch.nodes.messages.robot_wire import read_battery  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Grant, GrantStatus, Vow  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
@@ -32,8 +29,8 @@ SEEDED = settings(max_examples=200, deadline=None, derandomize=True)
 VOWS = st.lists(st.builds(Vow, v.node, v.numbers, v.node, st.one_of(st.just(inf), v.small)),
                 max_size=3).map(tuple)
 STATES = st.builds(replace, v.VALUES['state'], roster=st.one_of(st.just(0), v.numbers), vows=VOWS)
-REPORTS = st.builds(replace, v.VALUES['report'], errors=st.just(()), follows=st.booleans(),
-                    heir_of=v.nodes, followed=v.nodes)
+REPORTS = st.builds(replace, v.VALUES['report'], follows=st.booleans(), heir_of=v.nodes,
+                    followed=v.nodes)
 GRANTS = st.builds(
     replace, v.VALUES['grant'], stays=st.booleans(), queue_moves=st.booleans(),
     successions=st.lists(st.tuples(v.node, v.numbers), max_size=3).map(tuple),
@@ -60,22 +57,21 @@ def test_ros_reads_the_bytes_as_it_reads_the_messages(wire, time_ns, report, sta
 
 @SEEDED
 @given(WIRES, st.integers(0, 2 ** 60), STATES)
-def test_a_valid_state_is_read_without_its_message(wire, time_ns, state):
+def test_a_state_is_read_as_its_message_is(wire, time_ns, state):
     wire.set_time(time_ns)
     data = serialize_message(wire.write_state(state))
-    assert sound_state(data, wire.site_id, v.NODE_COUNT, 3.0) == wire.read_state(
+    assert wire.read_state_bytes(data, 3.0) == wire.read_state(
         deserialize_message(data, RobotState), 3.0)
 
 
 @SEEDED
 @given(WIRES, GRANTS, v.numbers)
-def test_an_authority_is_read_as_its_message_is_and_a_plain_one_without_it(wire, grant, group):
+def test_an_authority_is_read_as_its_message_is(wire, grant, group):
     wire.group_id = group
     for value in (grant, replace(grant, status=GrantStatus.VALID, reason='')):
         data = serialize_message(wire.write_grant(value))
         expected = wire.read_grant(deserialize_message(data, MovementAuthority))
         assert wire.read_grant_bytes(data) == expected
-    assert sound_grant(data, wire.site_id, v.NODE_COUNT) == expected
 
 
 @pytest.mark.parametrize('wrong', [
@@ -93,7 +89,7 @@ def test_a_damaged_state_passes_only_if_its_message_does(state, draws):
     wire = Wire(v.SITE, v.NODE_COUNT)
     data = bytearray(wire.state_to_send(state))
     data[draws.draw(st.integers(20, len(data) - 1))] = draws.draw(st.sampled_from((1, 127, 255)))
-    found = sound_state(bytes(data), v.SITE, v.NODE_COUNT, 3.0)
+    found = wire.hear(wire.read_state_bytes, bytes(data), 3.0)
     if found is not None:
         try:
             assert found == wire.read_state(read_message(bytes(data), RobotState), 3.0)
@@ -112,19 +108,17 @@ def test_a_state_of_another_site_is_rejected_by_name(state):
 @SEEDED
 @given(WIRES, v.VALUES['lease'], v.VALUES['lease'], v.numbers)
 def test_leases_are_written_and_read_as_their_messages_are(wire, lease, other, group):
-    wire.group_id, reader = group, LeaseReader()
+    wire.group_id = group
     later = replace(other, heard=tuple((robot, 7) for robot, _ in lease.heard))
     for value in (other, lease, later):
         data = wire.lease_to_send(value)
         assert_same(data, wire.write_lease(value))
-        fields = reader.fields(data)
-        assert wire.read_lease(fields) == replace(value, group_id=group)
-    assert isinstance(fields, tuple) == bool(lease.heard), 'known robots need no message'
+        assert wire.read_lease_bytes(data) == replace(value, group_id=group)
 
 
 @pytest.mark.parametrize('percentage, present', [(0.4, True), (0.0, True), (0.0, False)])
 def test_a_battery_is_read_as_its_message_is(percentage, present):
     data = serialize_message(BatteryState(header=Header(frame_id='r1/base'), voltage=48.0,
                                           percentage=percentage, present=present))
-    assert repr(read_battery_bytes(data)) == repr(
+    assert repr(read_battery(sensor_fields(data, BatteryState))) == repr(
         read_battery(deserialize_message(data, BatteryState)))

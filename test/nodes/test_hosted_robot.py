@@ -8,8 +8,10 @@ from types import SimpleNamespace
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from builtin_interfaces.msg import Time  # noqa: E402,I100
 from geometry_msgs.msg import TwistStamped  # noqa: E402,I100
 from nav_msgs.msg import Odometry as OdometryMsg  # noqa: E402
+from odometry_messages import fill_odometry  # noqa: E402
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
@@ -17,9 +19,9 @@ from robot_swarm_orch.edge.agent import Outputs  # noqa: E402
 from robot_swarm_orch.edge.control.motion import Reckoner  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
 from robot_swarm_orch.errors import StorageError  # noqa: E402
-from robot_swarm_orch.nodes.messages.packed import cdr  # noqa: E402
-from robot_swarm_orch.nodes.messages.robot_wire import fill_odometry, read_motion  # noqa: E402
+from robot_swarm_orch.nodes.messages.robot_wire import read_motion  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
+from robot_swarm_orch.nodes.messages.wire_checks import seconds_of  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.body_host import BodyHost  # noqa: E402
 from robot_swarm_orch.nodes.robot.fleet_robot import tick_together  # noqa: E402
@@ -137,6 +139,10 @@ def odometry(x=1.0):
     return bytes(serialize_message(msg))
 
 
+def stamp_s(data):
+    return seconds_of(deserialize_message(data, Time))
+
+
 def test_sensors_are_kept_until_something_newer_is_heard():
     """The agent gets the latest known value, and judges its age itself."""
     rig = Rig()
@@ -167,7 +173,7 @@ def test_a_report_is_stamped_after_the_grants_that_it_speaks_of_were_read():
     rig.answer = Outputs(t.STANDSTILL, report=t.Report(
         'r001', 7, 1, t.Mode.AUTOMATIC, 5, (1,), (2,), t.Pose(1.0, 2.0, 0.5)))
     stamps = []
-    rig.fleet.report.send = lambda data: stamps.append(cdr.stamp_s(data))
+    rig.fleet.report.send = lambda data: stamps.append(stamp_s(data))
 
     def read_slowly():
         rig.now_s += 0.25
@@ -181,7 +187,7 @@ def test_a_velocity_is_stamped_with_the_time_that_it_was_decided_for():
     rig = Rig()
     rig.thinking_s, rig.answer = 0.0625, Outputs(t.Motion(1.0, 0.0))
     rig.tick(1.0)
-    assert [cdr.stamp_s(data) for data in rig.endpoints.outlets['cmd_vel'].sent] == [1.0]
+    assert [stamp_s(data) for data in rig.endpoints.outlets['cmd_vel'].sent] == [1.0]
 
 
 def test_a_late_velocity_is_reduced_and_a_very_late_one_is_replaced_by_standstill():

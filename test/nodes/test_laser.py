@@ -13,6 +13,7 @@ from rclpy.serialization import deserialize_message, serialize_message  # noqa: 
 from robot_swarm_orch.errors import ConfigError, WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.laser import (  # noqa: E402
     Laser, LaserMount, LaserPose, TF_COMES_S)
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import ScanWriter  # noqa: E402
 from robot_swarm_orch.nodes.params import EdgeParams  # noqa: E402
 from sensor_msgs.msg import LaserScan  # noqa: E402
@@ -91,7 +92,7 @@ def test_a_scan_is_written_and_read_alike_as_message_and_as_bytes(frame, ranges)
     writer = ScanWriter(header, len(ranges), -3.0, 0.0625, 8.0, 0.1)
     writer.write(np.full(len(ranges), 1.0, np.float32))
     data = writer.write(np.array(ranges, np.float32))
-    short = LaserMount().read_bytes(data)
+    short = LaserMount().read(sensor_fields(data, LaserScan))
     long = LaserMount().read(deserialize_message(data, LaserScan))
     assert short.ranges_m.tolist() == long.ranges_m.tolist() == ranges
     assert (short.angle_min_rad, short.angle_step_rad, short.range_max_m, short.taken_s) == (
@@ -104,7 +105,7 @@ def test_a_scan_that_ends_early_is_refused(length):
     """A cut message never clears the way."""
     data = serialize_message(scan_msg([1.0] * 72))
     with pytest.raises(WireError, match='LaserScan.header'):
-        LaserMount().read_bytes(data[:length])
+        laser(Tree()).read_bytes(data[:length], False, 0.0)
 
 
 @pytest.mark.parametrize('last', [0.0, 6.2, 2.0 * pi, 2.0 * pi - 0.0873, 2.0 * pi + 0.0873])

@@ -11,13 +11,13 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
-from robot_swarm_orch.nodes.messages.packed.report_glance import glance, head, sound  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.report_glance import glance, head  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 
-NODES = st.lists(st.integers(0, 2 ** 31 - 1), max_size=12).map(tuple)
+NODES = st.lists(st.integers(0, 4999), max_size=12).map(tuple)
 WORD = st.text('abcdefghijklmnopqrstuvwxyz0123456789_', min_size=1, max_size=20)
-LARGE = st.integers(0, 2 ** 63 - 1)
+LARGE = st.integers(0, 2 ** 62 - 1)
 
 
 @st.composite
@@ -31,7 +31,7 @@ def reports(draw):
         speed_mps=draw(st.floats(-2, 2, width=32)),
         pose_error_m=draw(st.floats(0, 2, width=32)),
         footprint_radius_m=draw(st.floats(0, 2, width=32)),
-        goal=draw(st.integers(-1, 2 ** 31 - 1)),
+        goal=draw(st.integers(-1, 4999)),
         term=draw(LARGE), lease_seq=draw(LARGE), command_seq=draw(LARGE), order_id=draw(WORD),
         carrying=draw(st.booleans()), safety=draw(st.sampled_from(Reason)),
         emergency_stop=draw(st.booleans()), errors=tuple(draw(st.lists(WORD, max_size=3))))
@@ -54,7 +54,7 @@ def test_a_glance_reads_what_the_message_says(report, time_ns, site_id):
 
 @settings(max_examples=300, deadline=None)
 @given(reports(), st.data())
-def test_a_report_is_sound_only_if_its_message_is_accepted_and_says_the_same(report, data):
+def test_the_bytes_of_a_report_are_accepted_only_if_its_message_is(report, data):
     wrong = data.draw(st.fixed_dictionaries({}, optional={
         'seq': st.just(2 ** 62), 'held': st.just((7, 5000)), 'wanted': st.just((5000,)),
         'goal': st.sampled_from((-2, 5000)), 'pose': st.sampled_from((
@@ -64,18 +64,16 @@ def test_a_report_is_sound_only_if_its_message_is_accepted_and_says_the_same(rep
         'footprint_radius_m': st.just(200.0), 'robot': st.just('1r')}))
     wire = Wire('hall', node_count=5000)
     msg = wire.write_report(replace(report, **wrong))
-    seen = sound(serialize_message(msg), data.draw(st.sampled_from(('hall', 'hall', 'yard'))),
-                 5000)
+    seen = wire.hear(wire.read_report_bytes, serialize_message(msg))
     told = wire.hear(wire.read_report, msg)
-    assert seen is None or repr(seen) == repr(told)  # repr: NaN is not equal to itself
+    assert repr(seen) == repr(told)  # repr: NaN is not equal to itself
 
 
-def test_a_healthy_report_is_sound():
+def test_a_healthy_report_is_accepted_on_its_own_site():
     wire = Wire('hall', node_count=9)
     report = Report('r1', 3, 4, Mode.AUTOMATIC, 5, (1, 2), (3,), Pose(1.0, 2.0, 0.5), battery=0.5)
     data = serialize_message(wire.write_report(report))
-    assert repr(sound(data, 'hall', 9)) == repr(report) == repr(wire.read_report_bytes(data))
-    assert sound(data, 'yard', 9) is None
+    assert repr(report) == repr(wire.read_report_bytes(data))
     with pytest.raises(WireError, match='RobotReport.site_id'):
         Wire('yard').read_report_bytes(data)
 

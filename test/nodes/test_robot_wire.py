@@ -3,6 +3,7 @@
 """A robot's sensors and payload: read right, read fast, and refused when they make no sense."""
 
 from math import inf, isnan, nan
+import struct
 
 from hypothesis import given, settings, strategies as st
 import pytest
@@ -11,10 +12,12 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from geometry_msgs.msg import (  # noqa: E402,I100
     PoseWithCovarianceStamped, Twist, TwistStamped)
 from nav_msgs.msg import Odometry as OdometryMsg  # noqa: E402
+from odometry_messages import fill_odometry  # noqa: E402
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages import robot_wire as rw  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
@@ -22,11 +25,15 @@ metres = st.floats(-1e5, 1e5)
 frames = st.text(st.characters(min_codepoint=32, max_codepoint=126), max_size=13)
 
 
+def read_odometry_bytes(data):
+    return rw.read_odometry(sensor_fields(data, OdometryMsg))
+
+
 def odometry_msg(frame='map', child='base', x=1.0, y=-2.0, yaw=0.5, v=1.0, w=0.25, error=0.06):
     """Return an odometry message."""
     msg = OdometryMsg(header=Header(frame_id=frame), child_frame_id=child)
     msg.header.stamp.sec, msg.header.stamp.nanosec = 17, 250_000_000
-    return rw.fill_odometry(msg, t.Odometry(t.Pose(x, y, yaw), t.Motion(v, w), 0.0, error))
+    return fill_odometry(msg, t.Odometry(t.Pose(x, y, yaw), t.Motion(v, w), 0.0, error))
 
 
 @given(st.tuples(frames, frames, metres, metres, st.floats(-3.14, 3.14), st.floats(-5.0, 5.0),
@@ -35,7 +42,7 @@ def odometry_msg(frame='map', child='base', x=1.0, y=-2.0, yaw=0.5, v=1.0, w=0.2
 def test_odometry_is_read_alike_from_the_message_and_from_its_bytes(fields):
     """The short way gives what the long way gives, whatever the lengths of the frame names."""
     msg = odometry_msg(*fields)
-    assert rw.read_odometry_bytes(serialize_message(msg)) == rw.read_odometry(msg)
+    assert read_odometry_bytes(serialize_message(msg)) == rw.read_odometry(msg)
 
 
 @given(st.tuples(frames, frames, metres, metres, st.floats(-3.14, 3.14), st.floats(-5.0, 5.0),
@@ -66,21 +73,16 @@ def test_odometry_arrives_as_it_was_sent():
     assert value.pose_error_m == pytest.approx(0.06)
 
 
-def test_odometry_in_an_encoding_of_another_byte_order_goes_the_long_way(monkeypatch):
-    """Only little-endian plain CDR is read directly."""
-    asked = []
-    monkeypatch.setattr(rw, 'deserialize_message',
-                        lambda data, kind: asked.append(data) or odometry_msg())
-    data = b'\0\0\0\0' + serialize_message(odometry_msg())[4:]
-    assert rw.read_odometry_bytes(data) == rw.read_odometry(odometry_msg())
-    assert asked == [data]
+def test_another_byte_order_is_read_by_ros():
+    data = bytes(4) + struct.pack('>6d', 0.5, 0.0, 0.0, 0.0, 0.0, 0.25)
+    assert rw.read_motion(sensor_fields(data, Twist)) == t.Motion(0.5, 0.25)
 
 
 @pytest.mark.parametrize('length', [4, 11, 20, 40, 200])
 def test_odometry_that_ends_early_is_refused(length):
     """A cut message never becomes a pose."""
     with pytest.raises(WireError, match='Odometry.header'):
-        rw.read_odometry_bytes(serialize_message(odometry_msg())[:length])
+        read_odometry_bytes(serialize_message(odometry_msg())[:length])
 
 
 @pytest.mark.parametrize('fields', [
@@ -92,7 +94,7 @@ def test_odometry_that_makes_no_sense_is_refused(fields, way):
     msg = odometry_msg(**fields)
     with pytest.raises(WireError, match='Odometry.'):
         if way == 'bytes':
-            rw.read_odometry_bytes(serialize_message(msg))
+            read_odometry_bytes(serialize_message(msg))
         else:
             rw.read_odometry(msg)
 
@@ -103,7 +105,7 @@ def test_odometry_without_an_end_to_its_error_is_heard_all_the_same(variance):
     msg = odometry_msg()
     msg.pose.covariance[0] = variance
     value = rw.read_odometry(msg)
-    assert value == rw.read_odometry_bytes(serialize_message(msg))
+    assert value == read_odometry_bytes(serialize_message(msg))
     assert value.pose.x_m == 1.0 and value.pose_error_m == pytest.approx(3000.0)
 
 
@@ -163,7 +165,7 @@ def test_a_velocity_arrives_as_it_was_sent(frame, speed, rate, stamped):
     writer.write(t.Motion(4.0, 4.0))
     motion = t.Motion(speed, rate)
     data = writer.write(motion)
-    assert rw.read_motion_bytes(data, stamped) == motion
+    assert rw.read_motion(sensor_fields(data, TwistStamped if stamped else Twist)) == motion
     msg = deserialize_message(data, TwistStamped if stamped else Twist)
     assert rw.read_motion(msg) == motion
     assert not stamped or msg.header.frame_id == frame
@@ -174,7 +176,7 @@ def test_a_velocity_that_ends_early_is_refused(length):
     """A cut message never moves a base."""
     data = rw.MotionWriter(Header(frame_id='base')).write(t.Motion(1.0, 1.0))
     with pytest.raises(WireError, match='TwistStamped.header'):
-        rw.read_motion_bytes(data[:length], True)
+        sensor_fields(data[:length], TwistStamped)
 
 
 def test_a_velocity_that_is_no_number_is_refused():

@@ -11,7 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import RaftMessage, TaskOrder, TaskStatus  # noqa: E402
-from robot_swarm_orch.nodes.messages.packed.order_bytes import ORDER  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed.codec import fields_of, sensor_fields  # noqa: E402
 from robot_swarm_orch.nodes.messages.packed.raft_bytes import Envelopes  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, TimeoutNow  # noqa: E402
@@ -39,28 +39,29 @@ def test_an_order_is_the_same_both_ways(size):
     order = replace(USUAL, trace_id='t' * size, load_id='l' * size, created_s=size % 2 * 3.5)
     msg = WIRE.write_order(order)
     assert deserialize_message(WIRE.order_to_send(order), TaskOrder) == msg
-    fields = ORDER.fields(serialize_message(msg))
-    assert isinstance(fields, tuple) and WIRE.read_order(fields) == WIRE.read_order(msg)
+    fields = fields_of(serialize_message(msg), TaskOrder)
+    assert not isinstance(fields, TaskOrder) and WIRE.read_order(fields) == WIRE.read_order(msg)
 
 
 @pytest.mark.parametrize('name', ['alternates', 'places', 'tools'])
-def test_an_order_with_a_list_takes_the_long_way(name):
+def test_an_order_with_a_list_is_the_same_both_ways(name):
     order = replace(USUAL, **{name: ('a',)})
-    assert WIRE.read_order(ORDER.fields(serialize_message(WIRE.order_to_send(order)))) == order
+    assert WIRE.read_order(fields_of(WIRE.order_to_send(order), TaskOrder)) == order
 
 
 def test_an_order_is_refused_in_the_words_of_its_message():
     with pytest.raises(WireError, match='TaskOrder.kind: unknown value 99'):
-        WIRE.read_order(ORDER.fields(WIRE.order_to_send(replace(USUAL, kind=99))))
+        WIRE.read_order(fields_of(WIRE.order_to_send(replace(USUAL, kind=99)), TaskOrder))
 
 
 def test_bytes_that_end_too_soon_or_hold_no_text_are_not_read_the_short_way():
     data = WIRE.order_to_send(USUAL)
     for bad in (*(data[:size] for size in range(len(data))), data.replace(b'dock', b'd\xffck'),
                 data.replace(b'dock', b'd\0ck')):
-        assert ORDER.read(bad) is None
+        with pytest.raises(WireError):
+            sensor_fields(bad, TaskOrder)
     with pytest.raises(WireError, match='TaskOrder.bytes'):
-        ORDER.fields(data[:30])
+        fields_of(data[:30], TaskOrder)
 
 
 @EACH_ALIGNMENT

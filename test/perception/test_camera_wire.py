@@ -11,7 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.camera_wire import (  # noqa: E402
-    read_detections, read_image, read_image_bytes, write_detections, write_image)
+    read_image, read_image_bytes, write_detections, write_image)
 from robot_swarm_orch.types import Image, Pose, Sight  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
@@ -75,6 +75,7 @@ def test_detections_arrive_as_they_were_sent(blocked):
     image = read_image(message())
     msg = write_detections(Sight(12.5, blocked, 0.75, 3.5, Pose(0.0, 0.0, 0.0)), image, 'r1', 9,
                            'lane 1', 0.001, Header())
-    robot, seq, model, inference_s, seen = read_detections(msg)
-    assert (robot, seq, model) == ('r1', 9, 'lane 1') and inference_s == pytest.approx(0.001)
+    assert (msg.robot_id, msg.seq, msg.model) == ('r1', 9, 'lane 1')
+    assert msg.inference_time == pytest.approx(0.001)
+    seen = tuple((one.label, one.confidence) for one in msg.detections)
     assert seen == ((('blocked', 0.75),) if blocked else ())

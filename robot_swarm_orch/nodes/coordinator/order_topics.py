@@ -12,9 +12,9 @@ from typing import Any, Iterable, List, Optional
 
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.orders import Order
-from robot_swarm_orch.msg import OrderBatch
+from robot_swarm_orch.msg import OrderBatch, TaskOrder
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
-from robot_swarm_orch.nodes.messages.packed.order_bytes import ORDER
+from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet
 
@@ -71,7 +71,7 @@ class OrderTopics:
 
     def _read_one(self, now_s: float, data: bytes) -> None:
         """Take in an order that has a message to itself."""
-        msg = self._wire.hear(ORDER.fields, data)
+        msg = self._wire.hear(fields_of, data, TaskOrder)
         if msg is None:
             return
         order = self._wire.hear(self._wire.read_order, msg)

@@ -4,19 +4,12 @@
 
 from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX, TOOLS_MAX
 from robot_swarm_orch.msg import Bid as BidMsg, CallForBids as CallMsg
-from robot_swarm_orch.nodes.messages.layout import between, each, layout, NODE, ROBOT, Spread, TEXT
-from robot_swarm_orch.nodes.messages.wire_checks import MASS_KG, refuse, within
+from robot_swarm_orch.nodes.messages.layout import (
+    between, Columns, each, layout, NODE, ROBOT, TEXT)
+from robot_swarm_orch.nodes.messages.wire_checks import MASS_KG
 
 WAY_S_MAX = 1e6
 _GOALS = each(NODE, GOALS_MAX, 'goals')
-
-
-def _read_offers(wire, msg):
-    goals = _GOALS.read(wire, msg, 'goals', msg.goals)
-    if len(goals) != len(msg.times):
-        refuse(msg, 'times',
-               f'{len(goals)} goals but {len(msg.times)} times; the counts must match')
-    return tuple(zip(goals, [within(msg, 'times', time, 0.0, WAY_S_MAX) for time in msg.times]))
 
 
 class BidWire:
@@ -27,5 +20,4 @@ class BidWire:
     write_bid, read_bid = layout(
         Bid, BidMsg, node=NODE, battery=between(0.0, 1.0, may_be_nan=True),
         payload_max_kg=between(0.0, MASS_KG), tools=each(TEXT, TOOLS_MAX),
-        offers=Spread(_read_offers, lambda offers: {'goals': [goal for goal, _ in offers],
-                                                    'times': [time for _, time in offers]}))
+        offers=Columns({'goals': _GOALS, 'times': each(between(0.0, WAY_S_MAX))}))

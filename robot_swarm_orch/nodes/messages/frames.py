@@ -65,14 +65,13 @@ class OdometryChildFrame:
     def __init__(self, message: object, base: str, transforms: Callable[[], Any]):
         """Know the base's frame; `transforms()` returns the look-up of transforms."""
         self._message, self._base, self._transforms = message, base, transforms
-        self._known: Optional[bytes] = None
+        self._known: Optional[str] = None
         self.is_assumed = False
 
-    def check(self, told: bytes) -> None:
+    def check(self, frame: str) -> None:
         """Refuse odometry of a frame that is not known to coincide with the base."""
-        if told == self._known:
+        if frame == self._known:
             return
-        frame = told.decode(errors='replace')
         names = {plain(frame), plain(self._base)}
         if frame and len(names) > 1 and names != set(_STANDARD_BASES):
             found = mounting_in_tf(self._transforms, self._base, frame)
@@ -81,4 +80,4 @@ class OdometryChildFrame:
                 refuse(self._message, 'child_frame_id', f'it is {frame[:40]!r}, and TF does not '
                        f'show that this is where {self._base!r} is: publish the odometry of the '
                        "robot's center of rotation, and name that frame in base_frame")
-        self._known, self.is_assumed = told, not frame
+        self._known, self.is_assumed = frame, not frame

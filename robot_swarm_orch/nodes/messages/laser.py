@@ -16,24 +16,19 @@ if the lidar's mounting pose is unknown (`laser_mounting.py`).
 """
 
 from math import hypot, inf, pi
-import struct
 from typing import Any, Callable, Optional, Tuple
 
 import numpy as np
-from rclpy.serialization import deserialize_message
 from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
 from robot_swarm_orch.nodes.messages.laser_mounting import (  # noqa: F401: released
     LaserMounting, LaserPose, TF_COMES_S, TILT_RAD)
-from robot_swarm_orch.nodes.messages.packed import cdr
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, seconds_of, within
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.types import Scan
 from sensor_msgs.msg import LaserScan
 
 BEAMS_MAX = 20_000
-# First and last angle, angle and time from beam to beam, time of a scan, least and longest range.
-BEAMS = struct.Struct('<7f')
-_SCAN = LaserScan()
 _NOTHING = np.float32(inf)
 _FINEST_RAD = 0.005  # of the beams of a scan that is moved to the center
 
@@ -69,26 +64,7 @@ class LaserMount:
         """Return a scan as the base sees it; `moves`: whether the robot does."""
         beams = (msg.angle_min, msg.angle_max, msg.angle_increment, 0.0, 0.0, msg.range_min,
                  msg.range_max)
-        return self._scan(msg, beams, np.frombuffer(msg.ranges, dtype=np.float32),
-                          seconds_of(msg.header.stamp), moves)
-
-    def read_bytes(self, data: bytes, moves: bool = False) -> Scan:
-        """Return what `read` does, straight from the serialized message where it can."""
-        if not cdr.is_plain(data):
-            return self.read(deserialize_message(data, LaserScan), moves)
-        try:
-            numbers = cdr.aligned(cdr.behind_string(data, cdr.FRAME_AT), 4)
-            beams = BEAMS.unpack_from(data, numbers)
-            count, = cdr.LENGTH.unpack_from(data, numbers + BEAMS.size)
-            told = np.frombuffer(data, np.dtype('<f4'), count, numbers + BEAMS.size + 4)
-            taken_s = cdr.stamp_s(data)
-        except (struct.error, ValueError) as error:
-            refuse(_SCAN, 'header', f'the message is truncated: {error}')
-        return self._scan(_SCAN, beams, told, taken_s, moves)
-
-    def _scan(self, msg: LaserScan, beams: Beams, told: np.ndarray, taken_s: float,
-              moves: bool) -> Scan:
-        """Return the checked scan of the base frame."""
+        told, taken_s = np.frombuffer(msg.ranges, np.float32), seconds_of(msg.header.stamp)
         if (beams, len(told)) != self._fits:
             _check_beams(msg, len(told), *beams)
             self._check_blind_zone(msg, beams[5])
@@ -186,11 +162,10 @@ class Laser:
 
     def read_bytes(self, data: bytes, moves: bool, now_s: float) -> Optional[Scan]:
         """Return the scan of the base frame; None while TF has yet to say where the laser sits."""
-        frame = (cdr.string_at(data, cdr.FRAME_AT).decode(errors='replace') if cdr.is_plain(data)
-                 else deserialize_message(data, LaserScan).header.frame_id)
-        pose = self.mounting.find(frame, now_s)
+        msg = sensor_fields(data, LaserScan)
+        pose = self.mounting.find(msg.header.frame_id, now_s)
         if pose is None:
             return None
         if pose != self._pose:
             self._pose, self._mount = pose, LaserMount(*pose, self._frost, self._keeps_clear_m)
-        return self._mount.read_bytes(data, moves)
+        return self._mount.read(msg, moves)

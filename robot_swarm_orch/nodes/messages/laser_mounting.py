@@ -7,7 +7,7 @@ The pose is known if the scan is in the base's frame, if TF connects its frame t
 the `laser_*` parameters state it. It is looked up for every scan, so a change takes effect.
 """
 
-from math import acos, cos, degrees, hypot
+from math import acos, cos, degrees
 from typing import Any, Callable, NamedTuple, NoReturn, Optional
 
 from robot_swarm_orch.domain.kinematics import wrap_rad
@@ -39,11 +39,6 @@ class LaserPose(NamedTuple):
             abs(self.laser_y_m - other.laser_y_m) > SAME_M,
             abs(wrap_rad(self.laser_yaw_rad - other.laser_yaw_rad)) > SAME_RAD,
             self.laser_upside_down != other.laser_upside_down)) if differs]
-
-    @property
-    def off_center_m(self) -> float:
-        """Return the distance from the center of the base."""
-        return hypot(self.laser_x_m, self.laser_y_m)
 
 
 def stated_pose(options: Any) -> Optional[LaserPose]:

@@ -32,11 +32,11 @@ class OperationWire:
 
     _node_limit = 0
 
-    def _nodes(self, msg, field, nodes):
+    def _nodes(self, msg, field, nodes, most=NODES_MAX):
         if not nodes:
             return ()
-        if len(nodes) > NODES_MAX:
-            refuse(msg, field, f'{len(nodes)} nodes; at most {NODES_MAX} are allowed')
+        if len(nodes) > most:
+            refuse(msg, field, f'{len(nodes)} nodes; at most {most} are allowed')
         if max(nodes) >= self._node_limit:
             refuse(msg, field, f'node index {max(nodes)} is out of range for a roadmap of '
                    f'{self._node_limit} nodes')

@@ -3,24 +3,27 @@
 """Orders, what becomes of them and their history: messages to plain values and back."""
 
 from struct import error as StructError
-from typing import Any, Dict, Sequence, Union
+from typing import Any, Callable, Dict, Sequence, Union
 
 from robot_swarm_orch.domain.orders import (
     AFTER_MAX, BATCH_MAX, CHOICES_MAX, Leg, LEGS_MAX, LogLine, Order, OrderEvent, OrderKind,
-    OrderState, OrderStatus, PLACES_MAX, with_terms)
+    OrderStatus, PLACES_MAX, with_terms)
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import (
     LogLine as LineMsg, OrderBatch, OrderEvent as EventMsg, OrderTerms, TaskLeg, TaskOrder,
     TaskStatus)
 from robot_swarm_orch.nodes.messages.action_parameter_wire import read_work, write_work
-from robot_swarm_orch.nodes.messages.packed import order_bytes
+from robot_swarm_orch.nodes.messages.layout import (
+    AS_IS, checked, ID, layout, packed_layout, ROBOT_OR_NONE, Spread, TIME)
+from robot_swarm_orch.nodes.messages.packed.codec import packer
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    an_id, count, id_or_empty, MASS_KG, member, refuse, robot_name, seconds_of, short_text,
-    short_texts, time_msg, told, within)
+    an_id, at_most, MASS_KG, member, refuse, robot_name, seconds_of, short_text, short_texts,
+    time_msg, within)
 from robot_swarm_orch.util.precedence import PRECEDENCE
 from std_msgs.msg import Header
 
 JSON_MAX = 1 << 20
+_STAMP = TIME._replace(name='stamp')
 _OF_LEG = (OrderKind.MOVE, OrderKind.GO, OrderKind.INSPECT, OrderKind.CHARGE, OrderKind.PARK,
            OrderKind.ACT)
 
@@ -28,9 +31,9 @@ _OF_LEG = (OrderKind.MOVE, OrderKind.GO, OrderKind.INSPECT, OrderKind.CHARGE, Or
 class OrderWire:
     """The part of `wire.Wire` that reads and writes orders."""
 
-    def write_order(self, value: Order) -> TaskOrder:
+    def write_order(self, value: Order, make: Callable[..., Any] = TaskOrder) -> TaskOrder:
         """Return the message of an order; its stamp tells since when the client has it."""
-        return TaskOrder(
+        return make(
             header=(Header(stamp=time_msg(value.created_s)) if value.created_s
                     else self._header), site_id=self.site_id, order_id=value.order_id,
             trace_id=value.trace_id, kind=int(value.kind), pick=value.pick, drop=value.drop,
@@ -41,10 +44,8 @@ class OrderWire:
 
     def order_to_send(self, value: Order) -> Union[TaskOrder, bytes]:
         """Return the same for an outlet: as bytes where it is usual, which is quicker."""
-        if value.alternates or value.places or value.legs or value.tools:
-            return self.write_order(value)
         try:
-            return order_bytes.of_order(self._header, self.site_id, value)
+            return self.write_order(value, TaskOrder if value.legs else packer(TaskOrder))
         except (StructError, OverflowError):
             return self.write_order(value)
 
@@ -53,8 +54,7 @@ class OrderWire:
         if msg.site_id:
             self._site(msg)
         order_id = an_id(msg, 'order_id', msg.order_id)
-        if len(msg.legs) > LEGS_MAX:
-            refuse(msg, 'legs', f'{len(msg.legs)} legs; at most {LEGS_MAX} are allowed')
+        at_most(msg, 'legs', msg.legs, LEGS_MAX, 'legs')
         return Order(
             order_id, short_text(msg, 'trace_id', msg.trace_id) or order_id,
             member(msg, 'kind', OrderKind, msg.kind), short_text(msg, 'pick', msg.pick),
@@ -83,8 +83,7 @@ class OrderWire:
         """Return how many orders a message holds."""
         if msg.site_id:
             self._site(msg)
-        if len(msg.orders) > BATCH_MAX:
-            refuse(msg, 'orders', f'{len(msg.orders)} orders; at most {BATCH_MAX} are allowed')
+        at_most(msg, 'orders', msg.orders, BATCH_MAX, 'orders')
         if msg.terms and len(msg.terms) != len(msg.orders):
             refuse(msg, 'terms', f'{len(msg.terms)} terms do not match {len(msg.orders)} orders')
         return len(msg.orders)
@@ -110,8 +109,7 @@ class OrderWire:
     @staticmethod
     def read_terms(msg: OrderTerms) -> Dict[str, Any]:
         """Return what terms say, for `orders.with_terms`."""
-        if len(msg.after) > AFTER_MAX:
-            refuse(msg, 'after', f'{len(msg.after)} orders; at most {AFTER_MAX} are allowed')
+        at_most(msg, 'after', msg.after, AFTER_MAX, 'orders')
         return {'group': short_text(msg, 'group', msg.group),
                 'after': tuple(an_id(msg, 'after', other) for other in msg.after),
                 'not_before_s': seconds_of(msg.not_before),
@@ -127,72 +125,15 @@ class OrderWire:
         except WireError as error:
             refuse(msg, 'legs', f'leg {number}: {error}')
 
-    def write_status(self, value: OrderStatus) -> TaskStatus:
-        """Return the message of an order's state."""
-        return TaskStatus(
-            header=self._header, site_id=self.site_id, order_id=value.order_id,
-            trace_id=value.trace_id, term=value.term, seq=value.seq, state=int(value.state),
-            robot_id=value.robot, reason=told(value.reason), priority=value.priority,
-            deadline=time_msg(value.deadline_s), content=value.content, leg=value.leg,
-            legs=value.legs, missed_deadline=value.missed_deadline)
+    write_status, read_status, status_to_send, read_status_bytes = packed_layout(
+        OrderStatus, TaskStatus, order_id=ID, robot=ROBOT_OR_NONE, content=AS_IS,
+        facts=Spread(lambda wire, msg: None))
 
-    def status_to_send(self, value: OrderStatus) -> Union[TaskStatus, bytes]:
-        """Return the same for an outlet: as bytes where it is usual, which is quicker."""
-        try:
-            return order_bytes.of_status(self._header, self.site_id, value)
-        except StructError:
-            return self.write_status(value)
+    write_order_event, read_order_event = layout(OrderEvent, EventMsg, time_s=_STAMP,
+                                                 robot=ROBOT_OR_NONE)
 
-    def read_status_bytes(self, data: bytes) -> OrderStatus:
-        """Return an order's state from its serialized message."""
-        return self.read_status(order_bytes.STATUS.fields(data))
-
-    def read_status(self, msg: TaskStatus) -> OrderStatus:
-        """Return an order's state."""
-        self._site(msg)
-        return OrderStatus(
-            an_id(msg, 'order_id', msg.order_id), short_text(msg, 'trace_id', msg.trace_id),
-            count(msg, 'term', msg.term), count(msg, 'seq', msg.seq),
-            member(msg, 'state', OrderState, msg.state),
-            msg.robot_id and robot_name(msg, msg.robot_id), short_text(msg, 'reason', msg.reason),
-            msg.priority, seconds_of(msg.deadline), msg.content, msg.leg, msg.legs,
-            msg.missed_deadline)
-
-    @staticmethod
-    def write_order_event(value: OrderEvent) -> EventMsg:
-        """Return the message of a line of an order's history."""
-        return EventMsg(
-            index=value.index, stamp=time_msg(value.time_s), state=int(value.state),
-            robot_id=value.robot, reason=told(value.reason), who=value.who)
-
-    @staticmethod
-    def read_order_event(msg: EventMsg) -> OrderEvent:
-        """Return a line of an order's history."""
-        return OrderEvent(
-            count(msg, 'index', msg.index), seconds_of(msg.stamp),
-            member(msg, 'state', OrderState, msg.state),
-            msg.robot_id and robot_name(msg, msg.robot_id), short_text(msg, 'reason', msg.reason),
-            short_text(msg, 'who', msg.who))
-
-    @staticmethod
-    def write_log_line(value: LogLine) -> LineMsg:
-        """Return the message of a fact of the log."""
-        return LineMsg(
-            index=value.index, position=value.position, stamp=time_msg(value.time_s),
-            term=value.term, kind=value.kind, text=value.text, order_id=value.order_id,
-            robot_id=value.robot, who=value.who, json=value.json)
-
-    @staticmethod
-    def read_log_line(msg: LineMsg) -> LogLine:
-        """Return a fact of the log."""
-        if len(msg.json) > JSON_MAX:
-            refuse(msg, 'json', f'{len(msg.json)} characters; at most {JSON_MAX} are allowed')
-        return LogLine(
-            count(msg, 'index', msg.index), msg.position, seconds_of(msg.stamp),
-            count(msg, 'term', msg.term), short_text(msg, 'kind', msg.kind),
-            short_text(msg, 'text', msg.text), id_or_empty(msg, 'order_id', msg.order_id),
-            msg.robot_id and robot_name(msg, msg.robot_id), short_text(msg, 'who', msg.who),
-            msg.json)
+    write_log_line, read_log_line = layout(LogLine, LineMsg, time_s=_STAMP, robot=ROBOT_OR_NONE,
+                                           json=checked(at_most, JSON_MAX, 'characters'))
 
 
 def _write_leg(leg: Leg) -> TaskLeg:

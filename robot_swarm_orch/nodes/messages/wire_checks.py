@@ -6,12 +6,11 @@ The checks that `wire.py` and `robot_wire.py` share: what a healthy sender never
 Each raises WireError; its text starts with `<Message>.<field>:`, by which refusals are counted.
 """
 
-from typing import Any, NoReturn, Tuple
+from typing import Any, NoReturn, Set, Tuple
 
 from builtin_interfaces.msg import Time
 from robot_swarm_orch.domain.error_codes import cut
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.spelling import composed, is_id, is_ros_name
 
 FAST_MPS = 50.0
@@ -26,8 +25,8 @@ MASS_KG = 1e5
 RADIUS_M = 100.0
 DURATION_S = 3600.0
 
-MODES = {int(mode): mode for mode in Mode}
-REASONS = {int(reason): reason for reason in Reason}
+VALID_ROBOTS: Set[str] = set()
+"""Robot ids that have passed `robot_name`, so that frequent messages need not call it."""
 
 
 def is_robot_id(text: str) -> bool:
@@ -76,11 +75,16 @@ def a_name(msg, field, value):
     return composed(short_text(msg, field, value))
 
 
+def at_most(msg: Any, field: str, values: Any, most: float, noun: str = 'entries') -> Any:
+    """Return a list or text of bounded length."""
+    if len(values) > most:
+        refuse(msg, field, f'{len(values)} {noun}; at most {most} are allowed')
+    return values
+
+
 def short_texts(msg, field, values, most):
     """Return a list of texts of bounded length."""
-    if len(values) > most:
-        refuse(msg, field, f'{len(values)} entries; at most {most} are allowed')
-    return tuple(short_text(msg, field, value) for value in values)
+    return tuple([short_text(msg, field, value) for value in at_most(msg, field, values, most)])
 
 
 def an_id(msg, field, value):
@@ -99,6 +103,8 @@ def robot_name(msg, value):
     """Return a robot id."""
     if not is_ros_name(value):
         refuse(msg, 'robot_id', f'{value[:80]!r} is not a valid robot id')
+    if len(VALID_ROBOTS) < LIST_MAX:
+        VALID_ROBOTS.add(value)
     return value
 
 

@@ -18,9 +18,10 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame, OdometryChildFrame
 from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.nodes.messages.laser_mounting import stated_pose
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.robot_wire import (
-    MotionWriter, odometry_frames, read_battery_bytes, read_load_reading, read_odometry_bytes,
-    read_pose, write_load_request, write_pose)
+    MotionWriter, read_battery, read_load_reading, read_odometry, read_pose, write_load_request,
+    write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -33,6 +34,7 @@ from robot_swarm_orch.nodes.robot.pose_sources import (
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.types import Odometry as Seen, Reason, Scan, STANDSTILL
 from robot_swarm_orch.util.metrics import Metrics
+from sensor_msgs.msg import BatteryState
 from std_msgs.msg import String
 
 # As fast as this, a scan must change from one to the next [m/s; rad/s].
@@ -124,7 +126,7 @@ class HostedRobot(FleetRobot):
         came = None if msg is None else self._heard(Reason.STALE_ODOM, self._read_odometry, msg)
         msg = self._battery_in.newest_bytes()
         if msg is not None:
-            heard = hear(read_battery_bytes, msg)
+            heard = hear(lambda data: read_battery(sensor_fields(data, BatteryState)), msg)
             self._battery = float('nan') if heard is None else heard
             if self._battery == self._battery:
                 self._battery_s = self._times()[0]
@@ -180,11 +182,11 @@ class HostedRobot(FleetRobot):
 
     def _read_odometry(self, data):
         """Return the odometry in some bytes, if its frames and its twist can be right."""
-        seen = read_odometry_bytes(data)
-        frame, child_frame = odometry_frames(data)
+        msg = sensor_fields(data, Odometry)
+        seen = read_odometry(msg)
         if self._odom_frame is not None:
-            self._odom_frame.check(frame.decode(errors='replace'))
-        self._child_frame.check(child_frame)
+            self._odom_frame.check(msg.header.frame_id)
+        self._child_frame.check(msg.child_frame_id)
         if self._twist is not None and self._twist.check(seen):
             refuse(_ODOMETRY, 'twist', self._twist.fault)
         return seen

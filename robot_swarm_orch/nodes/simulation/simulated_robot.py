@@ -5,15 +5,15 @@
 from dataclasses import replace
 from typing import Any, Callable, Optional
 
-from geometry_msgs.msg import Twist
+from geometry_msgs.msg import Twist, TwistStamped
 import numpy as np
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.packed import cdr
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.robot_wire import (
-    OdometryWriter, read_load_request, read_motion_bytes, ScanWriter, write_load_reading,
-    write_pose)
+    OdometryWriter, read_load_request, read_motion, ScanWriter, write_load_reading, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.simulation.settings import SimParams
@@ -35,13 +35,12 @@ class SimulatedRobot:
         """Open them on the robot's own node; `header(frame_id)` makes headers."""
         self.index, self.robot, self.node = index, robot, node
         base = f'{robot}/{options.base_frame}'
-        self._base_frame = base.encode()
         self._odom_out = endpoints.outlet(node, topics.ODOM)
         self._scan_out = endpoints.outlet(node, topics.SCAN)
         self._battery_out = endpoints.outlet(node, topics.BATTERY_STATE)
         self._load_out = endpoints.outlet(node, topics.LOAD_STATE)
-        self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL,
-                                           None if options.cmd_vel_stamped else Twist)
+        self._command: type = TwistStamped if options.cmd_vel_stamped else Twist
+        self._cmd_vel_in = endpoints.inbox(node, topics.CMD_VEL, self._command)
         self._load_in = endpoints.inbox(node, topics.LOAD_COMMAND)
         self._pose_out: Optional[Outlet] = None
         self._late_pose: Any = None
@@ -53,7 +52,6 @@ class SimulatedRobot:
         self._odometry = OdometryWriter(header(frame), base)
         self._scan: Optional[ScanWriter] = None
         self._scan_header = header(base)
-        self._stamped = options.cmd_vel_stamped
         self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
         self._header = header(base)
         self._load: Optional[LoadReading] = None
@@ -71,17 +69,15 @@ class SimulatedRobot:
         ros_s: the same moment in ROS time. With it the base times out by a command's stamp.
         """
         data = self._cmd_vel_in.newest_bytes()
-        if data is not None:
-            motion = wire.hear(read_motion_bytes, data, self._stamped)
-            if motion is not None:
-                world.command(self.index, motion, sent_s, self._age_s(data, ros_s))
+        msg = None if data is None else wire.hear(sensor_fields, data, self._command)
+        if msg is not None and (motion := wire.hear(read_motion, msg)) is not None:
+            world.command(self.index, motion, sent_s, self._age_s(msg, ros_s))
 
-    def _age_s(self, data: bytes, ros_s: Optional[float]) -> float:
+    def _age_s(self, msg: Any, ros_s: Optional[float]) -> float:
         """Return a command's age; 0 unless it is in the base's frame: teleop has another clock."""
-        if (ros_s is None or not (self._stamped and cdr.is_plain(data))
-                or cdr.string_at(data, cdr.FRAME_AT) != self._base_frame):
+        if ros_s is None or self._command is Twist or msg.header.frame_id != self._header.frame_id:
             return 0.0
-        return max(0.0, ros_s - cdr.stamp_s(data))
+        return max(0.0, ros_s - seconds_of(msg.header.stamp))
 
     def sense(self, world: World, ranges: np.ndarray) -> None:
         """Publish odometry and a scan; a load state too, if it changed."""

@@ -4,9 +4,8 @@
 Numbers straight from, and into, the bytes of serialized messages.
 
 Making a Python message object costs ten times as much as reading the dozen numbers that matter,
-and a fleet of 100 robots says some thousands of messages a second. So the busiest types (odometry,
-scan, cmd_vel) go this way where the encoding is plain CDR in little-endian order, which is what
-ROS 2 middlewares use; everything else takes the long way.
+and a fleet of 100 robots sends some thousands of messages a second. So the busiest types use
+`codec.py` where the encoding is plain CDR in little-endian order, which ROS 2 middlewares use.
 
 Layout (OMG DDS-RTPS 2.3, section 10.2): four bytes of header, then the fields in order, each
 number aligned to its size, counted from behind the header. A string is its length with a closing
@@ -20,11 +19,6 @@ STAMP = struct.Struct('<iI')
 LENGTH = struct.Struct('<I')
 HEADER_AT = 4
 FRAME_AT = 12
-
-
-def is_plain(data) -> bool:
-    """Return whether bytes are plain CDR in little-endian order."""
-    return data[:4] == PLAIN
 
 
 def aligned(offset: int, size: int) -> int:
@@ -48,7 +42,15 @@ def string_at(data, offset: int) -> bytes:
     return data[offset + 4:offset + 3 + LENGTH.unpack_from(data, offset)[0]]
 
 
-def stamp_s(data) -> float:
-    """Return the stamp of a message that begins with a Header [s]; raises struct.error."""
-    sec, nanosec = STAMP.unpack_from(data, HEADER_AT)
-    return (sec * 1_000_000_000 + nanosec) / 1_000_000_000
+def strings(*texts: str) -> bytes:
+    """Return strings that follow each other from an aligned offset; each ends at a NUL in it."""
+    data = b''
+    for text in texts:
+        encoded = text.encode().partition(b'\0')[0]
+        data += bytes(-len(data) % 4) + LENGTH.pack(len(encoded) + 1) + encoded + b'\0'
+    return data
+
+
+def padded(data: bytes, size: int, at: int) -> bytes:
+    """Return bytes that begin at an offset, with the padding for a number of `size` bytes."""
+    return data + bytes((HEADER_AT - at - len(data)) % size)

@@ -13,15 +13,13 @@ from typing import Any, Dict, Tuple
 
 from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
-from robot_swarm_orch.nodes.messages.packed.cdr import HEADER_AT, LENGTH
-from robot_swarm_orch.nodes.messages.packed.flat import Flat
+from robot_swarm_orch.nodes.messages.packed.cdr import HEADER_AT, LENGTH, padded, PLAIN, strings
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import PAYLOAD_MAX
 from robot_swarm_orch.raft import decode, encode, MalformedMessage
 
-_HEAD = Flat('$$$$B0')
 _GROUP = Struct('<Q')
-_UNSIGNED = Flat('$0').write('', 0)[HEADER_AT:]
+_UNSIGNED = padded(strings(''), 4, HEADER_AT) + LENGTH.pack(0)
 # What lies between payload and group, by the length so far modulo 8.
 _BETWEEN = tuple(bytes(-at % 4) + _UNSIGNED + bytes((at + -at % 4) % 8) for at in range(8))
 
@@ -59,5 +57,5 @@ class Envelopes:
         return self._wire.read_raft(msg, self._cluster_id), msg.group_id
 
     def _head(self, sender: str, to: str) -> bytes:
-        return _HEAD.write(self._wire.site_id, self._cluster_id, sender, to, RaftMessage.VERSION,
-                           0)[:-LENGTH.size]
+        names = strings(self._wire.site_id, self._cluster_id, sender, to)
+        return padded(PLAIN + names + bytes((RaftMessage.VERSION,)), 4, 0)

@@ -16,17 +16,14 @@ def write_transforms(stamp: Time, edges: Sequence[Tuple[str, str, Sequence[float
     """Return the message of (parent, child, (x, y, z, quaternion x, y, z, w)) at one time."""
     time = cdr.STAMP.pack(stamp.sec, stamp.nanosec)
     parts = [cdr.PLAIN, cdr.LENGTH.pack(len(edges))]
-    offset = 4  # modulo 8: the first transform follows the count, the others follow doubles
+    offset = 16  # of the frames, modulo 8: first behind the count, later behind doubles
     for parent, child, transform in edges:
         parts += (time, _frames(parent, child, offset), _TRANSFORM.pack(*transform))
-        offset = 0
+        offset = 12
     return b''.join(parts)
 
 
 @lru_cache(maxsize=1 << 15)
 def _frames(parent: str, child: str, offset: int) -> bytes:
     """Return two strings that begin at an offset, padded for the doubles that follow."""
-    data = b''
-    for name in (parent.encode(), child.encode()):
-        data += bytes(-len(data) % 4) + cdr.LENGTH.pack(len(name) + 1) + name + b'\0'
-    return data + bytes(-(offset + len(data)) % 8)
+    return cdr.padded(cdr.strings(parent, child), 8, offset)
