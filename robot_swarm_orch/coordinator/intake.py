@@ -3,6 +3,7 @@
 """The door for orders: what is refused before it reaches the log, and why."""
 
 from dataclasses import fields, replace
+from itertools import islice
 import re
 
 from robot_swarm_orch.domain.action_parameters import faults_of, PLAIN, Work
@@ -68,8 +69,7 @@ def _faults(order, site, robots, inspect_places_max):
         return [Fault(f'it requires more than {CHOICES_MAX} tools and actions', 'tools')]
     if order.kind != OrderKind.SEQUENCE:
         return _faults_of_part(order, site) or _faults_of_load(order, order.load_id, site)
-    why_not = _why_wrong_fields(order)
-    faults = [Fault(why_not)] if why_not else _faults_of_work(order)
+    faults = _faults_of_fields(order) or _faults_of_work(order)
     if faults:
         return faults
     for number, leg in enumerate(order.legs):
@@ -140,10 +140,7 @@ def why_none(order_id, reason):
 
 def _faults_of_part(part, site):
     """Return what is wrong with an order or leg that is no sequence."""
-    why_not = _why_wrong_fields(part)
-    if why_not:
-        return [Fault(why_not)]
-    faults = _faults_of_work(part)
+    faults = _faults_of_fields(part) or _faults_of_work(part)
     if faults:
         return faults
     if part.kind == OrderKind.MOVE:
@@ -239,25 +236,26 @@ def _numbered(field, names):
     return {f'{field}/{number}': name for number, name in enumerate(names)}
 
 
-def _why_wrong_fields(part):
+def _faults_of_fields(part):
     """
-    Return which field an order or leg of this kind lacks, or can't have; '' if none.
+    Return which field an order or leg of this kind lacks, or can't have.
 
     What would be left out silently is refused: whoever gives a pick expects that a load is moved.
     """
     needs = _NEEDS.get(part.kind)
     if needs is None:
-        return f'unknown kind {int(part.kind)}'
+        return [Fault(f'unknown kind {int(part.kind)}')]
     for name in needs:
         if not getattr(part, name, ()):
             what = (f'1 to {_LEGS_AT_MOST} places' if name == 'places' else
                     name if name in _MANY else f'a {name}')
-            return f'{_a(part.kind)} needs {what}'
+            return [Fault(f'{_a(part.kind)} needs {what}')]
     for name, kind in _MEANT.items():
         if getattr(part, name, ()) and name not in (*needs, *_MAY_HAVE.get(part.kind, ())):
             out = 'them' if name in _MANY else 'it'
-            return f'{_a(part.kind)} takes no {name}: leave {out} out, or order {_a(kind)}'
-    return ''
+            return [Fault(f'{_a(part.kind)} takes no {name}: leave {out} out, or order '
+                          f'{_a(kind)}')]
+    return []
 
 
 def _a(kind):
@@ -273,14 +271,9 @@ def why_no_load_place(name, site):
 
 def _wrong_places(names, site, *wanted):
     """Return what is wrong with some places, given by member; of many the first few."""
-    faults = []
-    for where, name in names.items():
-        why_not = _why_no_place(name, site, *wanted)
-        if why_not:
-            faults.append(Fault(why_not, where))
-        if len(faults) == _NAMED_AT_MOST:
-            break
-    return faults
+    faults = (Fault(why_not, where) for where, name in names.items()
+              if (why_not := _why_no_place(name, site, *wanted)))
+    return list(islice(faults, _NAMED_AT_MOST))
 
 
 def _why_no_place(name, site, kinds=tuple(PlaceKind), purpose=''):

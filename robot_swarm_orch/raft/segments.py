@@ -153,7 +153,7 @@ class SnapshotFile:
         try:
             return self._step()
         except OSError:
-            self._close()
+            self.release()
             raise
 
     def _step(self):
@@ -169,7 +169,7 @@ class SnapshotFile:
             write_all(self._disk, self._descriptor, self._to_write.pop())
             self._disk.sync(self._descriptor)
         else:
-            self._close()
+            self.release()
             self._disk.rename(self._path + '.tmp', self._path)
             self._disk.sync_folder(self._directory)
             self._is_safe = True
@@ -177,9 +177,6 @@ class SnapshotFile:
 
     def release(self) -> None:
         """Close the file, so that removing it frees its space."""
-        self._close()
-
-    def _close(self):
         descriptor, self._descriptor = self._descriptor, None
         if descriptor is not None:
             self._disk.close(descriptor)
@@ -187,7 +184,7 @@ class SnapshotFile:
     def abandon(self) -> None:
         """Remove what is written; nobody wants it any more."""
         if self._descriptor is not None:
-            self._close()
+            self.release()
             self._disk.unlink(self._path + '.tmp')
 
 

@@ -11,6 +11,7 @@ the values in (g^(i-1), g^i], told by its midpoint 2 g^i / (g + 1)).
 """
 
 from bisect import bisect_left
+from itertools import accumulate
 import json
 from math import ceil, inf, log
 from typing import Iterable, Mapping, Optional
@@ -41,7 +42,7 @@ class Histogram:
         if not -inf < value < inf:
             return
         if value < _SMALLEST:
-            index = _index(_SMALLEST)
+            index = ceil(log(_SMALLEST) * _PER_LOG)
         else:
             index = ceil(log(value) * _PER_LOG)
             self.total += value
@@ -79,10 +80,7 @@ class Histogram:
         if not self.count:
             return None
         ordered = sorted(self.buckets)
-        below, running = [], 0
-        for index in ordered:
-            running += self.buckets[index]
-            below.append(running)
+        below = list(accumulate(self.buckets[index] for index in ordered))
         rank = min(self.count, max(1, ceil(fraction * self.count)))
         index = ordered[bisect_left(below, rank)]
         return min(GROWTH ** index * _MIDPOINT, self.largest)
@@ -96,9 +94,7 @@ class Histogram:
 
     def to_plain(self) -> list:
         """Return the histogram as a list that JSON can carry, in one canonical order."""
-        flat = []
-        for index in sorted(self.buckets):
-            flat += (index, self.buckets[index])
+        flat = [number for pair in sorted(self.buckets.items()) for number in pair]
         return [self.count, self.total, self.largest, flat]
 
     @classmethod
@@ -119,11 +115,6 @@ class Histogram:
         except (TypeError, ValueError) as error:
             raise WireError(f'not a histogram: {error}') from error
         return histogram
-
-
-def _index(value: float) -> int:
-    """Return the bucket of a positive value."""
-    return ceil(log(value) * _PER_LOG)
 
 
 class Metrics:

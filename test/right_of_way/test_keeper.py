@@ -76,7 +76,7 @@ def test_a_node_has_one_owner_whatever_the_log_says(log):
 @settings(max_examples=80, deadline=None)
 @given(st.lists(acts, max_size=25))
 def test_equal_logs_give_equal_digests(log):
-    assert fold(log).digest() == fold(log).digest()
+    assert fold(log).to_plain() == fold(log).to_plain()
 
 
 @settings(max_examples=80, deadline=None)
@@ -84,10 +84,10 @@ def test_equal_logs_give_equal_digests(log):
 def test_a_restored_copy_goes_on_like_the_original(before, after):
     original = fold(before)
     copy = Keeper.from_plain(unpack(pack(original.to_plain())))
-    assert copy.digest() == original.digest()
+    assert copy.to_plain() == original.to_plain()
     for act, *arguments in after:
         assert getattr(original, act)(*arguments) == getattr(copy, act)(*arguments)
-    assert copy.digest() == original.digest()
+    assert copy.to_plain() == original.to_plain()
 
 
 def test_all_rows_free_before_any_row_gives():
@@ -140,9 +140,9 @@ def test_reports_of_an_incarnation_that_nobody_gave_do_not_count():
 
 def test_registering_the_same_boot_again_changes_nothing():
     keeper = joined(0)
-    before = keeper.digest()
+    before = keeper.to_plain()
     assert keeper.register_boot('r0', 1) == ''
-    assert keeper.digest() == before
+    assert keeper.to_plain() == before
 
 
 def test_enrolment_on_a_held_node_is_refused_with_the_holders_name():
@@ -194,9 +194,9 @@ def test_clearing_again_lets_blocked_nodes_go():
 
 def test_a_clearance_that_names_anothers_node_is_refused_whole():
     keeper = joined(0, 5)
-    before = keeper.digest()
+    before = keeper.to_plain()
     assert 'reserved by r1' in keeper.clear('r0', (0, 5))
-    assert keeper.digest() == before
+    assert keeper.to_plain() == before
 
 
 def test_another_roadmap_is_refused():

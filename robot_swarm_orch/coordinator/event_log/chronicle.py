@@ -12,6 +12,7 @@ Indices are those of the Raft log, so they mean the same on every replica.
 
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import islice
 from typing import Dict, Iterator, List, Optional, Tuple
 import zlib
 
@@ -24,7 +25,8 @@ from robot_swarm_orch.coordinator.event_log.order_search import OrderFinder
 from robot_swarm_orch.coordinator.event_log.wording import (
     event_at, events_of, gap_line, line_of, who_of)
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
-from robot_swarm_orch.domain.orders import LogLine, OrderEvent
+from robot_swarm_orch.coordinator.state.saga import PUBLIC
+from robot_swarm_orch.domain.orders import LogLine, OrderEvent, OrderSearch
 from robot_swarm_orch.raft import Entry
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.codec import unpack
@@ -158,16 +160,8 @@ class Chronicle(OrderFinder, LoadHistory):
 
         states: only those in one of these `saga.State`; robot, client: only theirs; '' for any.
         """
-        query, values = 'SELECT record FROM ended WHERE order_id > ?', [after]
-        if states:
-            query += f' AND state IN ({", ".join("?" * len(states))})'
-            values += [int(state) for state in states]
-        for column, value in (('robot', robot), ('client', client)):
-            if value:
-                query += f' AND {column} = ?'
-                values.append(value)
-        return [unpack(record) for record, in self._rows(
-            query + ' ORDER BY order_id LIMIT ?', *values, limit)]
+        search = OrderSearch(tuple(PUBLIC[state] for state in states), robot, client, after=after)
+        return list(islice(self.find_orders(search, lambda order: True), limit))
 
     def order_changes(self, states) -> Iterator[Tuple[str, int, int, object]]:
         """

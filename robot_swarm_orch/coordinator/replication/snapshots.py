@@ -27,17 +27,14 @@ class Snapshots:
         """Begin behind the state's index, which a snapshot covers."""
         self._every, self._raft, self._store = every, raft, store
         self._frozen = self._draft = None
-        self._begin(state)
-
-    def _begin(self, state):
-        self._state, self._index = state, state.index
+        self.restart(state)
 
     def restart(self, state) -> None:
         """Go on with another state, from a leader's snapshot; drop what is under way."""
         if self._draft is not None:
             self._draft.abandon()
         self._frozen = self._draft = None
-        self._begin(state)
+        self._state, self._index = state, state.index
 
     def step(self) -> Optional[Tuple[Snapshot, int]]:
         """

@@ -32,11 +32,8 @@ direction in which they are shut: which edge a robot would take to a node is for
 say, so the leader sees to them (`traffic.py`).
 """
 
-from hashlib import blake2b
-
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import first_seq, incarnation_of
-from robot_swarm_orch.util.codec import pack
 
 NOBODY = 0
 """The boot id of a robot that has no registered boot."""
@@ -319,7 +316,3 @@ class Keeper:
         for node, (number, entry) in plain[10] if len(plain) > 10 else ():
             keeper._name(number, node, entry)
         return keeper
-
-    def digest(self):
-        """Return 16 bytes that differ for different states."""
-        return blake2b(pack(self.to_plain()), digest_size=16).digest()

@@ -13,6 +13,7 @@ A robot that is silent, or can't leave what goes, holds the last step up, and is
 limit takes its place: a person clears it, or brings it out.
 """
 
+from dataclasses import dataclass, field
 from typing import (
     Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Protocol, Set, Tuple, Union)
 
@@ -36,6 +37,7 @@ class Former(NamedTuple):
     note: str
 
 
+@dataclass
 class Versions:
     """
     The versions of the site that matter to robots now.
@@ -45,15 +47,13 @@ class Versions:
     nothing changes; `is_told`; `taken` (robot -> the boot that has gone over); `history`.
     """
 
-    def __init__(self) -> None:
-        """Begin with the site that the log was laid for."""
-        self.number = 0
-        self.now: Optional[Drawing] = None
-        self.before: Optional[Drawing] = None
-        self.coming: Optional[events.SiteProposed] = None
-        self.is_told = False
-        self.taken: Dict[str, int] = {}
-        self.history: Tuple[Former, ...] = ()
+    number: int = 0
+    now: Optional[Drawing] = None
+    before: Optional[Drawing] = None
+    coming: Optional[events.SiteProposed] = None
+    is_told: bool = False
+    taken: Dict[str, int] = field(default_factory=dict)
+    history: Tuple[Former, ...] = ()
 
     def hashes(self, keeper: Keeper) -> Set[int]:
         """Return the versions that a robot may drive by."""
@@ -75,13 +75,10 @@ class Versions:
     @classmethod
     def from_plain(cls, plain: tuple) -> 'Versions':
         """Return what `to_plain` described."""
-        versions = cls()
         for number, now, before, coming, is_told, taken, history in plain:
-            versions.number, versions.now, versions.before = number, now, before
-            versions.coming, versions.is_told = coming, is_told
-            versions.taken = dict(taken)
-            versions.history = tuple(Former(*line) for line in history)
-        return versions
+            return cls(number, now, before, coming, is_told, dict(taken),
+                       tuple(Former(*line) for line in history))
+        return cls()
 
 
 class Fleet(BaseFleet, Protocol):
