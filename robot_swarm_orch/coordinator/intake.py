@@ -8,7 +8,7 @@ import re
 
 from robot_swarm_orch.domain.action_parameters import faults_of, PLAIN, Work
 from robot_swarm_orch.domain.error_codes import ALSO, code_of, coded, Fault, Refusal, words_of
-from robot_swarm_orch.domain.orders import AFTER_MAX, CHOICES_MAX, is_group
+from robot_swarm_orch.domain.orders import ADDED_FIELDS, AFTER_MAX, CHOICES_MAX, is_group
 from robot_swarm_orch.domain.recurrence import ID_MAX, rule_of
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.types import content_digest, OrderKind, OrderState, OrderStatus
@@ -86,6 +86,10 @@ def _faults(order, site, robots, inspect_places_max):
 
 def _faults_of_terms(order):
     """Return what is wrong with what an order has to do with others and with time."""
+    for name, value in order.added:
+        low, high = (ADDED_FIELDS[name].metadata[end] for end in ('low', 'high'))
+        if low is not None and value < low or high is not None and value > high:
+            return [Fault(f'{name} is {value}: it must be between {low} and {high}', name)]
     if order.group and not is_group(order.group):
         return [Fault(f'group {order.group[:80]!r} must be a name of 1 to 64 characters without '
                       '/ \\ and %', 'group')]

@@ -6,7 +6,7 @@ from dataclasses import astuple, dataclass, field, fields, replace
 from enum import IntEnum
 from hashlib import blake2b
 import re
-from typing import Any, Dict, Iterable, Optional, Tuple
+from typing import Any, Iterable, Optional, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters, PLAIN, Work
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -120,7 +120,7 @@ class OrderSpec:
     appointment_s: float = 0.0
     repeat: str = ''
     work: Work = PLAIN
-    # New fields go here, each a bool, int, float or str with a default: see `ADDED_FIELDS`.
+    # New fields go here, each a bool, int, float or str from `config.param`: see `ADDED_FIELDS`.
 
     @property
     def only_asks(self) -> bool:
@@ -130,8 +130,8 @@ class OrderSpec:
     @property
     def added(self) -> Parameters:
         """Return (name, value) of the `ADDED_FIELDS` that differ from their defaults."""
-        return tuple([(name, type(default)(getattr(self, name)))
-                      for name, default in ADDED_FIELDS.items() if getattr(self, name) != default])
+        return tuple([(name, type(one.default)(getattr(self, name)))
+                      for name, one in ADDED_FIELDS.items() if getattr(self, name) != one.default])
 
     @property
     def terms(self) -> tuple:
@@ -145,9 +145,9 @@ class OrderSpec:
         return terms if any(terms) else ()
 
 
-_DEFAULTS = {one.name: one.default for one in fields(OrderSpec)}
-ADDED_FIELDS: Dict[str, Any] = dict(list(_DEFAULTS.items())[list(_DEFAULTS).index('work') + 1:])
-"""Defaults of the fields behind `work`, which messages, HTTP and the log carry by name."""
+_LAST_RELEASED = OrderSpec.__match_args__.index('work')
+ADDED_FIELDS = {one.name: one for one in fields(OrderSpec)[_LAST_RELEASED + 1:]}
+"""The fields behind `work`: HTTP, messages and the log carry them by name."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,8 +8,12 @@ from tempfile import TemporaryDirectory
 
 import pytest
 from robot_swarm_orch.cli import parser
+from robot_swarm_orch.config import param
+from robot_swarm_orch.coordinator.intake import why_refused
 from robot_swarm_orch.coordinator.state.order_forms import order_asked, order_placed, record_of
 from robot_swarm_orch.domain.action_parameters import Work
+from robot_swarm_orch.domain.orders import ADDED_FIELDS
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Confirm, content_digest, Leg, Order, OrderKind
 from robot_swarm_orch.util.codec import pack, unpack
 
@@ -82,6 +86,8 @@ def test_a_form_of_an_order_carries_every_field(form, without):
     same = form(ORDER)
     lost = {field.name for field in fields(Order)
             if getattr(same, field.name) != getattr(ORDER, field.name)}
+    if form in (through_a_spreadsheet, by_command):  # these need not offer a newer field
+        lost -= ADDED_FIELDS.keys()
     assert lost == without, f'{form.__name__}: these fields get lost, or are carried again'
 
 
@@ -89,6 +95,28 @@ def test_the_order_that_goes_through_all_forms_says_something_in_every_field():
     silent = [field.name for field in fields(Order) if field.default is not MISSING
               and getattr(ORDER, field.name) == field.default]
     assert not silent, 'give ORDER a value there, or nobody notices who forgets it'
+
+
+@pytest.fixture
+def added_order(monkeypatch):
+    """Return an order whose mass counts as a field that was added."""
+    monkeypatch.setitem(ADDED_FIELDS, 'load_mass_kg', param(0.0, 'mass [kg]', 0.0, 10.0))
+    return Order('o', 't', OrderKind.GO, '', 'b', load_mass_kg=12)
+
+
+def test_an_added_field_travels_in_the_terms_and_is_validated(added_order):
+    pytest.importorskip('rclpy', reason='rclpy is not installed')
+    from robot_swarm_orch.nodes.messages.wire import Wire
+    wire = Wire('s', 10)
+    assert added_order.terms and not replace(added_order, load_mass_kg=0.0).terms
+    terms = wire.write_terms(added_order)
+    assert wire.read_terms(terms)['load_mass_kg'] == 12.0
+    assert 'load_mass_kg is 12.0: it must be between 0.0 and 10.0' in why_refused(
+        added_order, None)
+    parameter, = terms.work[0].parameters
+    for parameter.name, parameter.value.type in (('load_mass_kg', 1), ('priority', 3)):
+        with pytest.raises(WireError, match='must have fields of an order, with their types'):
+            wire.read_terms(terms)
 
 
 def test_two_orders_are_the_same_if_they_ask_for_the_same():

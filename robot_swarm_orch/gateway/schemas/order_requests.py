@@ -5,7 +5,9 @@
 import struct
 from typing import Annotated, Any, Dict, List, Literal, Optional, TYPE_CHECKING, Union
 
-from pydantic import ConfigDict, Discriminator, Field, model_validator, PlainValidator, Tag
+from pydantic import (
+    AfterValidator, ConfigDict, create_model, Discriminator, Field, model_validator,
+    PlainValidator, Tag)
 from robot_swarm_orch.domain.action_parameters import (
     PARAMETERS_MAX, parameters_of, why_no_value, Work)
 from robot_swarm_orch.domain.confirmations import Confirm, PROMPT_MAX, TIMEOUT_MAX_S, TIMEOUT_S
@@ -98,7 +100,14 @@ class GivenLeg(GivenWork):
                    tuple(self.alternates), tuple(self.places), self.load_id, self.work())
 
 
-class GivenOrder(GivenWork):
+_Added: Any = create_model('_Added', __base__=Given, **{  # type: ignore[call-overload]
+    name: (Annotated[one.type, Field(ge=one.metadata['low'], le=one.metadata['high']),
+                     AfterValidator(_parameter)],
+           Field(one.default, description=one.metadata['doc']))
+    for name, one in ADDED_FIELDS.items()})
+
+
+class GivenOrder(_Added, GivenWork):
     """An order to submit. The required fields depend on its kind."""
 
     model_config = ConfigDict(extra='forbid', strict=True, json_schema_extra={'examples': [

@@ -99,7 +99,8 @@ class ToldLeg(ToldWork):
 
 
 _Added: Any = create_model('_Added', **{  # type: ignore[call-overload]
-    name: (type(default), default) for name, default in ADDED_FIELDS.items()})
+    name: (one.type, Field(one.default, description=one.metadata['doc']))
+    for name, one in ADDED_FIELDS.items()})
 
 
 class ToldOrder(_Added, ToldLeg):

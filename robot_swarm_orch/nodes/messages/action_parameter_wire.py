@@ -88,6 +88,7 @@ def read_work(msg: Any, told: Sequence[OrderWork]) -> Dict[str, Any]:
         refuse(msg, 'work', 'it names a leg twice, or a leg that does not exist')
     added = found.pop(_ADDED, None)
     if added and not (added.parameters and all(
-            type(value) is type(ADDED_FIELDS.get(name)) for name, value in added.parameters)):
+            name in ADDED_FIELDS and type(value) is type(ADDED_FIELDS[name].default)
+            for name, value in added.parameters)):
         refuse(msg, 'work', f'leg {_ADDED} must have fields of an order, with their types')
     return dict(added.parameters if added else (), works=tuple(found.items()))
