@@ -72,7 +72,6 @@ class Bend:
         size = tangent_m / (x[-1] - y[-1] / tan(turn_rad))
         self.turn_rad, self.tangent_m, self.length_m = turn_rad, tangent_m, float(size)
         self.x_m, self.y_m, self.yaw_rad, self.bend_radpm = x * size, y * size, yaw, bend / size
-        self.cuts_m = float(outside_m(self.x_m - tangent_m, self.y_m, room_m, turn_rad).max())
         self.speed_mps = self._speeds(room_m, config)
 
     def _speeds(self, room_m: float, config: RobotConfig) -> np.ndarray:

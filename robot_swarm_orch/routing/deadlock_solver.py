@@ -99,16 +99,6 @@ def solve(graph: MoveGraph, problem: Problem) -> Work[Optional[Moves]]:
     return _Solver(graph, problem).run()
 
 
-def finish(work: Work[_T]) -> _T:
-    """Run a computation to its end, and return its result."""
-    while True:
-        try:
-            next(work)
-        except StopIteration as end:
-            result: _T = end.value
-            return result
-
-
 class _Solver:
     """One search."""
 

@@ -20,6 +20,7 @@ from typing import Collection, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.routing import route_search
 from robot_swarm_orch.routing.corner_curves import corner_time_s, obtuse_time_s, RIGHT_RAD
 from robot_swarm_orch.routing.look_ahead import LookAhead, Table
@@ -34,11 +35,6 @@ _TABLES_BYTES = 64 << 20
 _TABLES_MIN = 64
 # Goals whose costs from many starts are looked up in one go.
 _AT_ONCE = 16
-
-
-def wrap_rad(angle: float) -> float:
-    """Return the same angle in -pi to pi."""
-    return (angle + pi) % (2.0 * pi) - pi
 
 
 def ramp_time_s(way: float, speed: float, speed_up: float, slow_down: float) -> float:
@@ -395,9 +391,3 @@ class Planner:
                blocked_edges: Collection[Tuple[int, int]] = ()) -> float:
         """Return the cost of a route [s], inf if there is no way."""
         return self.table(goal, penalties, blocked_edges, from_node).cost_s(from_node, yaw_rad)
-
-
-def route_table(site: Site, goal: int, robot: RobotConfig,
-                node_cost_s: Optional[Mapping[int, float]] = None) -> RouteTable:
-    """Return one distance table; keep a `Planner` where more than one is needed."""
-    return Planner(site, robot).table(goal, node_cost_s)

@@ -23,9 +23,8 @@ from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
 from robot_swarm_orch.routing.sidings import find_sidings, is_strongly_connected, siding_sites
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import some
-from robot_swarm_orch.site.streets import bridges
 from robot_swarm_orch.types import Nodes
-from robot_swarm_orch.util.graphs import adjacency
+from robot_swarm_orch.util.graphs import adjacency, bridges
 
 _ADVICE_MAX = 5
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
-from typing import Callable, Iterator, List, Mapping, Optional
+from typing import Callable, Iterable, Iterator, List, Mapping, Optional
 
 from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
@@ -272,8 +272,7 @@ class Cluster:
         self._tick_robots(self.due_robots())
         if self.client is not None and self.steps % 10 == 0:
             for order in self.client.submissions(self.now_s):
-                for name in self.hosts:
-                    self.network.send(self.now_s, 'client', name, ('submit', order), True)
+                self._send(self.hosts, 'client', ('submit', order), True)
         self.judges.stepped()
 
     def due_robots(self) -> list:
@@ -283,13 +282,17 @@ class Cluster:
 
     def call(self, number: int, order) -> None:
         """Send a customer's call, an order to hand in or to ask about, to all coordinators."""
-        for name in self.hosts:
-            self.network.send(self.now_s, 'customers', name, ('call', (number, order)), True)
+        self._send(self.hosts, 'customers', ('call', (number, order)), True)
 
     def act(self, number: int, act) -> None:
         """Send a customer's act on an order to all coordinators."""
-        for name in self.hosts:
-            self.network.send(self.now_s, 'customers', name, ('act', (number, act)), True)
+        self._send(self.hosts, 'customers', ('act', (number, act)), True)
+
+    def _send(self, receivers: Iterable[str], sender: str, item, reliable: bool = False) -> None:
+        """Send a message to each of some endpoints, except the sender."""
+        for name in receivers:
+            if name != sender:
+                self.network.send(self.now_s, sender, name, item, reliable)
 
     def _move_world(self):
         """Move the world on and judge what happened."""
@@ -297,8 +300,7 @@ class Cluster:
         step_s = self.now_s - self.world.time_s
         self.world.step(step_s)
         for state in self.doors.step(self.now_s, step_s, self.world.x, self.world.y):
-            for host in self.hosts:
-                self.network.send(self.now_s, 'doors', host, ('hear_device', state))
+            self._send(self.hosts, 'doors', ('hear_device', state))
         self.world.ride(self.doors.rides)
         self.world.show_doors(self.doors)
         between = perf_counter()
@@ -453,11 +455,9 @@ class Cluster:
                 if isinstance(request_id, tuple):
                     send(now, name, 'customers', ('told', (request_id[1], done, reason)), True)
         if outputs.call is not None:
-            for robot in outputs.call.robots:
-                send(now, name, robot, ('call', outputs.call))
+            self._send(outputs.call.robots, name, ('call', outputs.call))
         if outputs.view is not None:
-            for robot in self.robots:
-                send(now, name, robot, ('view', outputs.view))
+            self._send(self.robots, name, ('view', outputs.view))
         for request in outputs.devices:
             send(now, name, 'doors', (None, request))
         if outputs.site is not None:
@@ -465,8 +465,7 @@ class Cluster:
             if site is not self.world.site and name == self.leader():
                 self.world.change_site(site)
                 self.doors.change_site(site)
-            for robot in self.robots:
-                send(now, name, robot, ('site', outputs.site))
+            self._send(self.robots, name, ('site', outputs.site))
         if self.overhear is not None:
             self.overhear(name, outputs)
 
@@ -484,12 +483,9 @@ class Cluster:
             alive += [self.seconds[name] for name in names if name in self.seconds]
         if not alive:
             return
-        if not self.options.scans:
-            for robot in alive:
-                self._tick_robot(robot, None)
-            return
         started = perf_counter()
-        scans = self.world.scans([robot.index for robot in alive])
+        scans = (self.world.scans([robot.index for robot in alive]) if self.options.scans
+                 else [None] * len(alive))
         self.cpu_s['world'] += perf_counter() - started
         for robot, ranges in zip(alive, scans):
             self._tick_robot(robot, ranges)
@@ -618,28 +614,19 @@ class Cluster:
         """Send everything but the velocity."""
         if outputs.load_request is not None:
             robot.hardware.request(outputs.load_request)
-        send, now, name = self.network.send, self.now_s, robot.name
+        send, name = self._send, robot.name
         if outputs.report is not None:
-            for host in self.hosts:
-                send(now, name, host, ('hear_report', outputs.report))
+            send(self.hosts, name, ('hear_report', outputs.report))
         if outputs.bid is not None:
-            for host in self.hosts:
-                send(now, name, host, ('hear_bid', outputs.bid))
+            send(self.hosts, name, ('hear_bid', outputs.bid))
         if outputs.news is not None:
-            for other in self.robots:
-                if other != name:
-                    send(now, name, other, ('news', outputs.news))
-            for host in self.hosts:
-                send(now, name, host, ('news', outputs.news))
+            send((*self.robots, *self.hosts), name, ('news', outputs.news))
         for ack in outputs.acks:
-            for host in self.hosts:
-                send(now, name, host, ('hear_ack', ack), True)
+            send(self.hosts, name, ('hear_ack', ack), True)
         if outputs.state is not None and robot.program.tells(outputs.state):
-            send(now, name, 'peers', ('peer', outputs.state))
+            send(('peers',), name, ('peer', outputs.state))
             if outputs.state.roster:
-                for other in self.robots:
-                    if other != name:
-                        send(now, name, other, ('words', outputs.state))
+                send(self.robots, name, ('words', outputs.state))
 
     def stuck(self, patience_s: float = 60.0) -> list:
         """Return the robots that have somewhere to go and have stood for long."""

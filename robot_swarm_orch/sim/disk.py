@@ -82,7 +82,7 @@ class _File:
         image = bytearray(self.kept[:size])
         filler = rng.choice((bytes, rng.randbytes))
         image.extend(filler(size - len(image)))
-        for sector in self._arrived(rng, sorted(unsafe)):
+        for sector in _arrived(rng, sorted(unsafe)):
             at = sector * sector_bytes
             end = min(at + sector_bytes, size, len(self.seen))
             if rng.random() < 0.1:
@@ -93,12 +93,12 @@ class _File:
         self.dirty.clear()
         self.doubtful.clear()
 
-    @staticmethod
-    def _arrived(rng, sectors):
-        """Return which sectors reached the disk: a first part of them, or any."""
-        if rng.random() < 0.5:
-            return sectors[:rng.randint(0, len(sectors))]
-        return [sector for sector in sectors if rng.random() < 0.5]
+
+def _arrived(rng, writes):
+    """Return which writes reached the disk: a first part of them, or any."""
+    if rng.random() < 0.5:
+        return writes[:rng.randint(0, len(writes))]
+    return [write for write in writes if rng.random() < 0.5]
 
 
 class SimDisk:
@@ -136,7 +136,7 @@ class SimDisk:
 
     def crash(self, rng):
         """Let the computer lose power and come back; `rng` decides what was not yet safe."""
-        for changes in self._survivors(rng):
+        for _, changes in _arrived(rng, self._pending):
             _apply(self._kept, changes)
         for path in sorted(self._kept):
             if not self._is_reachable(path):
@@ -147,13 +147,6 @@ class SimDisk:
         self._pending.clear()
         self.kill()
 
-    def _survivors(self, rng):
-        """Return the changes of names that reached the disk: the first ones, or any."""
-        changes = [changes for _, changes in self._pending]
-        if rng.random() < 0.5:
-            return changes[:rng.randint(0, len(changes))]
-        return [change for change in changes if rng.random() < 0.5]
-
     def _is_reachable(self, path):
         return path == '/' or (os.path.dirname(path) in self._kept
                                and self._is_reachable(os.path.dirname(path)))
@@ -161,7 +154,7 @@ class SimDisk:
     def flip(self, path, offset, mask=0x10):
         """Let bits of one byte rot, on the disk and in what programs see."""
         file = self._file(path)
-        for image in {id(image): image for image in (file.seen, file.kept)}.values():
+        for image in (file.seen, file.kept):
             if offset < len(image):
                 image[offset] ^= mask
 

@@ -9,13 +9,13 @@ code. `cluster.Cluster(leader=errands.lead)` runs it.
 """
 
 from dataclasses import dataclass, field
-from math import atan2
 from typing import Dict, Iterator, List, Mapping, Tuple
 from uuid import UUID
 
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.routing.planning import drive_time_s, Planner
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.sim.ghost import drive_alone, heading_of
 from robot_swarm_orch.types import CommandKind
 
 
@@ -91,19 +91,12 @@ def alone(planner: Planner, starts, goals: Mapping[str, Iterator[int]], duration
     """
     reached, site = [], planner.site
     for robot, node in starts:
-        now, yaw = 0.0, _heading(site, node, site.successors[node][0])
+        now, yaw = 0.0, heading_of(site, node, site.successors[node][0])
         for goal in goals[robot]:
-            route = planner.route(node, yaw, goal)
-            if len(route) > 1:
-                now += drive_time_s(site, route, yaw, planner.robot)
-                yaw = _heading(site, *route[-2:])
+            leg_s, yaw = drive_alone(planner, node, yaw, goal)
+            now += leg_s
             if now > duration_s:
                 break
             node = goal
             reached.append((now, robot, goal))
     return reached
-
-
-def _heading(site, a, b):
-    dx, dy = site.xy[b] - site.xy[a]
-    return atan2(dy, dx)

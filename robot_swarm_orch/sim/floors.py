@@ -12,7 +12,7 @@ again, and every order that was handed in must end.
 """
 
 import argparse
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 import random
 import sys
 from time import perf_counter
@@ -125,8 +125,7 @@ class _Orders(OrderStream):
         is_across = self._rng.random() < self._share
         drop = self._rng.choice([name for name in self._of
                                  if name.startswith(here) != is_across])
-        return Order(order_id=order.order_id, trace_id=order.trace_id, kind=order.kind,
-                     pick=order.pick, drop=drop)
+        return replace(order, drop=drop)
 
 
 class _Run:

@@ -51,6 +51,20 @@ class _Waiting:
     deadline_s: float = 0.0
 
 
+def heading_of(site: Site, a: int, b: int) -> float:
+    """Return the heading of the edge a->b [rad]."""
+    dx, dy = site.xy[b] - site.xy[a]
+    return atan2(dy, dx)
+
+
+def drive_alone(planner: Planner, node: int, yaw: float, goal: int) -> Tuple[float, float]:
+    """Return the time of a leg driven alone [s], and the heading at its end [rad]."""
+    route, site = planner.route(node, yaw, goal), planner.site
+    if len(route) < 2:
+        return 0.0, yaw
+    return drive_time_s(site, route, yaw, planner.robot), heading_of(site, *route[-2:])
+
+
 class Ghosts:
     """A fleet of ghosts working through an `OrderStream`."""
 
@@ -65,22 +79,9 @@ class Ghosts:
         self._travel = TravelTimes(self._planner)
         self._at = {}  # robot -> (node, yaw)
         for name, node in site.place_robots(robots):
-            self._at[name] = (node, self._heading(node, site.successors[node][0]))
+            self._at[name] = (node, heading_of(site, node, site.successors[node][0]))
         self._waiting = {}
         self._backlog = Backlog(lambda waiting: Lane(self._node(waiting.order.pick)))
-
-    def _heading(self, a, b):
-        """Return the heading of the edge a->b."""
-        dx, dy = self._planner.site.xy[b] - self._planner.site.xy[a]
-        return atan2(dy, dx)
-
-    def _leg(self, node, yaw, goal) -> Tuple[float, float]:
-        """Return the time of a leg driven alone and the heading at its end."""
-        route = self._planner.route(node, yaw, goal)
-        if len(route) < 2:
-            return 0.0, yaw
-        return (drive_time_s(self._planner.site, route, yaw, self._planner.robot),
-                self._heading(route[-2], route[-1]))
 
     def _node(self, place) -> int:
         """Return the node of a place."""
@@ -90,8 +91,8 @@ class Ghosts:
         """Move a robot through one order; return how long that takes."""
         pick, drop = self._node(order.pick), self._node(order.drop)
         node, yaw = self._at[robot]
-        there, yaw = self._leg(node, yaw, pick)
-        back, yaw = self._leg(pick, yaw, drop)
+        there, yaw = drive_alone(self._planner, node, yaw, pick)
+        back, yaw = drive_alone(self._planner, pick, yaw, drop)
         self._at[robot] = (drop, yaw)
         return there + self._world.pick_s + back + self._world.drop_s
 

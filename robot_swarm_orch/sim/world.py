@@ -414,14 +414,14 @@ class World:
         At a charger it fills up anyhow, and no faster for being told to. At a charger without
         power it gets nothing.
         """
-        if not (self._at_chargers[robot] or self._is_at_unpowered_charger(robot)):
+        if not (self._at_chargers[robot] or self._is_at(robot, sorted(self._unpowered))):
             self.battery[robot] = min(1.0, self.battery[robot]
                                       + seconds / (3600.0 * self.options.charge_hours))
         return bool(self.battery[robot] >= 1.0)
 
-    def _is_at_unpowered_charger(self, robot: int) -> bool:
-        gaps = (self._working_points(self.site, sorted(self._unpowered))
-                - (self.x[robot], self.y[robot]))
+    def _is_at(self, robot: int, nodes: Sequence[int]) -> bool:
+        """Return whether a robot is where it works at the place of one of some nodes."""
+        gaps = self._working_points(self.site, nodes) - (self.x[robot], self.y[robot])
         return bool((np.hypot(*gaps.T) < 2.0 * self.config.position_error_m).any())
 
     def put(self, robot: int, pose: Pose) -> None:
@@ -441,11 +441,7 @@ class World:
     def at_place(self, robot: int, place: str) -> bool:
         """Return whether a robot stands at a place, so that its payload device can reach it."""
         spot = self.site.places.get(place)
-        if spot is None:
-            return False
-        gaps = self._working_points(self.site, [spot.node]) - (self.x[robot], self.y[robot])
-        return bool(np.hypot(*gaps.T).min() < 2.0 * self.config.position_error_m
-                    and abs(self.v[robot]) < 0.01)
+        return bool(spot and self._is_at(robot, [spot.node]) and abs(self.v[robot]) < 0.01)
 
     def odometry(self, robot: int) -> Odometry:
         """Return what a robot's localisation says, with its error, and the wheels' speeds."""

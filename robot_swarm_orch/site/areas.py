@@ -4,9 +4,9 @@
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import listed, rows_of, some, told_names_of
+from robot_swarm_orch.site.format import check_known, entries, listed, rows_of
 from robot_swarm_orch.site.model import Area, with_curves
-from robot_swarm_orch.util.spelling import did_you_mean, name_before
+from robot_swarm_orch.util.spelling import name_before
 
 _FORM = ('{robots_max: 12, polygon: [[x, y], ...]} or {robots_max: 12, nodes: [a, b, ...]}; omit '
          'robots_max for no limit, and add `only: [kind, ...]` to admit only some robot types')
@@ -19,7 +19,7 @@ def areas_of(areas, names, xy, curves=()):
     """Return the areas in the order of the file; `xy` are the nodes (N, 2) [m; map frame]."""
     number = {name: index for index, name in enumerate(names)}
     result = []
-    for name, told in zip(told_names_of('area', areas), areas.values()):
+    for name, told in entries('area', areas):
         if (not isinstance(told, dict) or not set(told) <= _KEYS
                 or len({'nodes', 'polygon'} & set(told)) != 1):
             raise SiteError(f'area {name} is {told!r}: it must be {_FORM}')
@@ -38,10 +38,7 @@ def areas_of(areas, names, xy, curves=()):
 
 def _named(name, nodes, number):
     nodes = listed(nodes)
-    unknown = [node for node in nodes if node not in number]
-    if unknown:
-        raise SiteError(f'area {name} names unknown nodes: {some(unknown)}'
-                        + did_you_mean(unknown[0], number))
+    check_known(nodes, number, f'area {name} names unknown nodes:')
     return [number[node] for node in nodes]
 
 

@@ -23,16 +23,13 @@ _RACK_ROUNDING_M = 1e-3
 def check_apart(names, xy, clearance_m):
     """Raise SiteError naming the nodes at which two robots could not stand at once."""
     close = close_nodes(xy, clearance_m)
-    if close and rooms_of(clearance_m, len(xy), 0).bodies is not None:
-        raise SiteError('nodes at which two footprints would overlap, with position and yaw error '
-                        '(a robot needs its full circle where it may turn): '
-                        + some(f'{names[a]} and {names[b]}' for a, b in close),
-                        {names[node] for pair in close for node in pair})
     if close:
-        near_m = rooms_of(clearance_m, len(xy), 0).nodes[list(close[0])].sum()
-        raise SiteError(f'nodes closer than {near_m:.3f} m (twice the sum of footprint radius and '
-                        'pose error): '
-                        + some(f'{names[a]} and {names[b]}' for a, b in close),
+        rooms = rooms_of(clearance_m, len(xy), 0)
+        fault = ('at which two footprints would overlap, with position and yaw error (a robot '
+                 'needs its full circle where it may turn)' if rooms.bodies is not None else
+                 f'closer than {rooms.nodes[list(close[0])].sum():.3f} m (twice the sum of '
+                 'footprint radius and pose error)')
+        raise SiteError(f'nodes {fault}: ' + some(f'{names[a]} and {names[b]}' for a, b in close),
                         {names[node] for pair in close for node in pair})
 
 

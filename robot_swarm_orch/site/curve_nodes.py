@@ -12,7 +12,7 @@ are made on whole millimetres, and do not depend on the order or the direction o
 
 from itertools import count
 from math import ceil, inf
-from typing import Dict, List, Mapping, NamedTuple, Sequence, Tuple, TYPE_CHECKING
+from typing import Dict, List, Mapping, NamedTuple, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -22,10 +22,8 @@ from robot_swarm_orch.site.format import arcs_of, nodes_of, number_of, part, som
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M
 from robot_swarm_orch.site.model import Curve, largest_m
 from robot_swarm_orch.site.robot_kinds import only_of, robot_kinds_of
+from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.spelling import as_name
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Document, Json
 
 _STEP_M = 0.1  # between the points of a curve at which a node may lie
 _APART_M = 1.0  # nodes for the smallest robots are so far apart: they slow down at each
@@ -37,7 +35,7 @@ _OFF_WEIGHT = 400.0  # of ways that are as good, short pieces are taken, but rat
 class Laid(NamedTuple):
     """A drawing with straight streets alone, and what became of each curved row, in order."""
 
-    drawing: 'Document'
+    drawing: Document
     curves: Tuple[Curve, ...]
 
 
@@ -49,7 +47,7 @@ class _Shape(NamedTuple):
     b: int
 
 
-def laid_out(drawing: Mapping[str, 'Json']) -> Laid:
+def laid_out(drawing: Mapping[str, Json]) -> Laid:
     """Lay the curves of a drawing that is written out; SiteError for one that is malformed."""
     edges = part(drawing, 'edges', list)
     curved = [edge for edge in edges if is_curved(edge)]
@@ -87,7 +85,7 @@ def check_curves(curves: Sequence[Curve]) -> None:
 class _Floor:
     """The nodes and streets that a curve's nodes keep away from, and the room that each needs."""
 
-    def __init__(self, drawing: Mapping[str, 'Json'], straight: List['Json']):
+    def __init__(self, drawing: Mapping[str, Json], straight: List[Json]):
         """Begin with what is drawn straight."""
         self.names, self._xy = nodes_of(part(drawing, 'nodes', dict))
         self.added: Dict[str, List[float]] = {}
@@ -104,7 +102,7 @@ class _Floor:
     def _room_m(self, *nodes: int) -> float:
         return self._error_m + largest_m(self._kinds, self._only, self._radius_m, nodes)
 
-    def read(self, edge: Sequence['Json']) -> Tuple[_Shape, float]:
+    def read(self, edge: Sequence[Json]) -> Tuple[_Shape, float]:
         """Return the shape of a curved row, and how far from it robots may drive [m]."""
         a, b = (self._number[as_name(name)] for name in edge[:2])
         try:

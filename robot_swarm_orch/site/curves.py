@@ -10,16 +10,14 @@ Parses curved lanes in a site file: a mapping at the end of an edge's row.
 """
 
 from math import asin, dist
-from typing import Mapping, Sequence, TYPE_CHECKING
+from typing import Mapping, Sequence
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import FAR_M, number_of, rows_of
 from robot_swarm_orch.site.lock_sets import point_segment_m
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 WITHIN_M = 0.3
 """How far the way that is driven may be from a curve which does not say `within_m` [m]."""
@@ -40,7 +38,7 @@ def is_curved(edge: object) -> bool:
             and isinstance(edge[-1], Mapping))
 
 
-def line_of(told: Mapping[str, 'Json'], start: Sequence[float],
+def line_of(told: Mapping[str, Json], start: Sequence[float],
             end: Sequence[float]) -> np.ndarray:
     """Return points of a curve, (N, 2) with its ends [m]; raises SiteError."""
     keys = set(told) - {'within_m'}
@@ -58,7 +56,7 @@ def line_of(told: Mapping[str, 'Json'], start: Sequence[float],
     return np.vstack([start, via, end])
 
 
-def _arc(told: Mapping[str, 'Json'], start: Sequence[float], end: Sequence[float]) -> np.ndarray:
+def _arc(told: Mapping[str, Json], start: Sequence[float], end: Sequence[float]) -> np.ndarray:
     """Return points of an arc between its ends."""
     side, half_m = _SIDES.get(str(told['turn']).lower()), 0.5 * dist(start, end)
     if side is None:

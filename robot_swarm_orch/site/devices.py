@@ -7,16 +7,14 @@ A doorway is no place to stand, so it leads from one node to another, and no pla
 it is with the cabin of a lift, `lift_1: {kind: lift, nodes: {ground: l0, upper: l1}}`.
 """
 
-from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple, TYPE_CHECKING
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.doorways import all_passages_of, Device, levels_of, passages_of
-from robot_swarm_orch.site.format import listed, number_of, point_of, some, told_names_of
+from robot_swarm_orch.site.format import check_known, entries, listed, number_of, point_of
 from robot_swarm_orch.types import OPEN
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.spelling import as_name
 
 LIFT = 'lift'
 KINDS = ('door', 'gate', LIFT)
@@ -31,10 +29,10 @@ _LIFT_FORM = ('{kind: lift, nodes: {ground: l0, upper: l1}, opens_s: 5.0, rides_
               'separate node for each level')
 
 
-def devices_of(devices: Mapping['Json', 'Json'], names: Sequence[str]) -> Tuple[Device, ...]:
+def devices_of(devices: Mapping[Json, Json], names: Sequence[str]) -> Tuple[Device, ...]:
     """Return the devices in the order of the file; names: of the nodes."""
     number = {name: index for index, name in enumerate(names)}
-    told = dict(zip(told_names_of('device', devices), devices.values()))
+    told = dict(entries('device', devices))
     result = tuple(_device(name, drawn, number) for name, drawn in told.items())
     of: Dict[int, str] = {}
     for device in result:
@@ -43,14 +41,12 @@ def devices_of(devices: Mapping['Json', 'Json'], names: Sequence[str]) -> Tuple[
                 raise SiteError(f'node {names[node]} is in the doorways of both {of[node]} and '
                                 f'{device.name}: give each device its own nodes', {names[node]})
             of[node] = device.name
-        unknown = [name for name in device.excludes if name not in told or name == device.name]
-        if unknown:
-            raise SiteError(f'device {device.name} excludes {some(unknown)}, which is not another '
-                            'device' + did_you_mean(unknown[0], told))
+        check_known(device.excludes, [name for name in told if name != device.name],
+                    f'device {device.name} excludes', ', which is not another device')
     return result
 
 
-def _device(name: str, drawn: 'Json', number: Mapping[str, int]) -> Device:
+def _device(name: str, drawn: Json, number: Mapping[str, int]) -> Device:
     kind = str(drawn.get('kind', KINDS[0])) if isinstance(drawn, dict) else KINDS[0]
     if kind not in KINDS:
         raise SiteError(f'device {name} has the unknown kind {kind!r}: use {", ".join(KINDS)}, or '
@@ -62,24 +58,22 @@ def _device(name: str, drawn: 'Json', number: Mapping[str, int]) -> Device:
                         + (_LIFT_FORM if is_lift else _FORM))
     levels = _levels(name, drawn) if is_lift else {}
     nodes = listed(list(levels.values()) if is_lift else drawn['nodes'])
-    unknown = [node for node in nodes if node not in number]
-    if unknown or not nodes:
-        raise SiteError(f'device {name} has ' + (
-            f'unknown nodes: {some(unknown)}{did_you_mean(unknown[0], number)}' if unknown
-            else 'no nodes: list the nodes in its doorway'))
+    check_known(nodes, number, f'device {name} has unknown nodes:')
+    if not nodes:
+        raise SiteError(f'device {name} has no nodes: list the nodes in its doorway')
     return Device(name, frozenset(number[node] for node in nodes), kind,
                   number_of(drawn, 'opens_s', OPENS_S), listed(drawn.get('excludes', [])),
                   tuple((level, number[node]) for level, node in levels.items()),
                   number_of(drawn, 'rides_s', RIDES_S) if is_lift else 0.0)
 
 
-def _levels(name: str, drawn: Mapping[str, 'Json']) -> Dict[str, str]:
+def _levels(name: str, drawn: Mapping[str, Json]) -> Dict[str, str]:
     """Return the nodes of a lift by their levels."""
     nodes = drawn['nodes']
     if not isinstance(nodes, dict) or len(nodes) < 2 or any(
             isinstance(node, (list, dict)) for node in nodes.values()):
         raise SiteError(f'the lift {name} has the nodes {nodes!r}: it must be {_LIFT_FORM}')
-    levels = dict(zip(told_names_of('level', nodes), map(as_name, nodes.values())))
+    levels = {level: as_name(node) for level, node in entries('level', nodes)}
     if OPEN in levels:
         raise SiteError(f'the lift {name} has a level named {OPEN}, which is reserved for the '
                         'state of doors: rename the level')
@@ -89,14 +83,13 @@ def _levels(name: str, drawn: Mapping[str, 'Json']) -> Dict[str, str]:
     return levels
 
 
-def origins_of(levels: Mapping['Json', 'Json'],
+def origins_of(levels: Mapping[Json, Json],
                devices: Iterable[Device]) -> Dict[str, Tuple[float, float]]:
     """Return where the maps of levels have their origins in the plane [m]."""
     known = {level for device in devices for level, _ in device.levels}
     result = {}
-    for name, drawn in zip(told_names_of('level', levels), levels.values()):
-        if name not in known:
-            raise SiteError(f'no lift stops at the level {name}' + did_you_mean(name, known))
+    for name, drawn in entries('level', levels):
+        check_known([name], known, 'no lift stops at the level')
         try:
             (at,) = (drawn[key] for key in drawn if key == 'at' and len(drawn) == 1)
             result[name] = point_of(name, at)

@@ -18,8 +18,7 @@ from robot_swarm_orch.site.format import arcs_of, nodes_of, number_of, part, rac
 from robot_swarm_orch.site.loading import load_site, written_out
 from robot_swarm_orch.site.lock_sets import lock_sets
 from robot_swarm_orch.site.model import Site
-from robot_swarm_orch.site.robot_kinds import (
-    check_kinds, clearance_of, only_of, robot_kinds_of)
+from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
 from robot_swarm_orch.util.documents import Json
 
 

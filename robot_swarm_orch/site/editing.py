@@ -49,7 +49,7 @@ def edited_text(text: str, drawing: Mapping[str, Json], head: Iterable[str] = ()
     head: comment lines for a file that must be written out whole. renamed: names that nodes,
     places and areas have now -> those that they have in the text, so that their lines stay.
     """
-    wanted = {key: value for key, value in drawing.items() if value not in (None, [], {})}
+    wanted = _told(drawing)
     try:
         known = _with_speeds(parse(text, SITE_FORM))
         root = yaml.compose(text, _LOADER)

@@ -11,22 +11,20 @@ no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble}}`.
 """
 
 from dataclasses import replace
-from typing import Dict, FrozenSet, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import listed, some
+from robot_swarm_orch.site.format import check_known, listed
 from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.spelling import as_name
 
 _FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}; both keys are optional'
 _PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}'
 _KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}
 
 
-def panels_of(devices: Mapping['Json', 'Json']) -> Tuple[Dict[str, bool], Dict['Json', 'Json']]:
+def panels_of(devices: Mapping[Json, Json]) -> Tuple[Dict[str, bool], Dict[Json, Json]]:
     """
     Return the fire panels among the devices of a site file, and the other devices.
 
@@ -44,7 +42,7 @@ def panels_of(devices: Mapping['Json', 'Json']) -> Tuple[Dict[str, bool], Dict['
     return panels, others
 
 
-def with_escape(site: Site, drawn: Mapping[str, 'Json']) -> Site:
+def with_escape(site: Site, drawn: Mapping[str, Json]) -> Site:
     """Return a site with escape routes, and the refuges that are named, checked."""
     names, places = site.node_names, site.places
     if not set(drawn) <= {'keep_clear', 'refuges'}:
@@ -77,12 +75,9 @@ def with_escape(site: Site, drawn: Mapping[str, 'Json']) -> Site:
     return replace(site, escape=clear, named_refuges=refuges)
 
 
-def _nodes_of(key: str, drawn: Mapping[str, 'Json'],
+def _nodes_of(key: str, drawn: Mapping[str, Json],
               known: Mapping[str, FrozenSet[int]]) -> FrozenSet[int]:
     """Return all nodes that one list names."""
     named = () if drawn.get(key) is None else listed(drawn[key])
-    unknown = [name for name in named if name not in known]
-    if unknown:
-        raise SiteError(f'escape: {key} has names that are not in this site: {some(unknown)}'
-                        + did_you_mean(unknown[0], known))
+    check_known(named, known, f'escape: {key} has names that are not in this site:')
     return frozenset().union(*(known[name] for name in named))

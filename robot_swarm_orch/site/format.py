@@ -3,13 +3,16 @@
 """What a site file says, part by part, and the words for what is malformed in it."""
 
 from collections import Counter
+from contextlib import contextmanager
+from fnmatch import fnmatchcase
 from math import inf, nan
 import re
-from typing import Dict, Iterable, Tuple
+from typing import Collection, Dict, Iterable, Iterator, List, Mapping, Tuple
 
 import numpy as np
-from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.site.model import Place, PlaceKind
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
 from robot_swarm_orch.util.text_files import as_number
 
@@ -54,6 +57,57 @@ def told_names_of(what: str, drawn: Iterable) -> Tuple[str, ...]:
         raise SiteError(f'the {what} {wrong[0][:NAME_MAX]!r} has an invalid name: use 1 to '
                         f'{NAME_MAX} characters and no control characters')
     return names
+
+
+def entries(what: str, drawn: Mapping) -> Iterator[Tuple[str, Json]]:
+    """Return the items of a mapping, under their checked names."""
+    return zip(told_names_of(what, drawn), drawn.values())
+
+
+@contextmanager
+def errors_in(where: str) -> Iterator[None]:
+    """Turn a ConfigError into a SiteError that begins with some words."""
+    try:
+        yield
+    except ConfigError as error:
+        raise SiteError(f'{where}{error}', getattr(error, 'nodes', ())) from error
+
+
+def check_keys(what: str, entry: Iterable, keys: Collection[str]) -> None:
+    """Raise SiteError if an entry has other keys than these."""
+    for key in entry:
+        if key not in keys:
+            raise SiteError(f'{what}: unknown key {key}' + (
+                did_you_mean(str(key), keys) or f'; valid keys: {", ".join(keys)}'))
+
+
+def check_known(names: Iterable[str], known: Collection[str], before: str,
+                after: str = '') -> None:
+    """Raise SiteError for unknown names; the message has them after `before`."""
+    unknown = [name for name in names if name not in known]
+    if unknown:
+        raise SiteError(f'{before} {some(unknown)}{after}' + did_you_mean(unknown[0], known))
+
+
+def matching(where: str, patterns: Iterable[str], names: Collection[str],
+             what: str = 'place') -> List[str]:
+    """Return the names that fit or equal patterns with `*` and `?`; SiteError if one fits none."""
+    found = {pattern: [str(one) for one in names if one == pattern or fnmatchcase(one, pattern)]
+             for pattern in patterns}
+    check_known((pattern for pattern in found if not found[pattern]), names,
+                f'{where}: no {what} matches')
+    return [name for matches in found.values() for name in matches]
+
+
+def number_in(where: str, entry: Mapping, key: str, default: float, least: float, most: float,
+              unit: str = '') -> float:
+    """Return a number of an entry; SiteError if it is none, or out of range."""
+    value = entry.get(key, default)
+    number = number_or_nan(value)
+    if not least <= number <= most:
+        raise SiteError(f'{where}: {key} is {value!r}: it must be a number from {least:g} to '
+                        f'{most:g}{unit}' + ', with a decimal point' * (',' in str(value)))
+    return float(number)
 
 
 def listed(told) -> Tuple[str, ...]:
@@ -140,14 +194,12 @@ def places_of(places, names):
     """Return the places by name."""
     number = {name: index for index, name in enumerate(names)}
     result, used = {}, {}
-    for name, place in zip(told_names_of('place', places), places.values()):
+    for name, place in entries('place', places):
         if not isinstance(place, (list, tuple)) or len(place) != 2:
             raise SiteError(f'place {name} is {place!r}: it must be [kind, node], '
                             'such as [station, n4], or in a free zone [kind, zone, x, y]')
         kind, node = kind_of(name, place[0]), as_name(place[1])
-        if node not in number:
-            raise SiteError(f'place {name} is at the unknown node {node}'
-                            + did_you_mean(node, names))
+        check_known([node], number, f'place {name} is at the unknown node')
         if node in used:
             raise SiteError(f'places {used[node]} and {name} share the node {node}')
         used[node] = name

@@ -21,7 +21,7 @@ a robot in the room keeps a clearance from each door that it does not hold (`Fre
 """
 
 from dataclasses import dataclass, field
-from math import hypot, isfinite
+from math import dist, hypot, isfinite
 from typing import Dict, Tuple
 
 import numpy as np
@@ -249,16 +249,13 @@ def _nearest(room, planes, point):
     """Return the point of the room that is nearest to a point."""
     if min(nx * point[0] + ny * point[1] - c for nx, ny, c in planes) >= 0.0:
         return point
-    best = None
+    found = []
     for (ax, ay), (bx, by) in _sides(room):
         dx, dy = bx - ax, by - ay
         squared = max(dx * dx + dy * dy, 1e-18)
         part = min(1.0, max(0.0, ((point[0] - ax) * dx + (point[1] - ay) * dy) / squared))
-        found = ax + part * dx, ay + part * dy
-        away = hypot(found[0] - point[0], found[1] - point[1])
-        if best is None or away < best[0]:
-            best = away, found
-    return best[1]
+        found.append((ax + part * dx, ay + part * dy))
+    return min(found, key=lambda other: dist(other, point))
 
 
 def check_zones(zones, names, xy, segments):
@@ -347,18 +344,8 @@ def _gap_m(one, two):
     """Return the distance of two convex shapes (n, 2): polygons, segments or points [m]."""
     if _within(one, two) or _within(two, one):
         return 0.0
-    a, b = _edges(one)
-    c, d = _edges(two)
-    return float(segment_segment_m(a[:, None], b[:, None], c[None], d[None]).min())
-
-
-def _edges(shape):
-    """Return the starts and ends of the sides of a shape; a point is a side of no length."""
-    if len(shape) == 1:
-        return shape, shape
-    if len(shape) == 2:
-        return shape[:1], shape[1:]
-    return shape, np.roll(shape, -1, axis=0)
+    b, d = np.roll(one, -1, axis=0), np.roll(two, -1, axis=0)
+    return float(segment_segment_m(one[:, None], b[:, None], two[None], d[None]).min())
 
 
 def _within(shape, polygon):
@@ -371,12 +358,8 @@ def _within(shape, polygon):
 
 def zone_arcs(zones):
     """Return the arcs (a, b) of all zones: between doors and spots, and between spots."""
-    arcs = []
-    for zone in zones:
-        for spot in zone.spots:
-            arcs += [(spot, other) for other in zone.spots + zone.doors if other != spot]
-            arcs += [(door, spot) for door in zone.doors]
-    return sorted(arcs)
+    return sorted({arc for zone in zones for spot in zone.spots for other in zone.points
+                   if other != spot for arc in ((spot, other), (other, spot))})
 
 
 def zone_content(zones):

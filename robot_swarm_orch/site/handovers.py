@@ -8,15 +8,13 @@ Parses the conveyors and dispensers among the devices of a site file.
 Robots hand loads over to them, or take them there, only while they say that they are ready.
 """
 
-from typing import Dict, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import number_of, told_names_of
+from robot_swarm_orch.site.format import entries, number_of
 from robot_swarm_orch.site.model import Handover, Place, PlaceKind
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 KINDS = ('conveyor', 'dispenser')
 READY_S = 5.0
@@ -25,16 +23,15 @@ READY_S = 5.0
 _LOADS = (PlaceKind.STATION, PlaceKind.STORAGE)
 
 
-def is_handover(drawn: 'Json') -> bool:
+def is_handover(drawn: Json) -> bool:
     """Return whether a device of a site file stands at a place, not in a doorway."""
     return isinstance(drawn, dict) and (drawn.get('kind') in KINDS or 'place' in drawn)
 
 
-def handovers_of(devices: Mapping['Json', 'Json'], places: Mapping[str, Place]
+def handovers_of(devices: Mapping[Json, Json], places: Mapping[str, Place]
                  ) -> Tuple[Handover, ...]:
     """Return the conveyors and dispensers among devices, in the order of the file."""
-    names = told_names_of('device', devices)
-    found = tuple(_handover(name, drawn, places) for name, drawn in zip(names, devices.values())
+    found = tuple(_handover(name, drawn, places) for name, drawn in entries('device', devices)
                   if is_handover(drawn))
     at: Dict[str, str] = {}
     for one in found:
@@ -45,7 +42,7 @@ def handovers_of(devices: Mapping['Json', 'Json'], places: Mapping[str, Place]
     return found
 
 
-def _handover(name: str, drawn: Mapping[str, 'Json'], places: Mapping[str, Place]) -> Handover:
+def _handover(name: str, drawn: Mapping[str, Json], places: Mapping[str, Place]) -> Handover:
     if not {'kind', 'place'} <= set(drawn) <= {'kind', 'place', 'opens_s'} or (
             drawn['kind'] not in KINDS):
         raise SiteError(f'device {name} is {dict(drawn)!r}: a device at a place must be {{kind: '

@@ -9,16 +9,12 @@ A load belongs to a kind by its name, since that is what barcodes, orders and st
 They are the leader's policy, and no part of the site's hash.
 """
 
-from fnmatch import fnmatchcase
-from typing import Dict, Iterable, List, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, Iterable, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import listed, number_of, rows_of, some, told_names_of
+from robot_swarm_orch.site.format import entries, listed, matching, number_of, rows_of
 from robot_swarm_orch.site.model import LoadKind
-from robot_swarm_orch.util.spelling import did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
 
 _KEYS = ('names', 'mass_kg', 'size_m', 'tools', 'places')
 _FORM = ("{names: 'PAL-*', mass_kg: 800, size_m: [1.2, 0.8, 1.5], tools: [fork], "
@@ -28,7 +24,7 @@ _SIZE = 'a size must be [length, width, height] in m'
 Size = Tuple[float, ...]
 
 
-def load_kinds_of(kinds: Mapping['Json', 'Json'], largest: Mapping['Json', 'Json'],
+def load_kinds_of(kinds: Mapping[Json, Json], largest: Mapping[Json, Json],
                   places: Iterable[str]) -> Tuple[LoadKind, ...]:
     """
     Return the kinds of load in the order of the file.
@@ -37,17 +33,13 @@ def load_kinds_of(kinds: Mapping['Json', 'Json'], largest: Mapping['Json', 'Json
     """
     known = tuple(places)
     rooms: Dict[str, Size] = {}
-    for names, size_m in zip(told_names_of('largest load', largest), largest.values()):
-        found = [place for place in known if fnmatchcase(place, names)]
-        if not found:
-            raise SiteError(f'largest_loads: no place matches {names}'
-                            + did_you_mean(names, known))
+    for names, size_m in entries('largest load', largest):
+        found = matching('largest_loads', [names], known)
         rooms.update(dict.fromkeys(found, _size(f'largest_loads: {names}', size_m)))
-    return tuple(_kind(name, told, known, rooms)
-                 for name, told in zip(told_names_of('load type', kinds), kinds.values()))
+    return tuple(_kind(name, told, known, rooms) for name, told in entries('load type', kinds))
 
 
-def _size(what: str, told: 'Json') -> Size:
+def _size(what: str, told: Json) -> Size:
     """Return length, width and height [m]; raises SiteError."""
     rows = rows_of([told], 3, f'{what}: {_SIZE}').tolist()
     if len(rows) != 1 or min(rows[0]) <= 0.0:
@@ -61,7 +53,7 @@ def _lies_in(size_m: Size, room_m: Size) -> bool:
         side <= room for side, room in zip(sorted(size_m[:2]), sorted(room_m[:2])))
 
 
-def _kind(name: str, told: 'Json', known: Tuple[str, ...], rooms: Mapping[str, Size]) -> LoadKind:
+def _kind(name: str, told: Json, known: Tuple[str, ...], rooms: Mapping[str, Size]) -> LoadKind:
     if not isinstance(told, dict) or 'names' not in told or not set(told) <= set(_KEYS):
         raise SiteError(f'load type {name} is {told!r}: it must be like {_FORM}; only names is '
                         'required')
@@ -69,14 +61,7 @@ def _kind(name: str, told: 'Json', known: Tuple[str, ...], rooms: Mapping[str, S
     size_m = _size(f'load type {name}: size_m', told['size_m']) if 'size_m' in told else ()
     allowed = None
     if 'places' in texts:
-        found = [[place for place in known if fnmatchcase(place, names)]
-                 for names in texts['places']]
-        idle: List[str] = [names for names, some_places in zip(texts['places'], found)
-                           if not some_places]
-        if idle:
-            raise SiteError(f'load type {name}: no place matches {some(idle)}'
-                            + did_you_mean(idle[0], known))
-        allowed = frozenset(place for some_places in found for place in some_places)
+        allowed = frozenset(matching(f'load type {name}', texts['places'], known))
     return LoadKind(name, texts['names'], number_of(told, 'mass_kg', 0.0),
                     texts.get('tools', ()), allowed, size_m, frozenset(
                         place for place, room_m in rooms.items()

@@ -13,25 +13,23 @@ from typing import Dict, Mapping
 import zlib
 
 import numpy as np
-from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.areas import areas_of
 from robot_swarm_orch.site.checks import (
     check_apart, check_connected, check_locks, check_streets)
 from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
-from robot_swarm_orch.site.devices import (
-    check_devices, check_rides, devices_of, origins_of)
+from robot_swarm_orch.site.devices import check_devices, check_rides, devices_of, origins_of
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
 from robot_swarm_orch.site.escape_routes import panels_of, with_escape
 from robot_swarm_orch.site.format import (
-    kind_of, nodes_of, number_of, part, places_of, racks_of, some, speeds_of)
+    errors_in, kind_of, nodes_of, number_of, part, places_of, racks_of, some, speeds_of)
 from robot_swarm_orch.site.free_zones import (
     check_zones, split_places, zone_arcs, zone_content, zones_of)
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
 from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
-from robot_swarm_orch.site.robot_kinds import (
-    check_kinds, clearance_of, only_of, robot_kinds_of)
+from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
 from robot_swarm_orch.site.streets import against_streets, segments_of, topology_of, with_doorways
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.descriptions import with_own_footprints
@@ -71,14 +69,11 @@ def load_site(source, site_id: str = '') -> Site:
         if isinstance(source, Mapping):
             return replace(_build(source, site_id), source=packed(_as_text(source)))
         written = _read_site(source)
-        try:
+        with errors_in(f'the site file {Path(source)}: '):
             drawing = with_own_footprints(written, Path(source).parent)
             text = (read_text(Path(source), 'site file') if drawing is written
                     else _as_text(drawing))
             return replace(_build(drawing, site_id), source=packed(text))
-        except ConfigError as error:
-            raise SiteError(f'the site file {Path(source)}: {error}',
-                            getattr(error, 'nodes', ())) from error
 
 
 def packed(text: str) -> bytes:
@@ -97,10 +92,8 @@ def unpacked(data: bytes) -> str:
 
 def drawing_in(text: str) -> dict:
     """Return the mapping in the text of a site file, not checked; raises SiteError."""
-    try:
+    with errors_in(''):
         drawing = told_yaml(text, 'site.yaml', 'site file', SITE_FORM)
-    except ConfigError as error:
-        raise SiteError(str(error)) from error
     if not isinstance(drawing, dict):
         raise SiteError('this is not a site file: it must contain a mapping such as `name: ..., '
                         'warehouse: ...`')
@@ -138,18 +131,14 @@ def _garbage_left():
 def read_site(path) -> dict:
     """Return the mapping in a site file, not checked; raises SiteError that names the file."""
     written = _read_site(path)
-    try:
+    with errors_in(f'the site file {Path(path)}: '):
         return with_own_footprints(written, Path(path).parent)
-    except SiteError as error:
-        raise SiteError(f'the site file {Path(path)}: {error}') from error
 
 
 def _read_site(path) -> dict:
     """Return the mapping in a site file as it is written."""
-    try:
+    with errors_in(''):
         drawing = read_yaml(path, 'site file', SITE_FORM)
-    except ConfigError as error:
-        raise SiteError(str(error)) from error
     if not isinstance(drawing, dict):
         raise SiteError(f'the site file {Path(path)}: it must contain a mapping such as `name: '
                         '..., warehouse: ...`')
@@ -304,9 +293,7 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     full = np.vstack([xy, site.xy[count:]])
     full.setflags(write=False)
     place_at = {place.node: place for place in places.values()}
-    passing = _pass_costs(len(full), place_at, drawing).copy()
-    passing[count:len(xy)] = number_of(drawing, 'pass_cost_s', 30.0)
-    passing.setflags(write=False)
+    passing = _pass_costs(len(full), place_at, drawing, count)
     x, y = zip(*(corner for zone in zones for corner in zone.polygon))
     low_x, low_y, high_x, high_y = site.bounds
     content = site.hash, _place_content(places), zone_content(zones)
@@ -362,11 +349,11 @@ def _both_ways(segments, values) -> Dict:
     return result
 
 
-def _pass_costs(count, place_at, drawing):
+def _pass_costs(count, place_at, drawing, first_spot=inf):
     """Return what it costs to drive through each node: stations are no through streets."""
     costs = np.zeros(count)
     for node, place in place_at.items():
-        if place.kind != PlaceKind.STORAGE:
+        if place.kind != PlaceKind.STORAGE or node >= first_spot:
             costs[node] = number_of(drawing, 'pass_cost_s', 30.0)
     costs.setflags(write=False)
     return costs

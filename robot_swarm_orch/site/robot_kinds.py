@@ -8,20 +8,17 @@ largest of these, so they may lie closer together there. All others keep out: th
 through, are sent to no place there, and the leader gives them no node there.
 """
 
-from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple, TYPE_CHECKING
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.checks import check_connected
-from robot_swarm_orch.site.format import listed, number_of, some, told_names_of
+from robot_swarm_orch.site.format import check_keys, check_known, entries, listed, number_of, some
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
 from robot_swarm_orch.site.vehicles.descriptions import description_in, with_bundled_footprint
 from robot_swarm_orch.site.vehicles.footprint_format import footprint_in, KEYS
-from robot_swarm_orch.util.spelling import did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
 _KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps',
@@ -31,29 +28,24 @@ Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
 
 
-def robot_kinds_of(kinds: Mapping['Json', 'Json'], footprint_m: float) -> Tuple[RobotKind, ...]:
+def robot_kinds_of(kinds: Mapping[Json, Json], footprint_m: float) -> Tuple[RobotKind, ...]:
     """Return the kinds in the order of the file; footprint_m: of the largest robot [m]."""
     result = []
-    for name, told in zip(told_names_of('robot type', kinds), kinds.values()):
-        for key in told if isinstance(told, dict) else ():
-            if key not in _KEYS:
-                raise SiteError(f'robot type {name} has the unknown key {key!r}' + (
-                    did_you_mean(str(key), _KEYS) or f': valid keys are {", ".join(_KEYS)}'))
+    for name, told in entries('robot type', kinds):
+        check_keys(f'robot type {name}', told if isinstance(told, dict) else (), _KEYS)
         if not isinstance(told, dict) or 'names' not in told:
             raise SiteError(f'robot type {name} is {told!r}: it must be like {_FORM}; '
                             'footprint_radius_m is optional')
         names = listed(told['names'])
         description = description_in(name, told)
         footprint = footprint_in(name, with_bundled_footprint(name, told))
-        if footprint is not None:
-            result.append(RobotKind(name, names, footprint.radius_m, footprint, description))
-            continue
-        radius_m = number_of(told, 'footprint_radius_m', footprint_m)
-        if not 0.0 < radius_m <= footprint_m:
+        radius_m = (footprint.radius_m if footprint
+                    else number_of(told, 'footprint_radius_m', footprint_m))
+        if footprint is None and not 0.0 < radius_m <= footprint_m:
             raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
-        result.append(RobotKind(name, names, radius_m, None, description))
+        result.append(RobotKind(name, names, radius_m, footprint, description))
     return tuple(result)
 
 
@@ -62,10 +54,8 @@ def only_of(areas: Iterable[Area], kinds: Tuple[RobotKind, ...]) -> Only:
     known = [kind.name for kind in kinds]
     result: Only = {}
     for area in areas:
-        unknown = [name for name in area.only if name not in known]
-        if unknown:
-            raise SiteError(f'area {area.name} is only for {some(unknown)}, which is not defined '
-                            'in `robots`' + did_you_mean(unknown[0], known))
+        check_known(area.only, known, f'area {area.name} is only for',
+                    ', which is not defined in `robots`')
         for node in area.nodes if area.only else ():
             result[node] = result.get(node, frozenset(known)).intersection(area.only)
     return result

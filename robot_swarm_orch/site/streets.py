@@ -19,7 +19,11 @@ long, and safety never looks at it.
 A bridge, an edge whose loss would part the roadmap, has no direction: there is no way round.
 """
 
+from collections import Counter
+from itertools import pairwise
 from math import atan2, cos, hypot, pi, sin
+
+from robot_swarm_orch.util.graphs import bridges
 
 # Edges that part by less than this go straight on; streets within it are parallel [rad].
 _STRAIGHT_RAD = pi / 9.0
@@ -65,57 +69,14 @@ def junctions_of(successors, neighbours, stubs):
 
 def with_doorways(junctions, devices):
     """Return for each node whether to pass it without a stop: doorways count as junctions."""
-    result = list(junctions)
-    for device in devices:
-        for node in device.nodes:
-            result[node] = True
-    return tuple(result)
+    doorways = frozenset().union(*(device.nodes for device in devices))
+    return tuple(is_junction or node in doorways for node, is_junction in enumerate(junctions))
 
 
 def _is_open(near, both_ways):
     """Return whether two of a node's neighbours have another neighbour in common: a square."""
     return any(len(both_ways[a] & both_ways[b]) > 1
                for index, a in enumerate(near) for b in near[index + 1:])
-
-
-def bridges(count, segments):
-    """
-    Return the segments whose loss would part the roadmap, as a set of pairs.
-
-    count: number of nodes. segments: pairs of nodes, each undirected edge once. R. E. Tarjan, "A
-    note on finding the bridges of a graph", Information Processing Letters 2(6), 1974.
-    """
-    near = [[] for _ in range(count)]
-    for index, (a, b) in enumerate(segments):
-        near[a].append((b, index))
-        near[b].append((a, index))
-    order, low, found, clock = [0] * count, [0] * count, set(), 0
-    for root in range(count):
-        if order[root]:
-            continue
-        clock += 1
-        order[root] = low[root] = clock
-        stack = [(root, -1, iter(near[root]))]
-        while stack:
-            node, by, rest = stack[-1]
-            for other, index in rest:
-                if index == by:
-                    continue
-                if order[other]:
-                    low[node] = min(low[node], order[other])
-                else:
-                    clock += 1
-                    order[other] = low[other] = clock
-                    stack.append((other, index, iter(near[other])))
-                    break
-            else:
-                stack.pop()
-                if stack:
-                    before = stack[-1][0]
-                    low[before] = min(low[before], low[node])
-                    if low[node] > order[before]:
-                        found.add(tuple(segments[by]))
-    return found
 
 
 def against_streets(xy, arcs):
@@ -161,10 +122,8 @@ def _streets(points, segments):
         street = list(pair)
         for _ in range(2):
             street.reverse()
-            while True:
-                after = follows.get((street[-2], street[-1]))
-                if after is None or (pair := tuple(sorted((street[-1], after)))) not in left:
-                    break
+            while (after := follows.get((street[-2], street[-1]))) is not None and (
+                    pair := tuple(sorted((street[-1], after)))) in left:
                 left.remove(pair)
                 street.append(after)
         result.append(street)
@@ -209,14 +168,8 @@ def _neighbours(points, streets, headings):
             x, y = points[node]
             cuts.setdefault((family, round((x * ux + y * uy) / nearest_m)), []).append(
                 (y * ux - x * uy, index))
-    result = {}
-    for cut in cuts.values():
-        cut.sort()
-        for (_, one), (_, two) in zip(cut, cut[1:]):
-            if one != two:
-                pair = (min(one, two), max(one, two))
-                result[pair] = result.get(pair, 0) + 1
-    return result
+    return Counter((min(one, two), max(one, two)) for cut in cuts.values()
+                   for (_, one), (_, two) in pairwise(sorted(cut)) if one != two)
 
 
 def _directions(count, neighbours):

@@ -21,6 +21,7 @@ that no two junctions are neighbours: between any two there is a node to wait on
 """
 
 from dataclasses import dataclass, fields
+from itertools import count
 
 from robot_swarm_orch.config import check_ranges, param
 from robot_swarm_orch.errors import ConfigError, SiteError
@@ -114,18 +115,15 @@ def _draw(config):
         lane = range(columns[0], columns[-1] + 1)
         drawing.street([(x, south) for x in lane])
         drawing.street([(x, north) for x in reversed(lane)])
-    counts = {'station': 0}
+    station = count(1)
     for index, x in enumerate(columns):
         for south, north, stations in bands:
-            station = stations and _is_station(config, index)
-            rows = _downwards(index, config, stations, south, north)
+            rows = _downwards(index, south, north)
             drawing.street([(x, row) for row in rows])
-            if station:
-                counts['station'] += 1
-                drawing.place(f'station_{counts["station"]:02d}', 'station', (x, rows[-3]))
+            if stations and _is_station(config, index):
+                drawing.place(f'station_{next(station):02d}', 'station', (x, rows[-3]))
         for block, (south, north) in enumerate(blocks):
-            rows = range(south, north + 1)
-            rows = list(rows if index % 2 else reversed(rows))
+            rows = _downwards(index, south, north)
             drawing.street([(x, row) for row in rows])
             for number, row in enumerate(rows[1:-1]):
                 drawing.place(f'storage_{index + 1:02d}_{block + 1}_{number + 1:02d}', 'storage',
@@ -155,8 +153,8 @@ def _is_station(config, index):
         % config.connector_every != 0
 
 
-def _downwards(index, config, stations, south, north):
-    """Return the rows of a band's column in driving order: even columns lead south."""
+def _downwards(index, south, north):
+    """Return the rows of a column in driving order: even columns lead south."""
     rows = list(range(south, north + 1))
     return rows if index % 2 else rows[::-1]
 

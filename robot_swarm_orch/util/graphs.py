@@ -5,11 +5,11 @@
 from collections import defaultdict
 from heapq import heappop, heappush
 from typing import (
-    Callable, DefaultDict, Dict, Iterable, Iterator, List, Optional, Sequence, Tuple, TypeVar)
+    Callable, DefaultDict, Dict, Iterable, Iterator, List, Optional, Sequence, Set, Tuple, TypeVar)
 
 import numpy as np
 from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from scipy.sparse.csgraph import connected_components, depth_first_order
 
 Node = TypeVar('Node')
 
@@ -75,7 +75,27 @@ def path_to(node: Node, parents: Dict[Node, Node]) -> Tuple[Node, ...]:
 
 def components(count: int, arcs: Sequence[Tuple[int, int]], directed: bool = False) -> np.ndarray:
     """Return a label for each of `count` nodes, equal for those that lead to each other."""
-    ends = np.asarray(arcs, dtype=int).reshape(-1, 2).T
-    graph = csr_matrix((np.ones(len(arcs)), tuple(ends)), shape=(count, count))
-    labels: np.ndarray = connected_components(graph, directed, connection='strong')[1]
+    labels: np.ndarray = connected_components(_matrix(count, arcs), directed, 'strong')[1]
     return labels
+
+
+def bridges(count: int, edges: Sequence[Tuple[int, int]]) -> Set[Tuple[int, int]]:
+    """
+    Return the edges whose loss would split a graph; each undirected edge is given once.
+
+    Direct the edges of a depth-first tree away from its root, and all others towards it. Then
+    every edge but a bridge lies on a cycle (Robbins' theorem).
+    """
+    graph, rank, parent = _matrix(count, edges), np.full(count, -1), np.full(count, -1)
+    for root, _ in edges:
+        if rank[root] < 0:
+            order, before = depth_first_order(graph, root, directed=False)
+            rank[order], parent[order] = np.arange(len(order)), before[order]
+    down = ((a, b) if rank[a] < rank[b] else (b, a) for a, b in edges)
+    part = components(count, [(a, b) if parent[b] == a else (b, a) for a, b in down], True)
+    return {(a, b) for a, b in edges if part[a] != part[b]}
+
+
+def _matrix(count: int, arcs: Sequence[Tuple[int, int]]) -> csr_matrix:
+    ends = np.asarray(arcs, dtype=int).reshape(-1, 2).T
+    return csr_matrix((np.ones(len(arcs)), tuple(ends)), shape=(count, count))

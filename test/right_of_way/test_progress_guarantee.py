@@ -16,6 +16,15 @@ from robot_swarm_orch.site import load_site
 from small_graphs import one_way_graphs, Reference, restricted_site, site_of, two_way_graphs
 
 
+def finish(work):
+    """Run a search to its end, and return its result."""
+    try:
+        while True:
+            next(work)
+    except StopIteration as end:
+        return end.value
+
+
 def plain_cases(counts, graphs=two_way_graphs):
     """Yield (site, robots) of all graphs with so many nodes, with every fleet that fits."""
     for count in counts:
@@ -56,7 +65,7 @@ def check_solver(cases, most=None):
             questions = rng.sample(questions, most)
         for nodes, goal, is_possible in questions:
             positions = dict(enumerate(nodes))
-            moves = deadlock_solver.finish(deadlock_solver.solve(graph, deadlock_solver.Problem(
+            moves = finish(deadlock_solver.solve(graph, deadlock_solver.Problem(
                 positions, 0, goal, dict(enumerate(reference.barred)))))
             assert (moves is not None) == is_possible, (site.successors, nodes, goal)
             if moves is not None:

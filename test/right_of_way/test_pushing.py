@@ -123,6 +123,6 @@ def test_advice_that_nobody_follows_is_forgotten():
     floor.put(2, '2,0')
     advisor = Advisor(floor.site, floor.site.successors.__getitem__, floor.hops)
     advisor.advise(0.0, floor.standers, floor.waits(), floor.at.get)
-    assert advisor.is_involved(1) and advisor.is_involved(2)
+    assert advisor.to.keys() == {1, 2}
     advisor.advise(100.0, {}, {}, floor.at.get)
-    assert advisor.to == {} and not advisor.is_involved(1)
+    assert advisor.to == {}

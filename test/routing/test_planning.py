@@ -12,7 +12,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.corner_curves import corner_time_s
 from robot_swarm_orch.routing.planning import (
-    build_up_time_s, drive_time_s, Planner, ramp_time_s, route_table, turn_time_s, turn_times_s,
+    build_up_time_s, drive_time_s, Planner, ramp_time_s, turn_time_s, turn_times_s,
     wrap_rad)
 from robot_swarm_orch.routing.route_search import BucketSearch, WholeSearch
 from robot_swarm_orch.site import load_site
@@ -77,7 +77,7 @@ def test_costs_agree_with_an_exhaustive_search(seed):
     site = grid(4, places={'p': ['station', '1,1'], 'q': ['station', '2,3']})
     start, goal = rng.sample(range(16), 2)
     yaw = rng.choice((0.0, pi / 2, -pi / 2, pi))
-    found = route_table(site, goal, ROBOT).cost_s(start, yaw)
+    found = Planner(site, ROBOT).table(goal).cost_s(start, yaw)
     assert found == pytest.approx(best_by_search(site, start, yaw, goal, ROBOT))
 
 
@@ -90,7 +90,7 @@ def test_many_costs_at_once_equal_single_ones(warehouse):
 
 
 def test_a_route_prefers_fewer_turns():
-    route = route_table(grid(4, against_cost_s=0), 15, ROBOT).route(0, 0.0)
+    route = Planner(grid(4, against_cost_s=0), ROBOT).table(15).route(0, 0.0)
     xy = grid(4).xy[list(route)]
     ways = np.diff(xy, axis=0)
     assert int((np.abs(np.diff(ways, axis=0)).sum(axis=1) > 0).sum()) == 1

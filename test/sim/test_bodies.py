@@ -91,7 +91,7 @@ def drive(made, motion, seconds, robot=0, step_s=0.02):
 
 def load(made, robot, mass_kg):
     """Put a load on a robot by hand."""
-    made._payloads[robot]._mass_kg = mass_kg
+    made._payloads[robot].mass_kg = mass_kg
     made._working.add(robot)
 
 

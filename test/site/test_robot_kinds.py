@@ -34,11 +34,11 @@ def changed(**parts):
 
 
 @pytest.mark.parametrize('entry, text', [
-    ({'names': 'T*', 'footprnt': []}, "unknown key 'footprnt': did you mean 'footprint'"),
-    ({'name': 'T*'}, "unknown key 'name': did you mean 'names'"),
-    ({'names': 'T*', 7: 1}, 'unknown key 7: valid keys are names, ')])
+    ({'names': 'T*', 'footprnt': []}, "unknown key footprnt: did you mean 'footprint'"),
+    ({'name': 'T*'}, "unknown key name: did you mean 'names'"),
+    ({'names': 'T*', 7: 1}, 'unknown key 7; valid keys: names, ')])
 def test_an_unknown_key_of_a_robot_type_is_named(entry, text):
-    with pytest.raises(SiteError, match=f'robot type tote has the {text}'):
+    with pytest.raises(SiteError, match=f'robot type tote: {text}'):
         load_site(changed(robots={'tote': entry}))
 
 

@@ -9,7 +9,8 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.streets import against_streets, bridges
+from robot_swarm_orch.site.streets import against_streets
+from robot_swarm_orch.util.graphs import bridges
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import connected_components
 

@@ -154,7 +154,7 @@ class MakingWay:
         report, robot = request.report, request.number
         return (self._is_one_place(report.held, request.end)
                 and now_s - request.moved_s >= _STANDS_S and now_s - request.heard_s < _RECENT_S
-                and not self.advisor.is_involved(robot) and not self.resolution.involves(robot)
+                and robot not in self.advisor.to and not self.resolution.involves(robot)
                 and self._restrictions.may_be_pushed(robot)
                 and report.safety in (Reason.NONE, Reason.AUTHORITY)
                 and not request.is_at_work

@@ -5,9 +5,10 @@
 from math import inf
 
 import numpy as np
+from robot_swarm_orch.sim.checkers.checker import Checker
 
 
-class BatteryJudge:
+class BatteryJudge(Checker):
     """
     Finds robots that run empty, that share a charger, or that wait too long for one.
 
@@ -30,24 +31,21 @@ class BatteryJudge:
         self._low, self._patience_s = low, patience_s
         self._low_since_s = np.full(len(self._robots), inf)
         self._at = np.ones(len(self._robots), dtype=bool)
-        self._told = set()
         self.least, self.longest_s = 1.0, 0.0
         self.charges = np.zeros(len(self._robots), dtype=int)
-        self.violations = []
 
     def feed(self, time_s: float, charge, x, y) -> None:
         """Judge true charges (n,), 0 to 1, and positions (n,) [m; map frame] at one time [s]."""
         charge = np.asarray(charge)
         self.least = min(self.least, float(charge.min(initial=1.0)))
         for robot in np.flatnonzero(charge <= 0.0):
-            self._tell(('empty', robot), f'{time_s:.2f} s: the battery of {self._robots[robot]} '
-                       'is empty')
+            self.report(time_s, f'the battery of {self._robots[robot]} is empty', ('empty', robot))
         gap = np.hypot(self._chargers[:, :1] - x, self._chargers[:, 1:] - y)
         at = gap < self._reach_m
         for charger in np.flatnonzero(at.sum(axis=1) > 1):
             names = [self._robots[robot] for robot in np.flatnonzero(at[charger])]
-            self._tell(('shared', charger, *names), f'{time_s:.2f} s: {" and ".join(names)} are '
-                       f'at the same charger, number {charger}')
+            self.report(time_s, f'{" and ".join(names)} are at the same charger, number {charger}',
+                        once=('shared', charger, *names))
         self._wait(time_s, charge < self._low, at.any(axis=0))
 
     def _wait(self, time_s, low, charges):
@@ -61,12 +59,6 @@ class BatteryJudge:
         waits_s = np.where(np.isfinite(self._low_since_s), time_s - self._low_since_s, 0.0)
         self.longest_s = max(self.longest_s, float(waits_s.max(initial=0.0)))
         for robot in np.flatnonzero(waits_s > self._patience_s):
-            self._tell(('waits', robot, self._low_since_s[robot]),
-                       f'{time_s:.2f} s: {self._robots[robot]} has had a low battery since '
-                       f'{self._low_since_s[robot]:.2f} s and is not at a charger')
-
-    def _tell(self, key, text):
-        """Write a finding down once."""
-        if key not in self._told:
-            self._told.add(key)
-            self.violations.append(text)
+            since_s = self._low_since_s[robot]
+            self.report(time_s, f'{self._robots[robot]} has had a low battery since {since_s:.2f} '
+                        's and is not at a charger', once=('waits', robot, since_s))

@@ -32,6 +32,7 @@ from itertools import compress
 
 import numpy as np
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.load_checks import LoadJudge
 from robot_swarm_orch.sim.checkers.log_checks import (
     AckJudge, CommitJudge, LeaderJudge, LossJudge, OwnerJudge, PrefixJudge, VoteJudge)
@@ -56,7 +57,7 @@ _MEMORY_S = 10.0
 _BODIES_WITHOUT_TREE = 32
 
 
-class OverlapJudge:
+class OverlapJudge(Checker):
     """Counts contacts: two centres closer than twice the footprint radius."""
 
     def __init__(self, robots, radius_m: float):
@@ -66,7 +67,6 @@ class OverlapJudge:
         self._reach = radius[:, None] + radius
         self._most_m = 2.0 * radius.max(initial=0.0)
         self._touching = set()
-        self.violations = []
 
     def feed(self, time_s: float, x, y):
         """Judge true positions (n,) [m]; return the contacts that began as (a, b, gap in m)."""
@@ -82,13 +82,12 @@ class OverlapJudge:
         for i, j in sorted(now.keys() - self._touching):
             gap = now[i, j]
             begun.append((self._robots[i], self._robots[j], gap))
-            self.violations.append(f'{time_s:.2f} s: {self._robots[i]} and {self._robots[j]} '
-                                   f'overlap by {-gap:.3f} m')
+            self.report(time_s, f'{self._robots[i]} and {self._robots[j]} overlap by {-gap:.3f} m')
         self._touching = now.keys()
         return begun
 
 
-class HoldJudge:
+class HoldJudge(Checker):
     """
     Finds nodes that two robots held at the same instant, in their own beliefs.
 
@@ -100,8 +99,6 @@ class HoldJudge:
         """Start without any report."""
         self._last = {}  # robot -> (boot, seq, stamp, held)
         self._spans = {}  # node -> {robot: deque of [first stamp, last stamp, ...]}
-        self.violations = []
-        self._told = set()
 
     def feed(self, robot: str, boot_id: int, seq: int, stamp_s: float, held) -> None:
         """Judge one report; stamps of all robots must come from one clock."""
@@ -136,18 +133,12 @@ class HoldJudge:
             for first, last in spans[other]:
                 # Two stretches of certain holding that share an instant.
                 if first <= span[1] and span[0] <= last:
-                    self._tell(node, robot, other, max(first, span[0]))
-
-    def _tell(self, node, one, two, stamp_s):
-        """Write a double hold down once."""
-        key = (node, *sorted((one, two)))
-        if key not in self._told:
-            self._told.add(key)
-            self.violations.append(
-                f'{stamp_s:.2f} s: node {node} is reserved by both {key[1]} and {key[2]}')
+                    one, two = sorted((robot, other))
+                    self.report(max(first, span[0]), f'node {node} is reserved by both {one} and '
+                                f'{two}', once=(node, one, two))
 
 
-class InsideJudge:
+class InsideJudge(Checker):
     """
     Finds bodies outside what they hold.
 
@@ -173,8 +164,6 @@ class InsideJudge:
         self._middles = cKDTree((self._starts + self._ends) / 2.0)
         self._longest_m = max((abs(way) for *_, way in self._segments), default=0.0)
         self._near = {}
-        self.violations = []
-        self._told = set()
         self._others = {id(site): self}
 
     def on(self, site):
@@ -182,8 +171,8 @@ class InsideJudge:
         judge = self._others.get(id(site))
         if judge is None:
             judge = self._others[id(site)] = InsideJudge(site)
-            judge.violations, judge._told, judge._others = (
-                self.violations, self._told, self._others)
+            judge.violations, judge._reported, judge._others = (
+                self.violations, self._reported, self._others)
         return judge
 
     def _segments_near(self, x, y):
@@ -211,10 +200,9 @@ class InsideJudge:
         inside = bool(touched) and all(lock & held for lock in touched) and not any(
             abs(self._points[n] - point) < own_m + self._room_at[n]
             for n in frozenset().union(*touched) - held if self._site.is_point(n))
-        if not inside and robot not in self._told:
-            self._told.add(robot)
-            self.violations.append(f'{time_s:.2f} s: {robot} at ({x:.2f}, {y:.2f}) is outside '
-                                   f'its reserved nodes [{node_labels(self._site, sorted(held))}]')
+        if not inside and robot not in self._reported:  # naming the nodes takes time
+            self.report(time_s, f'{robot} at ({x:.2f}, {y:.2f}) is outside its reserved nodes '
+                        f'[{node_labels(self._site, sorted(held))}]', once=robot)
         return inside
 
 
@@ -224,7 +212,7 @@ def _off_m(point: complex, way: complex) -> float:
     return abs(point if share <= 0.0 else point - way if share >= 1.0 else point - share * way)
 
 
-class OrderJudge:
+class OrderJudge(Checker):
     """Finds picks and drops that were started twice, or out of order, and orders lost."""
 
     def __init__(self):
@@ -233,7 +221,6 @@ class OrderJudge:
         self.dropped = {}  # order -> (place, time)
         self._stands = {}  # order -> where its load was set down, until it is picked again
         self._loaded = set()  # robots that a person has loaded
-        self.violations = []
 
     def feed(self, happening) -> None:
         """Judge one `Happening` of the world."""
@@ -251,11 +238,10 @@ class OrderJudge:
             key = (order, kind[:4])
             self._starts[key] = self._starts.get(key, 0) + 1
             if self._starts[key] == 2:
-                self.violations.append(f'{happening.time_s:.2f} s: the {kind[:4]} of {order} was '
-                                       f'started twice, the second time by {happening.robot}')
+                self.report(happening.time_s, f'the {kind[:4]} of {order} was started twice, the '
+                            f'second time by {happening.robot}')
             if kind == 'drop_started' and (order, 'pick') not in self._starts:
-                self.violations.append(f'{happening.time_s:.2f} s: {order} was dropped but never '
-                                       'picked')
+                self.report(happening.time_s, f'{order} was dropped but never picked')
         elif kind == 'drop':
             self.dropped[order] = (happening.place, happening.time_s)
             self._stands[order] = happening.place

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks, from true positions, that robots stay out of doors and lifts that are not open."""
 
-from typing import Iterable, List, Mapping, Sequence, Set, Tuple
+from collections import Counter
+from typing import Iterable, Mapping, Sequence, Set, Tuple
 
 import numpy as np
+from robot_swarm_orch.sim.checkers.checker import Checker
 
 Doorway = Tuple[str, np.ndarray, float]
 """A door's name, the points in its doorway (k, 2) [m], and how far it is open, 0 to 1."""
@@ -16,38 +18,34 @@ _IN_IT_M = 0.35
 """Whose middle is nearer than this to that of a cabin is clear of its door [m]."""
 
 
-class DoorChecker:
+class DoorChecker(Checker):
     """Finds bodies that are in a doorway while its door is not all open."""
 
     def __init__(self, radii_m: np.ndarray):
         """Know the radius of each robot [m]."""
         self._radii = radii_m
-        self._told: Set[Tuple[str, int]] = set()
-        self.violations: List[str] = []
+        self._openings: Counter[str] = Counter()  # steps for which each door was open
 
     def feed(self, time_s: float, doors: Iterable[Doorway], robots: Sequence[str], x: np.ndarray,
              y: np.ndarray) -> None:
         """Judge true positions (n,) [m] of robots, given with their names."""
         for name, where, opened in doors:
             if opened >= 1.0:
-                self._told = {pair for pair in self._told if pair[0] != name}
+                self._openings[name] += 1
                 continue
             inside = (np.hypot(x - where[:, :1], y - where[:, 1:]) < self._radii).any(axis=0)
             for index in np.flatnonzero(inside).tolist():
-                if (name, index) not in self._told:
-                    self._told.add((name, index))
-                    self.violations.append(f'{time_s:.2f} s: {robots[index]} is in the doorway of '
-                                           f'{name}, which is {100 * opened:.0f} % open')
+                self.report(time_s, f'{robots[index]} is in the doorway of {name}, which is '
+                            f'{100 * opened:.0f} % open', once=(name, index, self._openings[name]))
 
 
-class LiftChecker:
+class LiftChecker(Checker):
     """Finds bodies in the door of a cabin that is not all open there, or in an empty shaft."""
 
     def __init__(self, radii_m: np.ndarray):
         """Know the radius of each robot [m]."""
         self._radii = radii_m
         self._told: Set[Tuple[str, str, int]] = set()
-        self.violations: List[str] = []
 
     def feed(self, time_s: float, lifts: Iterable[Cabin], robots: Sequence[str], x: np.ndarray,
              y: np.ndarray) -> None:
@@ -65,5 +63,5 @@ class LiftChecker:
                     where = (f'the door of {name} at {level}, which is {100 * opened:.0f} % open'
                              if level == at else
                              f'the shaft of {name} at {level}, which is at {at}')
-                    self.violations.append(f'{time_s:.2f} s: {robots[index]} is in {where}')
+                    self.report(time_s, f'{robots[index]} is in {where}')
                 self._told = found | {key for key in self._told if key[:2] != (name, level)}

@@ -3,8 +3,9 @@
 """Checks true body yaws: at picks and drops, at no-turn nodes, and on lanes with a rule."""
 
 from math import cos, degrees, hypot, pi, sin
-from typing import Dict, Iterable, List, Set, Tuple
+from typing import Dict, Iterable, Tuple
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening, World
 from robot_swarm_orch.site import Site
 
@@ -17,14 +18,12 @@ def _off_rad(one: float, other: float) -> float:
     return abs((one - other + pi) % (2.0 * pi) - pi)
 
 
-class HeadingChecker:
+class HeadingChecker(Checker):
     """Compares the simulated world with the site's rules; it knows no planner or controller."""
 
     def __init__(self) -> None:
         """Have seen nothing."""
-        self.violations: List[str] = []
         self._entered: Dict[str, Tuple[int, float]] = {}  # robot -> no-turn node, yaw on arrival
-        self._reported: Set[Tuple[str, str]] = set()
 
     def feed(self, now_s: float, site: Site, world: World,
              happenings: Iterable[Happening]) -> None:
@@ -64,7 +63,4 @@ class HeadingChecker:
                     self._report(now_s, robot, f'drives {names} in the wrong orientation', yaw)
 
     def _report(self, now_s: float, robot: str, what: str, yaw: float) -> None:
-        if (robot, what) not in self._reported:
-            self._reported.add((robot, what))
-            self.violations.append(
-                f'{now_s:.2f} s: {robot} {what}, facing {degrees(yaw):.0f} degrees')
+        self.report(now_s, f'{robot} {what}, facing {degrees(yaw):.0f} degrees', (robot, what))

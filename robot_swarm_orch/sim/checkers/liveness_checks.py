@@ -8,9 +8,10 @@ It knows the roadmap, true positions and batteries, and order states: no planner
 
 from dataclasses import dataclass
 from math import ceil, dist
-from typing import Dict, List, Mapping, Sequence, Set, Tuple
+from typing import List, Mapping, Sequence, Set, Tuple
 
 import numpy as np
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import OrderState
 from scipy.sparse.csgraph import shortest_path
@@ -85,7 +86,7 @@ def liveness_limits(robots: int, chargers: int, trip_s: float, handling_s: float
         order_s=4.0 * trip_s + handling_s + charge_s)
 
 
-class LivenessChecker:
+class LivenessChecker(Checker):
     """
     Finds deadlock, livelock, starvation and empty batteries.
 
@@ -102,20 +103,14 @@ class LivenessChecker:
         self._time_s = self._charged_s = 0.0
         self._advanced_s = self._moved_s = calm_s
         self._charged_at_move_s = 0.0
-        self._found: Dict[str, str] = {}
         self.longest_share = 0.0
-
-    @property
-    def violations(self) -> List[str]:
-        """Return what was found, each kind once."""
-        return list(self._found.values())
 
     def feed(self, time_s: float, orders: Mapping[str, OrderState],
              positions: Sequence[Tuple[float, float]], batteries: Sequence[float]) -> None:
         """Check the states of all submitted orders, and true positions [m] and charges."""
         for robot, battery in zip(self._robots, batteries):
             if battery <= 0.0:
-                self._report(robot, time_s, f'the battery of {robot} is empty')
+                self.report(time_s, f'the battery of {robot} is empty', once=robot)
         if time_s > self._calm_s and any(
                 now > before for now, before in zip(batteries, self._batteries)):
             self._charged_s += time_s - self._time_s
@@ -142,8 +137,5 @@ class LivenessChecker:
                 ('no order has advanced', self._advanced_s, advance_s),
                 ('not all orders have ended', self._calm_s, limits.all_orders_s(orders))):
             if time_s - since_s > limit_s:
-                self._report(what, time_s, f'{STALL} {what} since {since_s:.1f} s (limit '
-                             f'{limit_s:.0f} s); open orders: {waiting}')
-
-    def _report(self, key: str, time_s: float, text: str) -> None:
-        self._found.setdefault(key, f'{time_s:.2f} s: {text}')
+                self.report(time_s, f'{STALL} {what} since {since_s:.1f} s (limit {limit_s:.0f} '
+                            f's); open orders: {waiting}', once=what)

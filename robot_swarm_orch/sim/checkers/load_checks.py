@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A judge of loads: where they really stand, against what customers were told."""
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 
-class LoadJudge:
+
+class LoadJudge(Checker):
     """
     Finds storage places with two loads, and loads that are not where their order's end says.
 
@@ -16,7 +18,6 @@ class LoadJudge:
         self._stands = {}  # storage place -> order whose load was set down there
         self._on = {}      # order -> robot that has its load
         self._where = {}   # order -> place where its load was set down last
-        self.violations = []
 
     def feed(self, happening) -> None:
         """Judge one `Happening` of the world."""
@@ -32,9 +33,8 @@ class LoadJudge:
             self._on.pop(order, None)
             self._where[order] = place
             if place in self._stands:
-                self.violations.append(
-                    f'{happening.time_s:.2f} s: {happening.robot} drops {order} at {place}, which '
-                    f'is occupied by {self._stands[place]}')
+                self.report(happening.time_s, f'{happening.robot} drops {order} at {place}, '
+                            f'which is occupied by {self._stands[place]}')
             if place in self._storage:
                 self._stands[place] = order
 

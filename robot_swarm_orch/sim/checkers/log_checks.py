@@ -15,16 +15,17 @@ Sources: D. Ongaro and J. Ousterhout, "In Search of an Understandable Consensus 
 Version)", 2014 ("the paper"), figure 3 and section 5.4.
 """
 
+from robot_swarm_orch.sim.checkers.checker import Checker
+
 _COUNTER_BITS = 32
 
 
-class LeaderJudge:
+class LeaderJudge(Checker):
     """Finds terms with two leaders (the paper's Election Safety)."""
 
     def __init__(self):
         """Start without any leader."""
         self.leaders = {}  # term -> set of ids
-        self.violations = []
 
     def feed(self, term: int, leader_id: str) -> None:
         """Judge the claim of one coordinator to lead a term."""
@@ -40,13 +41,12 @@ class LeaderJudge:
         return max(map(len, self.leaders.values()), default=0)
 
 
-class VoteJudge:
+class VoteJudge(Checker):
     """Finds replicas that give two votes in one term: their disks forgot the first."""
 
     def __init__(self):
         """Start without any vote."""
         self._votes = {}  # (voter, term) -> candidate
-        self.violations = []
 
     def feed(self, voter: str, term: int, candidate: str) -> None:
         """Judge a vote that leaves a replica; a candidate's request is a vote for itself."""
@@ -55,13 +55,12 @@ class VoteJudge:
             self.violations.append(f'{voter} votes for {first} and for {candidate} in term {term}')
 
 
-class PrefixJudge:
+class PrefixJudge(Checker):
     """Finds committed entries that differ between replicas, or that a replica later changes."""
 
     def __init__(self):
         """Start with an empty log."""
         self.log = {}  # index -> (term, data, who committed it first)
-        self.violations = []
 
     def feed(self, replica: str, index: int, term: int, data: bytes) -> bool:
         """Judge one entry that a replica calls committed; return whether it is a new one."""
@@ -76,12 +75,8 @@ class PrefixJudge:
         return False
 
 
-class LossJudge:
+class LossJudge(Checker):
     """Finds leaders whose log lacks what was committed (the paper's Leader Completeness)."""
-
-    def __init__(self):
-        """Start without any leader."""
-        self.violations = []
 
     def feed(self, leader_id: str, term: int, committed, term_at) -> None:
         """
@@ -102,7 +97,7 @@ class LossJudge:
                 return
 
 
-class CommitJudge:
+class CommitJudge(Checker):
     """
     Finds commits of an earlier term's entry by counting copies (the paper, section 5.4.2).
 
@@ -113,7 +108,6 @@ class CommitJudge:
     def __init__(self):
         """Start without any leader."""
         self._from = {}  # (leader, term) -> commit index when it began to lead
-        self.violations = []
 
     def feed(self, leader_id: str, term: int, commit_index: int, commit_term) -> None:
         """Judge a leader's commit index and the term of the entry there (None: compacted)."""
@@ -126,7 +120,7 @@ class CommitJudge:
             self._from[key] = commit_index
 
 
-class OwnerJudge:
+class OwnerJudge(Checker):
     """
     Works out who owns which node from the committed events alone, and compares.
 
@@ -151,7 +145,6 @@ class OwnerJudge:
         self._taken = {}    # robot -> its boot that keeps to the one that comes
         self._holders = {}  # node -> robot that believes to hold it
         self._held = {}     # robot -> nodes that it believes to hold
-        self.violations = []
 
     def feed(self, index: int, events) -> None:
         """Take in the next committed entry's events, as (name of the kind, event)."""
@@ -270,8 +263,8 @@ class OwnerJudge:
         """Judge the nodes whose heir a robot believes to be."""
         for node in nodes:
             if node not in self.awaited_by(robot) + self.nodes_of(robot):
-                self.violations.append(f'{time_s:.2f} s: {robot} assumes that it is the next '
-                                       f'holder of node {node}, but the log disagrees')
+                self.report(time_s, f'{robot} assumes that it is the next holder of node {node}, '
+                            'but the log disagrees')
 
     def nodes_of(self, robot: str) -> list:
         """Return what a robot owns."""
@@ -306,16 +299,16 @@ class OwnerJudge:
         for node in held:
             other = self._holders.setdefault(node, robot)
             if other != robot:
-                self.violations.append(f'{time_s:.2f} s: {robot} and {other} both assume that '
-                                       f'they have reserved node {node}')
+                self.report(time_s, f'{robot} and {other} both assume that they have reserved '
+                            f'node {node}')
             by = self.owner.get(node)
             if by is None or self.names[by] != robot:
                 owner = 'nobody' if by is None else self.names[by]
-                self.violations.append(f'{time_s:.2f} s: {robot} assumes that it has reserved '
-                                       f'node {node}, which belongs to {owner}')
+                self.report(time_s, f'{robot} assumes that it has reserved node {node}, which '
+                            f'belongs to {owner}')
 
 
-class AckJudge:
+class AckJudge(Checker):
     """Finds orders that were acknowledged before they were on the disks of a majority."""
 
     def __init__(self):
@@ -323,7 +316,6 @@ class AckJudge:
         self.placed = {}  # order id -> (index, term) of the entry that accepted it
         self.acked = {}   # order id -> when it was first acknowledged [s]
         self._strandings = []  # (index, term); such an entry may accept a rescue
-        self.violations = []
 
     def place(self, order_id: str, index: int, term: int) -> None:
         """Note that a committed entry accepts an order; the first one counts."""
@@ -351,8 +343,8 @@ class AckJudge:
         self.acked[order_id] = time_s
         entry = self.placed.get(order_id)
         if entry is None:
-            self.violations.append(f'{time_s:.2f} s: {replica} acknowledges {order_id}, which is '
-                                   'in no committed entry')
+            self.report(time_s, f'{replica} acknowledges {order_id}, which is in no committed '
+                        'entry')
         elif holds(*entry) < needed:
-            self.violations.append(f'{time_s:.2f} s: {replica} acknowledges {order_id}, but entry '
-                                   f'{entry[0]} is on {holds(*entry)} disks, not on {needed}')
+            self.report(time_s, f'{replica} acknowledges {order_id}, but entry {entry[0]} is on '
+                        f'{holds(*entry)} disks, not on {needed}')

@@ -2,14 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """All invariant checkers, for fleets with VDA 5050 vehicles or robots of different speeds."""
 
-from typing import Callable, Iterable
-
 from robot_swarm_orch.config import safe_stop_bound_s
 from robot_swarm_orch.coordinator.outputs import Outputs as CoordinatorOutputs
-from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
-from robot_swarm_orch.sim.checkers.word_checks import RestJudge
-from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 
 
@@ -23,7 +18,7 @@ class VehicleCheckers(StrictJudges):
         longest_s = max(safe_stop_bound_s(config, options.coordinator)
                         for config in (options.robot, *options.own.values()))
         more_s = longest_s - safe_stop_bound_s(options.robot, options.coordinator)
-        self.rest = _NativeRestJudge(self.rest.bound_s + more_s, self._finishes_base)
+        self.rest.bound_s += more_s
 
     def spoke(self, name: str, outputs: CoordinatorOutputs) -> None:
         """Look at what leaves a coordinator; a sole one leads within the step of its start."""
@@ -33,22 +28,3 @@ class VehicleCheckers(StrictJudges):
 
     def _finishes_base(self, robot: str) -> bool:
         return robot in self.cluster.bought or self.cluster.config_of(robot).finish_base
-
-    def _judge_motion(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
-        if self._finishes_base(robot.name):
-            self.lease.feed(self.cluster.now_s, robot.name, inputs.leases, False)
-        else:
-            super()._judge_motion(robot, inputs, outputs)
-
-
-class _NativeRestJudge(RestJudge):
-    """Checks the time to rest of the robots that must brake when their lease expires."""
-
-    def __init__(self, bound_s: float, is_exempt: Callable[[str], bool]):
-        super().__init__(bound_s)
-        self._is_exempt = is_exempt
-
-    def feed(self, time_s: float, possible: bool, moving: Iterable[str],
-             late_s: float = 0.0) -> None:
-        super().feed(time_s, possible,
-                     [name for name in moving if not self._is_exempt(name)], late_s)

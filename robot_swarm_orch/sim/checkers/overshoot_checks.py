@@ -3,8 +3,9 @@
 """Measures how far robots drive past their last reserved node, from their true positions."""
 
 from math import cos, hypot, sin
-from typing import Collection, List, Set
+from typing import Collection
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
 
@@ -12,7 +13,7 @@ _SAME_DIRECTION = 0.5  # cosine of the largest angle between a robot's travel an
 _BESIDE_M = 0.25       # a node further from the line of travel was not driven over
 
 
-class OvershootChecker:
+class OvershootChecker(Checker):
     """
     Finds robots whose center has passed a node towards one that they have not reserved.
 
@@ -22,11 +23,9 @@ class OvershootChecker:
 
     def __init__(self, site: Site, limit_m: float):
         """Allow robots to come to rest up to `limit_m` past a node."""
-        self.violations: List[str] = []
         self.farthest_m = 0.0
         self._site, self._limit_m = site, limit_m
         self._xy = site.xy.tolist()
-        self._reported: Set[str] = set()
 
     def feed(self, time_s: float, robot: str, x_m: float, y_m: float, direction_rad: float,
              reserved: Collection[int]) -> None:
@@ -53,7 +52,6 @@ class OvershootChecker:
                 past_m = min(past_m, abs((y_m - node_y) * way_x - (x_m - node_x) * way_y)
                              / length_m)
         self.farthest_m = max(self.farthest_m, past_m)
-        if past_m > self._limit_m and robot not in self._reported:
-            self._reported.add(robot)
-            self.violations.append(f'{time_s:.2f} s: {robot} is more than {self._limit_m:g} m '
-                                   f'past {node_name(self._site, node)}, its last reserved node')
+        if past_m > self._limit_m:
+            self.report(time_s, f'{robot} is more than {self._limit_m:g} m past '
+                        f'{node_name(self._site, node)}, its last reserved node', once=robot)

@@ -61,19 +61,18 @@ class Judges:
 
     def moved(self, happenings) -> None:
         """Look at the world, which has just moved."""
-        world = self.cluster.world
+        world, doors, now_s = self.cluster.world, self.cluster.doors, self.cluster.now_s
         if self.polygons is None:
-            self.overlap.feed(self.cluster.now_s, world.x, world.y)
+            self.overlap.feed(now_s, world.x, world.y)
         else:
-            self.polygons.feed(self.cluster.now_s, world)
-        self.door.feed(self.cluster.now_s, [
-            (door.name, door.where, door.opened) for door in self.cluster.doors.doors.values()],
-            world.robots, world.x, world.y)
-        self.lift.feed(self.cluster.now_s, [
-            (lift.name, lift.stops, lift.at, lift.opened)
-            for lift in self.cluster.doors.lifts.values()], world.robots, world.x, world.y)
+            self.polygons.feed(now_s, world)
+        bodies = world.robots, world.x, world.y
+        self.door.feed(now_s, [(door.name, door.where, door.opened)
+                               for door in doors.doors.values()], *bodies)
+        self.lift.feed(now_s, [(lift.name, lift.stops, lift.at, lift.opened)
+                               for lift in doors.lifts.values()], *bodies)
         if world.site.driving:
-            self.heading.feed(self.cluster.now_s, world.site, world, happenings)
+            self.heading.feed(now_s, world.site, world, happenings)
         for happening in happenings:
             self.order.feed(happening)
             self.load.feed(happening)

@@ -6,6 +6,7 @@ from cmath import rect
 from itertools import combinations
 from typing import Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import World
 
 Corners = Sequence[complex]
@@ -24,12 +25,11 @@ class _Body(NamedTuple):
                 and gap_m(self.corners, other.corners) <= self.radius_m + other.radius_m)
 
 
-class PolygonContactChecker:
+class PolygonContactChecker(Checker):
     """Checks the true bodies of a simulated world, whose racks do not change."""
 
     def __init__(self) -> None:
         """Start without contacts."""
-        self.violations: List[str] = []
         self._touching: Set[Tuple[str, str]] = set()
         self._racks: Optional[List[Tuple[str, _Body]]] = None
         self._known: Dict[int, Tuple[object, _Body, List[Tuple[str, str]]]] = {}

@@ -2,17 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that the leader respects the pauses and drains that are in the log."""
 
-from typing import Any, Iterable, List, Mapping, Sequence, Set, Tuple
+from typing import Any, Iterable, Mapping, Sequence, Set, Tuple
+
+from robot_swarm_orch.sim.checkers.checker import Checker
 
 _FLEET = ''
 
 
-class RestrictionChecker:
+class RestrictionChecker(Checker):
     """Finds nodes granted to a paused robot, and orders assigned to a drained one."""
 
     def __init__(self) -> None:
         """Start without restrictions."""
-        self.violations: List[str] = []
         self._paused: Set[str] = set()
         self._drained: Set[str] = set()
 

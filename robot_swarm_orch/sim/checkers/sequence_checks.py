@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that no order starts before its earliest start time or its predecessors."""
 
-from typing import Callable, Dict, List, Mapping, Set
+from typing import Callable, Dict, Mapping, Set
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Order
 
 
-class SequenceChecker:
+class SequenceChecker(Checker):
     """
     Finds orders that a robot began too early: before another one was done, or before their time.
 
@@ -21,7 +22,6 @@ class SequenceChecker:
         self._is_delivered = is_delivered
         self._dropped: Dict[str, Set[str]] = {}  # order -> places where its load was set down
         self._begun: Set[str] = set()
-        self.violations: List[str] = []
 
     def feed(self, happening: Happening) -> None:
         """Take in one `Happening` of the world."""
@@ -35,10 +35,9 @@ class SequenceChecker:
             return
         self._begun.add(order_id)
         if max(time_s, self.latest_s) < order.not_before_s:
-            self.violations.append(f'{time_s:.2f} s: {robot} starts {order_id}, which must not '
-                                   f'start before {order.not_before_s:.2f} s')
+            self.report(time_s, f'{robot} starts {order_id}, which must not start before '
+                        f'{order.not_before_s:.2f} s')
         for other in order.after:
             if not (orders[other].drop in self._dropped.get(other, ())
                     or self._is_delivered(other)):
-                self.violations.append(f'{time_s:.2f} s: {robot} starts {order_id} before {other} '
-                                       'is done')
+                self.report(time_s, f'{robot} starts {order_id} before {other} is done')

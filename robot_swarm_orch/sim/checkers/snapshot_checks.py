@@ -2,18 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that a state restored from a snapshot behaves like one that applied the whole log."""
 
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.events import AuthorityChanged, Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects
+from robot_swarm_orch.sim.checkers.checker import Checker
 
 # Most entries only move robots on. Copying the state costs more than the rest of the simulation
 # of such an entry, so only some of them get a twin.
 _TRAFFIC_EVERY = 16
 
 
-class SnapshotChecker:
+class SnapshotChecker(Checker):
     """
     Applies the committed log to a reference state that is never restored.
 
@@ -23,7 +24,6 @@ class SnapshotChecker:
 
     def __init__(self) -> None:
         """Start with an empty log."""
-        self.violations: List[str] = []
         self._reference = FleetState()
         self._compared: Dict[str, FleetState] = {}
 

@@ -10,17 +10,17 @@ the message of that second press is recognized as an object, whatever its fields
 
 from typing import Dict, Hashable, Iterable, List, Set, Tuple, Union
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.types import EmergencyStop
 
 Press = Tuple[str, int]  # reason, and how often it was issued before
 
 
-class StopChecker:
+class StopChecker(Checker):
     """Compares the stops that robots keep with what operators did."""
 
     def __init__(self) -> None:
         """Start before the first stop."""
-        self.violations: List[str] = []
         self._scopes: Dict[str, str] = {}  # reason -> its robot, '' for the fleet
         self._latest: Dict[str, int] = {}  # reason -> its newest press
         self._repeats: Dict[int, Tuple[EmergencyStop, Press]] = {}  # by `id` of the message
@@ -89,4 +89,4 @@ class StopChecker:
 
     def _find(self, now_s: float, text: str) -> None:
         if len(self.violations) < 10:
-            self.violations.append(f'{now_s:.2f} s: {text}')
+            self.report(now_s, text)

@@ -8,6 +8,7 @@ the entries that are about to be applied, disks from the stores, motion from the
 """
 
 from hashlib import blake2b
+from itertools import filterfalse
 from math import pi
 
 from robot_swarm_orch.config import safe_stop_bound_s
@@ -164,14 +165,9 @@ class StrictJudges(Judges):
             self._leading[name] = key
             self.leaders.append((raft.term, name))
             self.leader.feed(raft.term, name)
-            self.loss.feed(name, raft.term, self.prefix.log, self._term_in(raft.log))
+            self.loss.feed(name, raft.term, self.prefix.log, lambda index: (
+                -1 if index < raft.log.base_index else raft.log.term_at(index)))
         self.commit.feed(name, raft.term, raft.commit_index, raft.log.term_at(raft.commit_index))
-
-    @staticmethod
-    def _term_in(log):
-        def term_at(index):
-            return -1 if index < log.base_index else log.term_at(index)
-        return term_at
 
     # Robots
 
@@ -206,10 +202,17 @@ class StrictJudges(Judges):
             if report.seq >> 32:
                 self.hold.feed(name, report.boot_id, report.seq, now, report.held)
 
+    def _finishes_base(self, robot: str) -> bool:
+        """Return whether a robot may drive on without a lease; only in mixed fleets."""
+        return False
+
     def _judge_motion(self, robot, inputs, outputs):
         """Judge what a robot's base is told."""
         now, motion, asked = self.cluster.now_s, outputs.motion, robot.asked
         told = (motion.speed_mps, motion.yaw_rate_radps)
+        if self._finishes_base(robot.name):
+            self.lease.feed(now, robot.name, inputs.leases, False)
+            return
         self.lease.feed(now, robot.name, inputs.leases, told != (0.0, 0.0))
         seen, scan = inputs.odometry, inputs.scan
         self.limiter.feed(
@@ -268,7 +271,7 @@ class StrictJudges(Judges):
         late_s = 0.0
         if moving and any(now - self._program_s.get(name, -1e9) < 5.0 for name in moving):
             late_s = cluster.options.robot.react_s
-        self.rest.feed(now, possible, moving, late_s)
+        self.rest.feed(now, possible, list(filterfalse(self._finishes_base, moving)), late_s)
         if cluster.steps % _COMPARE_EVERY == 0:
             self._compare()
 

@@ -5,9 +5,10 @@
 from dataclasses import dataclass, replace
 from itertools import count, takewhile
 import re
-from typing import Callable, Dict, List, Mapping, Optional, Set, Tuple
+from typing import Callable, Dict, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Leg, LoadRequest, Order, OrderKind, OrderState
 
@@ -38,7 +39,7 @@ class _Transport:
         return self.done == len(self.legs)
 
 
-class TransportChecker:
+class TransportChecker(Checker):
     """
     Finds loads that are moved twice, fetched where they are not, or never delivered.
 
@@ -48,7 +49,6 @@ class TransportChecker:
 
     def __init__(self, orders: Mapping[str, Order]):
         """Follow the transports in `orders`, a mapping that grows as clients submit them."""
-        self.violations: List[str] = []
         self.stranded: Set[str] = set()  # orders whose load a person took off the robot
         self.rescued: Set[str] = set()   # original orders for which a rescue has picked
         self._orders = orders
@@ -152,8 +152,8 @@ class TransportChecker:
 
     def _report(self, happening: Happening, text: str) -> None:
         verb = 'picks' if happening.kind == 'pick' else 'drops'
-        self.violations.append(f'{happening.time_s:.2f} s: {happening.robot} {verb} for '
-                               f'{happening.order} at {happening.place}, {text}')
+        self.report(happening.time_s, f'{happening.robot} {verb} for {happening.order} at '
+                    f'{happening.place}, {text}')
 
     def close(self, state_of: Callable[[str], Optional[OrderState]]) -> None:
         """Compare the floor with the reported states; `state_of` is None for an unknown id."""

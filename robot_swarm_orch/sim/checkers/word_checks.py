@@ -17,6 +17,7 @@ could reach whom. None of them looks at a robot's clock.
 
 from math import inf
 
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.types import GrantStatus
 
 # Rounding of sums of steps of 10 ms [s].
@@ -44,7 +45,7 @@ class SentReports:
         return self._sent.get(robot, {}).get(seq)
 
 
-class LeaseJudge:
+class LeaseJudge(Checker):
     """
     Finds robots that are told to move without a lease.
 
@@ -58,7 +59,6 @@ class LeaseJudge:
         self._stretch = 1.0 + 2.0 * drift_ratio
         self._until = {}
         self._terms = {}
-        self.violations = []
 
     def booted(self, robot: str) -> None:
         """Note that the robot's program, or its boot, begins anew: it has no lease."""
@@ -78,15 +78,15 @@ class LeaseJudge:
                                              sent_s + lease.duration_s * self._stretch)
         until_s = self._until.get(robot, -inf)
         if moves and time_s > until_s + _SLACK_S:
-            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move, but its lease '
-                                   f'expired at {until_s:.2f} s')
+            self.report(time_s, f'{robot} is commanded to move, but its lease expired at '
+                        f'{until_s:.2f} s')
 
     def term(self, robot: str) -> int:
         """Return the highest term of a lease that reached the robot's program."""
         return self._terms.get(robot, 0)
 
 
-class CommandJudge:
+class CommandJudge(Checker):
     """
     Finds commands that a robot carries out though it must not.
 
@@ -100,7 +100,6 @@ class CommandJudge:
         self._stretch = 1.0 + 2.0 * drift_ratio
         self._ttl_max_s = ttl_max_s
         self.refused_stale = 0
-        self.violations = []
 
     def feed(self, time_s: float, robot: str, commands, accepted, answers, term: int) -> None:
         """
@@ -134,30 +133,28 @@ class CommandJudge:
         return sent_s is not None and time_s <= sent_s + life_s + _SLACK_S
 
     def _tell(self, time_s, robot, seq, why, does='executes'):
-        self.violations.append(f'{time_s:.2f} s: {robot} {does} command {seq}, but {why}')
+        self.report(time_s, f'{robot} {does} command {seq}, but {why}')
 
 
-class MandateJudge:
+class MandateJudge(Checker):
     """Finds leases that outlive the leader's contact with a majority."""
 
     def __init__(self, election_max_s: float, lease_s: float, drift_ratio: float, slack_s: float):
         """`slack_s`: what steps and ticks of the simulation add."""
         self._age_max_s = election_max_s * (1.0 + 2.0 * drift_ratio) + slack_s
         self._lease_s, self._slack_s = lease_s * (1.0 + 2.0 * drift_ratio), slack_s
-        self.violations = []
 
     def feed(self, time_s: float, leader_id: str, duration_s: float, contact_s: float) -> None:
         """Judge a lease; `contact_s` is when its giver could last exchange words with most."""
         age_s = time_s - contact_s
         if age_s > self._age_max_s:
-            self.violations.append(f'{time_s:.2f} s: {leader_id} grants a lease after {age_s:.2f} '
-                                   's without a quorum')
+            self.report(time_s, f'{leader_id} grants a lease after {age_s:.2f} s without a quorum')
         elif duration_s > self._lease_s - age_s + self._slack_s:
-            self.violations.append(f'{time_s:.2f} s: {leader_id} grants a lease of '
-                                   f'{duration_s:.2f} s after {age_s:.2f} s without a quorum')
+            self.report(time_s, f'{leader_id} grants a lease of {duration_s:.2f} s after '
+                        f'{age_s:.2f} s without a quorum')
 
 
-class RestJudge:
+class RestJudge(Checker):
     """Finds robots that move though no majority of coordinators could talk for too long."""
 
     def __init__(self, bound_s: float):
@@ -165,8 +162,6 @@ class RestJudge:
         self.bound_s = bound_s
         self.longest_s = 0.0  # the longest that anybody moved after a loss
         self._lost_s = None
-        self._told = set()
-        self.violations = []
 
     def feed(self, time_s: float, possible: bool, moving, late_s: float = 0.0) -> None:
         """
@@ -177,7 +172,6 @@ class RestJudge:
         """
         if possible:
             self._lost_s = None
-            self._told.clear()
             return
         if self._lost_s is None:
             self._lost_s = time_s
@@ -188,20 +182,17 @@ class RestJudge:
             self.longest_s = max(self.longest_s, since_s)
             return
         for robot in moving:
-            if robot not in self._told:
-                self._told.add(robot)
-                self.violations.append(f'{time_s:.2f} s: {robot} moves {since_s:.2f} s after '
-                                       f'quorum was lost; the limit is {self.bound_s:.2f} s')
+            self.report(time_s, f'{robot} moves {since_s:.2f} s after quorum was lost; the limit '
+                        f'is {self.bound_s:.2f} s', once=(robot, self._lost_s))
 
 
-class HushJudge:
+class HushJudge(Checker):
     """Finds a program that speaks to a base soon after it was refused: another may drive it."""
 
     def __init__(self, silent_s: float):
         """Know for how long a refused program has to be silent."""
         self._silent_s = silent_s
         self._refused_s = {}  # boot id -> when it was refused last
-        self.violations = []
 
     def feed(self, time_s: float, robot: str, boot_id: int, grants, is_joining: bool,
              has_told: bool) -> None:
@@ -215,18 +206,17 @@ class HushJudge:
             self._refused_s[boot_id] = time_s
         since_s = time_s - self._refused_s.get(boot_id, -inf)
         if has_told and is_joining and since_s < self._silent_s:
-            self.violations.append(f'{time_s:.2f} s: a process of {robot} was rejected '
-                                   f'{since_s:.2f} s ago, but still commands its base')
+            self.report(time_s, f'a process of {robot} was rejected {since_s:.2f} s ago, but '
+                        'still commands its base')
 
 
-class LimiterJudge:
+class LimiterJudge(Checker):
     """Finds motion above what was asked for, and motion on stale input."""
 
     def __init__(self, odometry_stale_s: float, scan_stale_s: float, scan_required: bool):
         """Know when input is stale, and whether a robot may do without a laser."""
         self._odometry_stale_s, self._scan_stale_s = odometry_stale_s, scan_stale_s
         self._scan_required = scan_required
-        self.violations = []
 
     def feed(self, time_s: float, robot: str, asked, told, odometry_age_s, scan_age_s) -> None:
         """
@@ -237,14 +227,14 @@ class LimiterJudge:
         """
         for which, want, have in (('speed', asked[0], told[0]), ('yaw rate', asked[1], told[1])):
             if abs(have) > abs(want) + 1e-9 or have * want < 0.0:
-                self.violations.append(f'{time_s:.2f} s: {robot} is commanded a {which} of '
-                                       f'{have:.3f}, but only {want:.3f} was requested')
+                self.report(time_s, f'{robot} is commanded a {which} of {have:.3f}, but only '
+                            f'{want:.3f} was requested')
         if told == (0.0, 0.0):
             return
         if odometry_age_s is None or abs(odometry_age_s) > self._odometry_stale_s:
-            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move on odometry '
-                                   f'that is {odometry_age_s} s old')
+            self.report(time_s, f'{robot} is commanded to move on odometry that is '
+                        f'{odometry_age_s} s old')
         if (abs(scan_age_s) > self._scan_stale_s if scan_age_s is not None
                 else self._scan_required):
-            self.violations.append(f'{time_s:.2f} s: {robot} is commanded to move on a laser scan '
-                                   f'that is {scan_age_s} s old')
+            self.report(time_s, f'{robot} is commanded to move on a laser scan that is '
+                        f'{scan_age_s} s old')

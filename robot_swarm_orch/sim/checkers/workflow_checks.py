@@ -3,9 +3,10 @@
 """Checks confirmations and place groups from what clients are told; it knows no saga."""
 
 import re
-from typing import Dict, List, Set, Tuple
+from typing import Dict, Set, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
+from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
 
 _CHOSEN = re.compile(r'(?:^|, )(pick|drop) at ([^ ,]+)')
@@ -13,12 +14,11 @@ _USING = {OrderState.ASSIGNED: 'pick', OrderState.PICKING: 'pick',
           OrderState.CARRYING: 'drop', OrderState.DROPPING: 'drop'}
 
 
-class PlaceGroupChecker:
+class PlaceGroupChecker(Checker):
     """Finds a place of a group that two orders have at once. Names must have no spaces."""
 
     def __init__(self) -> None:
         """Know of no choice."""
-        self.violations: List[str] = []
         self.chosen: Dict[Tuple[str, str], str] = {}  # (order, step) -> the latest place
         self._held: Dict[str, Tuple[str, str]] = {}   # order -> (step, place)
         self._newest = (0, 0)                         # term and log index
@@ -43,12 +43,11 @@ class PlaceGroupChecker:
             self._held[name] = step, place
 
 
-class ConfirmationChecker:
+class ConfirmationChecker(Checker):
     """Finds a step that begins without its own confirmation or time-out; orders of one leg."""
 
     def __init__(self) -> None:
         """Know of no order."""
-        self.violations: List[str] = []
         self.steps: Dict[Tuple[str, int], str] = {}  # (order, wait) -> the step that it let begin
         self._orders: Dict[str, Order] = {}
         self._seqs: Dict[str, int] = {}

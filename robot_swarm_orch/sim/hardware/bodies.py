@@ -27,6 +27,7 @@ A backend with a user interface of its own (Gazebo) also offers:
 """
 
 from math import pi
+from operator import attrgetter
 from types import SimpleNamespace
 
 import numpy as np
@@ -50,6 +51,10 @@ def wrapped(yaw):
 class KinematicBodies:
     """Bases that do exactly as they are told, within their limits, and pass through each other."""
 
+    # Wheels that never slip measure the truth.
+    wheel_v, wheel_w = property(attrgetter('v')), property(attrgetter('w'))
+    odom_x, odom_y, odom_yaw = (property(attrgetter(name)) for name in ('x', 'y', 'yaw'))
+
     def __init__(self, site, config: RobotConfig, options, poses, seed: int):
         """Stand at poses (n, 3) [m, m, rad]."""
         self._limits = config
@@ -61,31 +66,6 @@ class KinematicBodies:
         self._limits = SimpleNamespace(**{
             name: np.asarray([getattr(config, name) for config in configs])
             for name in ('acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2')})
-
-    @property
-    def wheel_v(self):
-        """Return the speeds that wheels have which never slip."""
-        return self.v
-
-    @property
-    def wheel_w(self):
-        """Return the yaw rates that wheels have which never slip."""
-        return self.w
-
-    @property
-    def odom_x(self):
-        """Return x: odometry of wheels that never slip does not drift."""
-        return self.x
-
-    @property
-    def odom_y(self):
-        """Return y."""
-        return self.y
-
-    @property
-    def odom_yaw(self):
-        """Return yaw."""
-        return self.yaw
 
     def advance(self, dt: float, target_v, target_w):
         """Integrate one short step with constant accelerations (an arc for each base)."""

@@ -26,6 +26,7 @@ from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.props import draw_obstacle, draw_robot
 from robot_swarm_orch.sim.hardware.scene_shapes import GEOMS_MAX, SCENERY, Stage
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.streets import neighbours_of
 from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.missing_packages import pip_install
 
@@ -322,36 +323,25 @@ class Camera:
 
 def _lines_of(site: Site) -> np.ndarray:
     """Return the painted lines (n, 4): middle x, y [m], direction [rad], half length [m]."""
-    lines, seen = [], set()
-    degree = _neighbour_counts(site)
-    for a in range(site.real_count):
-        for b in site.successors[a]:
-            if (b, a) in seen:
-                continue
-            seen.add((a, b))
-            way = site.xy[b] - site.xy[a]
-            length = float(hypot(*way))
-            unit = way / length
-            # No line runs across a crossing lane.
-            start = _LINE_OFF_M if degree[a] > 2 else 0.0
-            end = length - (_LINE_OFF_M if degree[b] > 2 else 0.0)
-            if end - start < 0.1:
-                continue
-            middle = site.xy[a] + unit * 0.5 * (start + end)
-            for side in (-_LINE_OFF_M, _LINE_OFF_M):
-                lines.append((middle[0] - side * unit[1], middle[1] + side * unit[0],
-                              float(np.arctan2(unit[1], unit[0])), 0.5 * (end - start)))
+    lines = []
+    arcs = [(a, b) for a in site.points for b in site.successors[a]]
+    neighbours = neighbours_of(site.real_count, arcs)[1]
+    for a, b in arcs:
+        if a > b and site.is_edge(b, a):
+            continue
+        way = site.xy[b] - site.xy[a]
+        length = float(hypot(*way))
+        unit = way / length
+        # No line runs across a crossing lane.
+        start = _LINE_OFF_M if len(neighbours[a]) > 2 else 0.0
+        end = length - (_LINE_OFF_M if len(neighbours[b]) > 2 else 0.0)
+        if end - start < 0.1:
+            continue
+        middle = site.xy[a] + unit * 0.5 * (start + end)
+        for side in (-_LINE_OFF_M, _LINE_OFF_M):
+            lines.append((middle[0] - side * unit[1], middle[1] + side * unit[0],
+                          float(np.arctan2(unit[1], unit[0])), 0.5 * (end - start)))
     return np.asarray(lines, dtype=float).reshape(-1, 4)
-
-
-def _neighbour_counts(site: Site) -> list:
-    """Return how many neighbours each node has."""
-    neighbours = [set() for _ in range(site.real_count)]
-    for a in range(site.real_count):
-        for b in site.successors[a]:
-            neighbours[a].add(b)
-            neighbours[b].add(a)
-    return [len(near) for near in neighbours]
 
 
 def is_hidden(pose: Pose, thing: Obstacle, racks: Iterable, mount: Mount = Mount()) -> bool:

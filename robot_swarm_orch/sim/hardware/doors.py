@@ -8,20 +8,19 @@ when that changes, else several times a second. Nothing here knows the code that
 ones, it does not begin to shut while its sensors see somebody near, and opens again if they do.
 """
 
-from dataclasses import dataclass, field
-from math import inf
+from dataclasses import dataclass
 import random
-from typing import Dict, List, Optional, Tuple, Union
+from typing import Dict, List, Optional, Union
 
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.hardware.buttons import SimButtons
-from robot_swarm_orch.sim.hardware.faults import DeviceFaults, TELL_S
+from robot_swarm_orch.sim.hardware.faults import DeviceFaults, DoorDrive
 from robot_swarm_orch.sim.hardware.fire_panels import SimPanels
 from robot_swarm_orch.sim.hardware.lifts import Lift, Ride
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT
+from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN
 
 _JAMMED = 0.5
 """How far a door opens that sticks, 0 to 1."""
@@ -42,39 +41,25 @@ def seen_m(robot: RobotConfig, late_s: float = 0.0) -> float:
 
 
 @dataclass
-class Door:
+class Door(DoorDrive):
     """
-    One door. opened: how far, 0 to 1.
+    One door.
 
     where: the nodes in its doorway (N, 2) [m]. sees_m: how far from these its sensors see a body.
     """
 
-    name: str
     where: np.ndarray
-    opens_s: float
     sees_m: float
-    opened: float = 0.0
-    faults: DeviceFaults = field(default_factory=DeviceFaults)
-    request: Optional[DeviceRequest] = None
-    told: Tuple[str, bool] = (SHUT, False)
-    told_s: float = -inf
-
-    def hear(self, request: DeviceRequest) -> None:
-        """Take in what is asked; an older request is nothing."""
-        if self.request is None or request.seq > self.request.seq:
-            self.request = request
 
     def step(self, now_s: float, step_s: float, x_m: np.ndarray, y_m: np.ndarray) -> None:
         """Move on; x_m, y_m: where bodies truly are."""
         faults = self.faults
-        is_asked = self.request is not None and self.request.opening == OPEN
-        goal = float(is_asked and now_s >= faults.shuts_until_s)
+        goal = float(self._asked == OPEN and now_s >= faults.shuts_until_s)
         if goal < self.opened and self.opened > 0.0 and self._sees(x_m, y_m):
             goal = 1.0
         if now_s < faults.sticks_until_s:
             goal = min(goal, max(_JAMMED, self.opened if self.opened == 1.0 else 0.0))
-        most = step_s / self.opens_s if self.opens_s else 1.0
-        self.opened += max(-most, min(most, goal - self.opened))
+        self._move(goal, step_s)
 
     def _sees(self, x_m: np.ndarray, y_m: np.ndarray) -> bool:
         """Return whether somebody is near, by the door's own sensors."""
@@ -88,14 +73,7 @@ class Door:
 
     def tell(self, now_s: float) -> Optional[DeviceState]:
         """Return what the door says now, None for nothing."""
-        is_asked = self.request is not None and self.request.opening == OPEN
-        moving = 0.0 < self.opened < 1.0 or is_asked and self.opened == 0.0
-        told = (OPEN if self.is_open else SHUT), moving
-        if self.request is None or now_s < self.faults.silent_until_s or (
-                told == self.told and now_s < self.told_s + TELL_S):
-            return None
-        self.told, self.told_s = told, now_s
-        return DeviceState(self.name, self.request.seq, *told)
+        return self._report(now_s, OPEN, False)
 
 
 class Doors:
@@ -116,16 +94,16 @@ class Doors:
         self.panels.change(site.panels)
         self.buttons.change(site.buttons)
         self.doors = {device.name: before.get(device.name) or Door(
-            device.name, site.xy[sorted(device.nodes)], device.opens_s, self._sees_m)
+            device.name, device.opens_s, site.xy[sorted(device.nodes)], self._sees_m)
             for device in site.devices if not device.is_lift}
         lifts = self.lifts
         self.lifts = {device.name: lifts.get(device.name) or Lift(
-            device.name, {level: site.xy[node] for level, node in device.levels}, device.opens_s,
+            device.name, device.opens_s, {level: site.xy[node] for level, node in device.levels},
             device.rides_s, site.clearance_m - 2.0 * site.pose_error_m, self._sees_m)
             for device in site.devices if device.is_lift}
         # A conveyor is ready a while after it was asked, and sees nobody.
         self.doors.update({one.name: before.get(one.name) or Door(
-            one.name, np.zeros((0, 2)), one.opens_s, 0.0) for one in site.handovers})
+            one.name, one.opens_s, np.zeros((0, 2)), 0.0) for one in site.handovers})
 
     def hear(self, request: DeviceRequest) -> None:
         """Hand a request to the door or lift that it is for."""

@@ -10,7 +10,7 @@ again. One seed gives the same pictures, as far as the renderer does.
 """
 
 from dataclasses import dataclass
-from math import cos, hypot, pi, sin
+from math import hypot, pi
 from typing import Tuple
 
 import numpy as np
@@ -99,10 +99,9 @@ class SampleMaker:
 
     def _is_out_of_view(self, pose, thing):
         """Return whether more than half of a thing lies beside the picture."""
-        x, y = thing.x_m - pose.x_m, thing.y_m - pose.y_m
-        c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
-        along, across = x * c + y * s - self._camera.mount.forward_m, abs(y * c - x * s)
-        return across > along * self._camera.half_width + 0.1 * thing.radius_m
+        along, left = seen_from(pose, thing)
+        ahead_m = along - self._camera.mount.forward_m
+        return abs(left) > ahead_m * self._camera.half_width + 0.1 * thing.radius_m
 
     def _robots(self, pose, things):
         """Return robots of the fleet nearby; none of them stands before or in an obstacle."""

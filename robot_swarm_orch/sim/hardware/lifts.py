@@ -8,14 +8,13 @@ a real one it does not begin to shut while somebody is in its door, or moves tow
 only when it is shut.
 """
 
-from dataclasses import dataclass, field
-from math import inf
+from dataclasses import dataclass
 from typing import Dict, List, Optional, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.sim.hardware.faults import DeviceFaults, TELL_S
-from robot_swarm_orch.types import DeviceRequest, DeviceState, SHUT
+from robot_swarm_orch.sim.hardware.faults import DoorDrive
+from robot_swarm_orch.types import DeviceState, SHUT
 
 IN_IT_M = 0.3
 """Whose middle is nearer than this to that of the cabin is clear of its door [m]."""
@@ -27,39 +26,27 @@ Ride = Tuple[int, float, float]
 
 
 @dataclass
-class Lift:
+class Lift(DoorDrive):
     """
-    One lift. opened: how far, 0 to 1. ridden: how much of the ride is done, 0 to 1.
+    One lift. ridden: how much of the ride is done, 0 to 1.
 
     stops: where the middle of the cabin is at each level [m]. at: the level, or the one that it
     left last. door_m: so near to the middle a body may be in its door. sees_m: and so near it may
     be unable to stop before it.
     """
 
-    name: str
     stops: Dict[str, np.ndarray]
-    opens_s: float
     rides_s: float
     door_m: float
     sees_m: float
     at: str = ''
     to: str = ''
-    opened: float = 0.0
     ridden: float = 0.0
-    faults: DeviceFaults = field(default_factory=DeviceFaults)
-    request: Optional[DeviceRequest] = None
-    told: Tuple[str, bool] = (SHUT, False)
-    told_s: float = -inf
     _before: Optional[np.ndarray] = None
 
     def __post_init__(self) -> None:
         """Begin at the first level."""
         self.at = self.to = self.at or next(iter(self.stops))
-
-    def hear(self, request: DeviceRequest) -> None:
-        """Take in what is asked; an older request is nothing."""
-        if self.request is None or request.seq > self.request.seq:
-            self.request = request
 
     def step(self, now_s: float, step_s: float, bodies: np.ndarray) -> List[Ride]:
         """
@@ -70,7 +57,7 @@ class Lift:
         before, self._before = self._before, bodies.copy()
         moves = np.zeros(len(bodies), dtype=bool) if before is None else (
             np.abs(bodies - before) > _STILL_M).any(axis=1)
-        asked = SHUT if self.request is None else self.request.opening
+        asked = self._asked
         if now_s < self.faults.sticks_until_s:
             return []
         if self.ridden > 0.0:
@@ -78,8 +65,7 @@ class Lift:
         goal = float(asked == self.at and now_s >= self.faults.shuts_until_s)
         if goal < self.opened and self._is_seen(bodies, moves):
             goal = 1.0
-        most = step_s / self.opens_s if self.opens_s else 1.0
-        self.opened += max(-most, min(most, goal - self.opened))
+        self._move(goal, step_s)
         if self.opened == 0.0 and asked in self.stops and asked != self.at:
             self.to = asked
             return self._ride(step_s, bodies)
@@ -107,12 +93,5 @@ class Lift:
 
     def tell(self, now_s: float) -> Optional[DeviceState]:
         """Return what the lift says now, None for nothing."""
-        asked = SHUT if self.request is None else self.request.opening
-        told = (self.at if self.opened >= 1.0 else SHUT), (
-            0.0 < self.opened < 1.0 or self.ridden > 0.0 or asked not in (SHUT, self.at)
-            or asked == self.at and self.opened == 0.0)
-        if self.request is None or now_s < self.faults.silent_until_s or (
-                told == self.told and now_s < self.told_s + TELL_S):
-            return None
-        self.told, self.told_s = told, now_s
-        return DeviceState(self.name, self.request.seq, *told)
+        return self._report(now_s, self.at,
+                            self.ridden > 0.0 or self._asked not in (SHUT, self.at))

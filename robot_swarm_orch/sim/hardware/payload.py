@@ -8,6 +8,9 @@ from robot_swarm_orch.sim.gazebo.shown import Transfer
 from robot_swarm_orch.sim.hardware.docking import DockingDrive
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, UNDOCK
 
+_NOTES = {LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.INSPECT: 'inspect',
+          LoadAction.ACT: 'act', LoadAction.REPEATABLE_ACT: 'act'}
+
 
 class PayloadDevice:
     """The device of one robot; it survives the robot's edge process, as real hardware does."""
@@ -23,7 +26,7 @@ class PayloadDevice:
         self._done_s = 0.0
         self._charged_s = 0.0
         self._carrying = False
-        self._mass_kg = 0.0
+        self.mass_kg = 0.0
         self._load_id = ''
         self._drive = None
 
@@ -97,24 +100,20 @@ class PayloadDevice:
             self._status = LoadStatus.DONE
             if action == LoadAction.PICK:
                 self.put_on(self._request.order_id)
-                self._note('pick')
             elif action == LoadAction.DROP:
                 self.take_off()
-                self._note('drop')
-            elif action == LoadAction.INSPECT:
-                self._note('inspect')
-            elif action in (LoadAction.ACT, LoadAction.REPEATABLE_ACT):
-                self._note('act')
+            if action in _NOTES:
+                self._note(_NOTES[action])
         return self._status == LoadStatus.RUNNING
 
     def put_on(self, load_id: str) -> None:
         """Carry a load from now on."""
-        self._carrying, self._mass_kg, self._load_id = True, self._world.random_mass_kg(), load_id
+        self._carrying, self.mass_kg, self._load_id = True, self._world.random_mass_kg(), load_id
 
     def take_off(self) -> str:
         """Carry nothing from now on; return the id of the load."""
         load_id = self._load_id
-        self._carrying, self._mass_kg, self._load_id = False, 0.0, ''
+        self._carrying, self.mass_kg, self._load_id = False, 0.0, ''
         return load_id
 
     def transfer(self) -> Optional[Transfer]:
@@ -128,13 +127,8 @@ class PayloadDevice:
         return Transfer(request.place, is_pick,
                         1.0 - (self._done_s - self._world.time_s) / takes_s)
 
-    @property
-    def mass_kg(self) -> float:
-        """Return what is aboard [kg]."""
-        return self._mass_kg
-
     def reading(self) -> LoadReading:
         """Return what the device says now."""
         action_id = self._request.action_id if self._request else ''
-        return LoadReading(action_id, self._status, self._carrying, self._mass_kg, self._load_id,
+        return LoadReading(action_id, self._status, self._carrying, self.mass_kg, self._load_id,
                            self._reason)

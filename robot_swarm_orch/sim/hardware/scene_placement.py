@@ -36,8 +36,6 @@ def ahead_of(pose: Pose, along_m: float, left_m: float) -> Tuple[float, float]:
 def is_in_rack(site: Site, thing: Obstacle) -> bool:
     """Return whether a thing sticks in a rack."""
     racks = site.racks
-    if not len(racks):
-        return False
     x = np.maximum(np.maximum(racks[:, 0] - thing.x_m, thing.x_m - racks[:, 2]), 0.0)
     y = np.maximum(np.maximum(racks[:, 1] - thing.y_m, thing.y_m - racks[:, 3]), 0.0)
     return bool((np.hypot(x, y) < 0.8 * thing.radius_m).any())

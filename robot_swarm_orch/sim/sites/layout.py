@@ -4,7 +4,9 @@
 
 from dataclasses import dataclass, field
 from random import Random
-from typing import Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Tuple
+from typing import Dict, Iterable, List, NamedTuple, Optional, Sequence, Tuple
+
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 
 class Cell(NamedTuple):
@@ -76,12 +78,5 @@ class Layout:
     def connects(self, cells: Sequence[Cell]) -> bool:
         """Return whether lanes lead from each of some cells to each other one."""
         arcs = [*self.lanes, *((b, a) for (a, b), one_way in self.lanes.items() if not one_way)]
-        return all(_reached(cells[0], some).issuperset(cells)
+        return all(set(breadth_first(cells[:1], adjacency(some).__getitem__)).issuperset(cells)
                    for some in (arcs, [(b, a) for a, b in arcs]))
-
-
-def _reached(start: Cell, arcs: Sequence[Lane]) -> Set[Cell]:
-    reached = {start}
-    while more := {b for a, b in arcs if a in reached} - reached:
-        reached |= more
-    return reached

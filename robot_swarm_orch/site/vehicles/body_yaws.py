@@ -16,8 +16,7 @@ nodes where the type may be, so that no route, push or plan can strand a robot.
 """
 
 from math import atan2, degrees, pi
-from typing import (
-    Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, TYPE_CHECKING)
+from typing import Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Set
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -26,15 +25,13 @@ from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.vehicles.driving_format import Declared, declared_in, Layout
 from robot_swarm_orch.site.vehicles.driving_rules import (
     angle_between, Driving, DrivingRules, Lane, OFFSETS_RAD, STEERED_RAD)
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.graphs import breadth_first
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 _CAUSES_MAX = 3
 
 
-def driving_of(drawing: Mapping[str, 'Json'], layout: Layout, xy: np.ndarray,
+def driving_of(drawing: Mapping[str, Json], layout: Layout, xy: np.ndarray,
                rides: Collection[Lane], only: Mapping[int, FrozenSet[str]]) -> Driving:
     """
     Return the rules of each robot type, {} for a site without any; raises SiteError.

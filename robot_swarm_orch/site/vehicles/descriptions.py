@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import Any, Dict, List, Mapping
 
 from robot_swarm_orch.description.catalog import BUNDLED, check_name, load_description
-from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.format import errors_in
 
 Entry = Mapping[str, Any]
 
@@ -23,10 +24,8 @@ def description_in(name: str, entry: Entry) -> str:
     if 'description' not in entry:
         return ''
     description = str(entry['description'])
-    try:
+    with errors_in(f'robot type {name}: '):
         check_name(description)
-    except ConfigError as error:
-        raise SiteError(f'robot type {name}: {error}') from error
     return description
 
 
@@ -61,7 +60,5 @@ def _has_size(entry: Entry) -> bool:
 
 
 def _footprint(name: str, description: str) -> List[List[float]]:
-    try:
+    with errors_in(f'robot type {name}: '):
         return [list(corner) for corner in load_description(description).footprint]
-    except ConfigError as error:
-        raise SiteError(f'robot type {name}: {error}') from error

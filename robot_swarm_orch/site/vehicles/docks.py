@@ -10,19 +10,17 @@ deadlock resolution need to know nothing of docking.
 
 from dataclasses import replace
 from math import atan2, cos, degrees, pi, radians, sin
-from typing import Dict, List, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, List, Mapping, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import number_or_nan, some
+from robot_swarm_orch.site.format import check_keys, number_in, some
 from robot_swarm_orch.site.lock_sets import point_segment_m, ROUNDING_M, segment_segment_m
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.site.vehicles.driving_rules import angle_between, OFFSETS_RAD
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 # Key: (default, least, most).
 _NUMBERS = {'distance_m': (0.0, -10.0, 10.0), 'direction_deg': (0.0, -360.0, 360.0),
@@ -33,7 +31,7 @@ _SAMPLE_M = 0.05
 _STEERED_RAD = radians(15.0)  # docking corrects this much by steering
 
 
-def docks_of(drawn: Mapping['Json', 'Json'], site: Site) -> Dict[str, Dock]:
+def docks_of(drawn: Mapping[Json, Json], site: Site) -> Dict[str, Dock]:
     """Return the docks by place; SiteError for one that is malformed or has no room."""
     docks = [_dock(as_name(place), {} if entry is None else entry, site)
              for place, entry in drawn.items()]
@@ -43,17 +41,14 @@ def docks_of(drawn: Mapping['Json', 'Json'], site: Site) -> Dict[str, Dock]:
     return {dock.place: dock for dock in docks}
 
 
-def _dock(place: str, entry: 'Json', site: Site) -> Dock:
+def _dock(place: str, entry: Json, site: Site) -> Dock:
     if place not in site.places:
         raise SiteError(f'docking names the unknown place {place!r}'
                         + did_you_mean(place, site.places))
     if not isinstance(entry, Mapping):
         raise SiteError(f'docking at {place} is {entry!r}: it must be a mapping such as '
                         f'{{distance_m: 0.5}}; valid keys: {", ".join(_KEYS)}')
-    wrong = [str(key) for key in entry if key not in _KEYS]
-    if wrong:
-        raise SiteError(f'docking at {place}: unknown key {wrong[0]}' + (
-            did_you_mean(wrong[0], _KEYS) or f'; valid keys: {", ".join(_KEYS)}'))
+    check_keys(f'docking at {place}', entry, _KEYS)
     node = site.places[place].node
     if site.free_zone_at(node) is not None:
         raise SiteError(f'docking at {place}: robots cannot dock in a free zone; move the place '
@@ -64,7 +59,7 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
     if unknown:
         raise SiteError(f'docking at {place} is only for {some(sorted(unknown))}: define that '
                         'type under `robots`')
-    value = {key: _number(place, entry, key) for key in _NUMBERS}
+    value = {key: number_in(f'docking at {place}', entry, key, *_NUMBERS[key]) for key in _NUMBERS}
     distance_m, yaw_rad = value['distance_m'], radians(value['direction_deg'])
     if distance_m and 'direction_deg' not in entry:
         yaw_rad = _default_direction_rad(site, place, only)
@@ -75,16 +70,6 @@ def _dock(place: str, entry: 'Json', site: Site) -> Dock:
                 (round(distance_m * cos(yaw_rad), 6), round(distance_m * sin(yaw_rad), 6)),
                 value['margin_m'], value['speed_mps'], round(value['attempts']),
                 value['timeout_s'], only)
-
-
-def _number(place: str, entry: Mapping[str, 'Json'], key: str) -> float:
-    default, least, most = _NUMBERS[key]
-    number = float(number_or_nan(entry.get(key, default)))
-    if not least <= number <= most:
-        raise SiteError(f'docking at {place}: {key} is {entry[key]!r}: it must be a number from '
-                        f'{least:g} to {most:g}'
-                        + ', with a decimal point' * (',' in str(entry[key])))
-    return number
 
 
 def _check_direction(site: Site, place: str, only: Tuple[str, ...], way_rad: float) -> None:

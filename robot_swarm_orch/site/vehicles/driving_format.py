@@ -4,17 +4,14 @@
 
 from dataclasses import dataclass, field
 from math import nan, radians
-from typing import (
-    Collection, Dict, Iterator, List, Mapping, NamedTuple, Optional, Set, Tuple, TYPE_CHECKING)
+from typing import Collection, Dict, Iterator, List, Mapping, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import number_or_nan, part, some
+from robot_swarm_orch.site.format import check_keys, number_in, number_or_nan, part, some
 from robot_swarm_orch.site.model import Area, Curve, Place
 from robot_swarm_orch.site.vehicles.driving_rules import BACKWARDS_MPS, Heading, Lane, OFFSETS_RAD
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 DRIVING_FORM = {'headings': [{'places': str, 'only': str}],
                 'orientations': [{'along': str, 'drive': str, 'back': str, 'only': str}],
@@ -56,14 +53,11 @@ class Declared:
 class _Entry:
     """One item of a list, which knows where it stands in the file."""
 
-    def __init__(self, key: str, number: int, item: 'Json'):
+    def __init__(self, key: str, number: int, item: Json):
         self._where = f'{key}, entry {number}'
         if not isinstance(item, dict):
             raise self.error(f'it is {str(item)[:60]!r}: it must be like {_EXAMPLES[key]}')
-        unknown = [str(name) for name in item if name not in _KEYS[key]]
-        if unknown:
-            raise self.error(f'unknown key {unknown[0]}' + (
-                did_you_mean(unknown[0], _KEYS[key]) or f'; valid keys: {", ".join(_KEYS[key])}'))
+        check_keys(self._where, item, _KEYS[key])
         self.item, self._example = item, _EXAMPLES[key]
 
     def error(self, text: str, nodes: Collection[str] = ()) -> SiteError:
@@ -89,12 +83,7 @@ class _Entry:
 
     def angle_rad(self, key: str, default: float, low: float, high: float) -> float:
         """Return an angle that is given in degrees."""
-        value = self.item.get(key, default)
-        degrees = number_or_nan(value)
-        if not low <= degrees <= high:
-            raise self.error(f'{key} is {value!r}: it must be a number from {low:g} to {high:g} '
-                             '[degrees]' + ', with a decimal point' * (',' in str(value)))
-        return radians(degrees)
+        return radians(number_in(self._where, self.item, key, default, low, high, ' [degrees]'))
 
     def offset_rad(self, key: str) -> Optional[float]:
         """Return how a lane is driven, None if it is closed."""
@@ -113,7 +102,7 @@ def _mix_up(name: str, layout: Layout) -> str:
     return ''
 
 
-def declared_in(drawing: Mapping[str, 'Json'], layout: Layout) -> Dict[str, Declared]:
+def declared_in(drawing: Mapping[str, Json], layout: Layout) -> Dict[str, Declared]:
     """Return what a site file says for each robot type, '' for robots without; SiteError."""
     types = {as_name(name): _with_speeds(as_name(name), item)
              for name, item in part(drawing, 'robots', dict).items()}
@@ -132,7 +121,7 @@ def declared_in(drawing: Mapping[str, 'Json'], layout: Layout) -> Dict[str, Decl
     return everybody
 
 
-def _with_speeds(name: str, item: Mapping[str, 'Json']) -> Declared:
+def _with_speeds(name: str, item: Mapping[str, Json]) -> Declared:
     """Return a robot type with its speeds, and no rules yet."""
     def speed_mps(key: str, default: float) -> float:
         value = number_or_nan(item.get(key, default))

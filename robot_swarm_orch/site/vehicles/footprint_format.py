@@ -4,23 +4,21 @@
 
 import json
 from math import pi
-from typing import Mapping, Optional, TYPE_CHECKING
+from typing import Mapping, Optional
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import number_of
 from robot_swarm_orch.site.vehicles.footprints import Footprint, Polygon, rectangle
+from robot_swarm_orch.util.documents import Json
 from scipy.spatial import ConvexHull, QhullError
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
 
 KEYS = frozenset(('footprint', 'loaded_footprint', 'yaw_error_rad'))
 _RADIUS_MAX_M = 5.0
 _CORNERS_MAX = 500
 
 
-def footprint_in(name: str, entry: Mapping[str, 'Json']) -> Optional[Footprint]:
+def footprint_in(name: str, entry: Mapping[str, Json]) -> Optional[Footprint]:
     """Return the footprint in a robot type's entry, None for a circle; raises SiteError."""
     if KEYS.isdisjoint(entry):
         return None
@@ -37,7 +35,7 @@ def footprint_in(name: str, entry: Mapping[str, 'Json']) -> Optional[Footprint]:
     return Footprint(empty, loaded, yaw_error_rad)
 
 
-def _polygon(what: str, value: 'Json') -> Polygon:
+def _polygon(what: str, value: Json) -> Polygon:
     """Return a list of corners, or Nav2's string of such a list, as a polygon."""
     try:
         corners = np.asarray(json.loads(value) if isinstance(value, str) else value, dtype=float)

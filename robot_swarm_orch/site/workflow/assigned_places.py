@@ -8,18 +8,16 @@ Parses which robots may use a charger or parking place.
 This is the leader's policy, and no part of the site's hash.
 """
 
-from fnmatch import fnmatchcase
-from typing import Dict, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.format import matching
 from robot_swarm_orch.site.model import Place, PlaceKind
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.spelling import as_name
 
 
-def assigned_of(given: Mapping['Json', 'Json'],
+def assigned_of(given: Mapping[Json, Json],
                 places: Mapping[str, Place]) -> Dict[str, Tuple[str, ...]]:
     """Return for each assigned place its robot types, and patterns of robot names."""
     names = [name for name, place in places.items()
@@ -30,10 +28,6 @@ def assigned_of(given: Mapping['Json', 'Json'],
         if not users or any(isinstance(one, (dict, list, type(None))) for one in users):
             raise SiteError(f'assigned: {pattern} must list robots or robot types, such as '
                             "[r001, 'fork*']")
-        matches = [name for name in names if name == pattern or fnmatchcase(name, pattern)]
-        if not matches:
-            raise SiteError(f'assigned: no charger or parking place matches {pattern}'
-                            + did_you_mean(pattern, names))
-        for name in matches:
-            found[str(name)] = (*found.get(name, ()), *(str(as_name(one)) for one in users))
+        for name in matching('assigned', [pattern], names, 'charger or parking place'):
+            found[name] = (*found.get(name, ()), *(str(as_name(one)) for one in users))
     return found

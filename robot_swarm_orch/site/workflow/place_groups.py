@@ -8,25 +8,22 @@ Parses the place groups of a site file.
 They are the leader's policy, and no part of the site's hash.
 """
 
-from fnmatch import fnmatchcase
-from typing import Dict, List, Mapping, Tuple, TYPE_CHECKING
+from typing import Dict, List, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import told_names_of
+from robot_swarm_orch.site.format import entries, matching
 from robot_swarm_orch.site.model import Place, PlaceKind
-from robot_swarm_orch.util.spelling import as_name, did_you_mean
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.spelling import as_name
 
 _FOR_LOADS = (PlaceKind.STORAGE, PlaceKind.STATION)
 
 
-def place_groups_of(groups: Mapping['Json', 'Json'],
+def place_groups_of(groups: Mapping[Json, Json],
                     places: Mapping[str, Place]) -> Dict[str, Tuple[str, ...]]:
     """Return the places of each group, in the order of the file."""
     found = {}
-    for name, given in zip(told_names_of('place group', groups), groups.values()):
+    for name, given in entries('place group', groups):
         if name in places:
             raise SiteError(f'place group {name} has the name of a place: rename one of them')
         patterns = given if isinstance(given, list) else [given]
@@ -39,13 +36,10 @@ def place_groups_of(groups: Mapping['Json', 'Json'],
 
 
 def _matches(group: str, pattern: str, places: Mapping[str, Place]) -> List[str]:
-    names = [pattern] if pattern in places else [
-        name for name in places if fnmatchcase(name, pattern)]
-    if not names:
-        raise SiteError(f'place group {group}: no place matches {pattern}'
-                        + did_you_mean(pattern, places))
+    names = [str(pattern)] if pattern in places else matching(
+        f'place group {group}', [pattern], places)
     for name in names:
         if places[name].kind not in _FOR_LOADS:
             raise SiteError(f'place group {group}: {name} is a {places[name].kind.name.lower()} '
                             'place; a group has storage places and stations only', {name})
-    return [str(name) for name in names]
+    return names
