@@ -13,8 +13,7 @@ import sys
 import time
 
 from robot_swarm_orch.cli.arguments import a_priority
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_common, add_site_file, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_common, add_site_file, on_fleet
 from robot_swarm_orch.cli.operate.described import add_arguments, command_of
 from robot_swarm_orch.cli.times import a_duration
 from robot_swarm_orch.domain.command_descriptor import Interface
@@ -27,13 +26,11 @@ from robot_swarm_orch.errors import ConfigError
 def add_acts(verbs) -> None:
     """Add `swarm cancel`, `amend`, `clear`, and the commands that descriptors generate."""
     def add(name, make, more=''):
-        text = help_of(name)
-        command = verbs.add_parser(name, help=text, description=text[0].upper() + text[1:]
-                                   + '.' + more)
+        command = add_command(verbs, name, _send, more=more)
         add_common(command)
         if name == 'clear':
             add_site_file(command)
-        command.set_defaults(verb=_send, act_of=make)
+        command.set_defaults(act_of=make)
         return command.add_argument
 
     given = add('cancel', _cancellation)

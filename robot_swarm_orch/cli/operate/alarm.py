@@ -4,8 +4,8 @@
 
 import argparse
 
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
 from robot_swarm_orch.types import Alarm, AlarmEnd
 
 _END = 'end'
@@ -13,11 +13,10 @@ _END = 'end'
 
 def add_alarm(verbs: Subcommands) -> None:
     """Add `swarm alarm`."""
-    text = help_of('alarm')
-    command = verbs.add_parser(
-        'alarm', help=text, description=f'{text[0].upper()}{text[1:]}. Robots clear the escape '
-        'routes first, then stop in refuges. They keep their orders and loads until an operator '
-        'ends the alarm. It does not warn people and is not a certified safety function.')
+    command = add_command(
+        verbs, 'alarm', _alarm, more=' Robots clear the escape routes first, then stop in '
+        'refuges. They keep their orders and loads until an operator ends the alarm. It does not '
+        'warn people and is not a certified safety function.')
     add_common(command)
     add_json(command)
     command.add_argument('text', metavar='WHERE', nargs='?', default='',
@@ -25,7 +24,6 @@ def add_alarm(verbs: Subcommands) -> None:
                          '(default: show the alarm state and the robots still in escape routes)')
     command.add_argument('--why', default='', metavar='TEXT', help='reason to record in the event '
                          'log (default: none)')
-    command.set_defaults(verb=_alarm)
 
 
 def _alarm(options: argparse.Namespace) -> int:

@@ -10,8 +10,9 @@ All that is named is done in one act of the log, or none of it; the answer says 
 import argparse
 from typing import TYPE_CHECKING
 
-from robot_swarm_orch.cli.commands import AddArgument, help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+from robot_swarm_orch.cli.commands import AddArgument, Subcommands
+from robot_swarm_orch.cli.common import (
+    add_command, add_common, add_json, add_site_file, FleetVerb, on_fleet)
 
 if TYPE_CHECKING:
     from robot_swarm_orch.client.bulk_commands import Asked
@@ -33,12 +34,10 @@ _MORE = {
 def add_at_once(verbs: Subcommands) -> None:
     """Add `swarm close`, `open`, `pause`, `resume`, `drain`, `undrain` and `manual`."""
     for name, more in _MORE.items():
-        text = help_of(name)
-        command = verbs.add_parser(
-            name, help=text, description=f'{text[0].upper()}{text[1:]}.{more}')
+        command = add_command(verbs, name, _act, more=more)
         add_common(command)
-        command.set_defaults(verb=_act, word=name, area='', between=(), robots=(), robot=(),
-                             all=False, off=False)
+        command.set_defaults(word=name, area='', between=(), robots=(), robot=(), all=False,
+                             off=False)
         _add_whom(name, command.add_argument)
         if name != 'manual':
             add_site_file(command)
@@ -79,8 +78,7 @@ def asked_of(options: argparse.Namespace) -> 'Asked':
 
 def _act(options: argparse.Namespace) -> int:
     if options.word == 'close' and not options.area and not options.between:
-        from robot_swarm_orch.cli.verbs.bulk_verbs import show_parts
-        return on_fleet(show_parts, options)
+        return FleetVerb('bulk_verbs.show_parts')(options)
     asked = asked_of(options)
     from robot_swarm_orch.cli.verbs.bulk_verbs import act_at_once
     return on_fleet(lambda client, _: act_at_once(client, options, asked), options)

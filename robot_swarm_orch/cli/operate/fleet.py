@@ -2,31 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line for a glance at the fleet, an emergency stop, and the floor it drives on."""
 
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_json, add_site_file, FleetVerb
 
 
 def add_glances(verbs) -> None:
     """Add `swarm robots` and `swarm leader`."""
-    for name, verb in (('robots', _robots), ('leader', _leader)):
-        command = verbs.add_parser(name, help=help_of(name),
-                                   description=f'{help_of(name).capitalize()}.')
-        add_common(command)
-        add_json(command)
-        if name == 'robots':
-            add_site_file(command)
-        command.set_defaults(verb=verb)
+    command = add_command(verbs, 'robots', FleetVerb('fleet_verbs.show_robots'))
+    add_json(command)
+    add_site_file(command)
+    add_json(add_command(verbs, 'leader', FleetVerb('fleet_verbs.show_leader')))
 
 
 def add_stop(verbs) -> None:
     """Add `swarm estop`."""
-    command = verbs.add_parser(
-        'estop', help=help_of('estop'),
+    command = add_command(
+        verbs, 'estop', FleetVerb('stop_verbs.send_stop'),
         description='Stop the whole fleet, or selected robots, immediately. The stop is latched '
         'until --release. Fleet stops and robot stops are released separately: releasing one kind '
         'leaves the other in force. The command needs no leader. It is not a certified safety '
         'function.')
-    add_common(command)
     command.add_argument('robot', metavar='ROBOT', nargs='*', help='robot IDs (default: the whole '
                          'fleet)')
     command.add_argument('--robot', nargs='+', default=(), dest='robots', metavar='ID',
@@ -41,62 +35,32 @@ def add_stop(verbs) -> None:
                          'repeated (default: all)')
     command.add_argument('--reason', default='by hand', metavar='TEXT', help='reason to record '
                          '(default: %(default)s)')
-    command.set_defaults(verb=_estop)
 
 
 def add_enrol(verbs) -> None:
     """Add `swarm enrol`."""
-    command = verbs.add_parser(
-        'enrol', help=help_of('enrol'),
+    command = add_command(
+        verbs, 'enrol', FleetVerb('coordinator_verbs.enrol_robot'),
         description='Register a robot at a node of the roadmap. Make sure that the robot really '
         'is there. The command is rejected while another robot has reserved the node.')
-    add_common(command)
     command.add_argument('robot', metavar='ROBOT', help='robot ID')
     command.add_argument('node', metavar='NODE', nargs='?', default='',
                          help='place name, node name or node number (default: the node at the '
                          'position that the robot reports)')
     add_site_file(command)
-    command.set_defaults(verb=_enrol)
 
 
 def add_block(verbs) -> None:
     """Add `swarm block` and `swarm unblock`."""
     for name in ('block', 'unblock'):
-        text = help_of(name)
-        command = verbs.add_parser(
-            name, help=text, description=text.capitalize() + '. Robots replan around blocked '
-            'nodes and lanes immediately; a robot already on a lane drives to its end. Blocks '
-            'survive restarts.')
-        add_common(command)
+        command = add_command(
+            verbs, name, FleetVerb('way_verbs.block_ways'),
+            more=' Robots replan around blocked nodes and lanes immediately; a robot already on a '
+            'lane drives to its end. Blocks survive restarts.')
         command.add_argument('ways', metavar='NODE|NODE-NODE', nargs='+',
                              help='a node (place name, node name or number), or a lane')
         command.add_argument('--one-way', action='store_true',
                              help='apply to lanes only in the direction from the first node to '
                              'the second (default: both directions)')
         add_site_file(command)
-        command.set_defaults(verb=_block, is_blocked=name == 'block')
-
-
-def _robots(options) -> int:
-    from robot_swarm_orch.cli.verbs.fleet_verbs import show_robots
-    return on_fleet(show_robots, options)
-
-
-def _leader(options) -> int:
-    from robot_swarm_orch.cli.verbs.fleet_verbs import show_leader
-    return on_fleet(show_leader, options)
-
-
-def _estop(options) -> int:
-    from robot_swarm_orch.cli.verbs.stop_verbs import send_stop
-    return on_fleet(send_stop, options)
-
-
-def _enrol(options) -> int:
-    from robot_swarm_orch.cli.verbs.coordinator_verbs import enrol_robot
-    return on_fleet(enrol_robot, options)
-
-
-def _block(options) -> int:
-    from robot_swarm_orch.cli.verbs.way_verbs import block_ways
-    return on_fleet(block_ways, options)
+        command.set_defaults(is_blocked=name == 'block')

@@ -6,8 +6,9 @@ import argparse
 from dataclasses import replace
 from typing import List, Sequence
 
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, add_site_file, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import (
+    add_command, add_common, add_json, add_site_file, FleetVerb, on_fleet)
 from robot_swarm_orch.cli.tables import (
     add_asking, add_reading, is_agreed, lines_of, notes_of, sum_of)
 from robot_swarm_orch.domain.operator_commands import SlotWord
@@ -18,10 +19,10 @@ from robot_swarm_orch.sheets.writing import check_name
 
 def add_loads(verbs: Subcommands) -> None:
     """Add `swarm where`, `swarm occupy` and `swarm vacate`."""
-    command = verbs.add_parser(
-        'where', help=help_of('where'), description='Show the current and past locations of a '
-        'load: at a place, on a robot, or assigned to an order. Without LOAD, list all loads that '
-        'are in storage, on robots or due to be moved.')
+    command = add_command(
+        verbs, 'where', _where, 'Show the current and past locations of a load: at a place, on a '
+        'robot, or assigned to an order. Without LOAD, list all loads that are in storage, on '
+        'robots or due to be moved.')
     add_common(command)
     command.add_argument('load', metavar='LOAD', nargs='?', default='',
                          help='load name, or the order ID if the load has no name (default: all '
@@ -30,12 +31,9 @@ def add_loads(verbs: Subcommands) -> None:
                          help='write the table to a new .xlsx or .csv file')
     add_json(command)
     add_site_file(command)
-    command.set_defaults(verb=_where)
     for name in ('occupy', 'vacate'):
-        text = help_of(name)
         more = ' PLACE=LOAD names the load at each place.' if name == 'occupy' else ''
-        command = verbs.add_parser(name, help=text, description=f'{text[0].upper()}{text[1:]}.'
-                                   f'{more}')
+        command = add_command(verbs, name, _take_stock, more=more)
         add_common(command)
         command.add_argument('place', metavar='PLACE', nargs='*', help='names of storage places')
         command.add_argument('--load', default='', metavar='NAME', help='name of the load '
@@ -46,14 +44,13 @@ def add_loads(verbs: Subcommands) -> None:
             'a preview')
         add_asking(add, 'update the places')
         add_reading(add)
-        command.set_defaults(verb=_take_stock, is_occupied=name == 'occupy')
+        command.set_defaults(is_occupied=name == 'occupy')
 
 
 def _where(options: argparse.Namespace) -> int:
     if options.out:
         check_name(options.out)
-    from robot_swarm_orch.cli.verbs.load_verbs import show_load
-    return on_fleet(show_load, options)
+    return FleetVerb('load_verbs.show_load')(options)
 
 
 def slot_words(options: argparse.Namespace) -> List[SlotWord]:

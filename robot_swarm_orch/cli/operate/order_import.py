@@ -7,8 +7,8 @@ from datetime import datetime
 import json
 from typing import Iterator, Sequence, Tuple, TYPE_CHECKING
 
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
 from robot_swarm_orch.cli.tables import (
     add_asking, add_reading, is_agreed, lines_of, notes_of, PROBLEMS_SHOWN, sum_of)
 from robot_swarm_orch.domain.error_codes import words_of
@@ -65,9 +65,7 @@ _SHOWN_ALWAYS = 6  # of COLUMNS; others only where an order has something there
 
 def add_import(verbs: Subcommands) -> None:
     """Add `swarm import`."""
-    command = verbs.add_parser(
-        'import', help=help_of('import'), description=_HELP, epilog=_HEADERS_AND_LIMITS,
-        formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'import', _import, _HELP, raw=True, epilog=_HEADERS_AND_LIMITS)
     add_common(command)
     add = command.add_argument
     add('file', metavar='FILE', help='CSV or XLSX file with a header row')
@@ -78,7 +76,6 @@ def add_import(verbs: Subcommands) -> None:
     add('--ids', default='', metavar='TEXT', help='prefix for rows without an order ID; the row '
         'number is appended (default: the file name)')
     add_json(command)
-    command.set_defaults(verb=_import)
 
 
 def _import(options: argparse.Namespace) -> int:

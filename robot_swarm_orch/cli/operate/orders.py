@@ -3,19 +3,17 @@
 """The command line of `swarm order` and `swarm orders`."""
 
 from robot_swarm_orch.cli.arguments import a_count, a_parameter, a_positive, a_priority
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
 from robot_swarm_orch.cli.times import a_duration, a_moment, a_moment_to_come, a_rule
 from robot_swarm_orch.domain.confirmations import AFTER_TIMEOUT, STEPS
 
 
 def add_order(verbs) -> None:
     """Add `swarm order`."""
-    command = verbs.add_parser(
-        'order', help=help_of('order'),
+    command = add_command(
+        verbs, 'order', FleetVerb('order_verbs.follow_order'),
         description='Submit one order and follow it until it ends. An order submitted again with '
         'the same --id is executed only once.')
-    add_common(command)
     add = command.add_argument
     add('drop', metavar='DROP', nargs='?', default='',
         help='destination of the robot, or place or place group for the load')
@@ -69,14 +67,11 @@ def add_order(verbs) -> None:
         help="repeat on a schedule, such as 'mon-fri 06:00'; cancel the waiting order to end the "
         'series (default: run once)')
     add('--no-follow', action='store_true', help='return as soon as the order is accepted')
-    command.set_defaults(verb=_order)
 
 
 def add_orders(verbs) -> None:
     """Add `swarm orders`."""
-    text = help_of('orders')
-    command = verbs.add_parser('orders', help=text, description=f'{text.capitalize()}.')
-    add_common(command)
+    command = add_command(verbs, 'orders', FleetVerb('order_verbs.show_orders'))
     add = command.add_argument
     add('--state', action='append', default=[], metavar='NAME',
         help='only orders in this state, such as accepted (waiting) or in_doubt; may be repeated '
@@ -101,32 +96,13 @@ def add_orders(verbs) -> None:
     add('--out', default='', metavar='FILE',
         help='write the orders and their details to a new .xlsx or .csv file')
     add_json(command)
-    command.set_defaults(verb=_orders)
 
 
 def add_group(verbs) -> None:
     """Add `swarm group`."""
-    text = help_of('group')
-    command = verbs.add_parser('group', help=text, description=f'{text.capitalize()}.')
-    add_common(command)
+    command = add_command(verbs, 'group', FleetVerb('group_verbs.show_group'))
     command.add_argument('group', metavar='NAME', help='name of the order group')
     command.add_argument('--follow', action='store_true',
                          help='print changes until all orders have ended; exit status 0 if all '
                          'are done')
     add_json(command)
-    command.set_defaults(verb=_group)
-
-
-def _group(options) -> int:
-    from robot_swarm_orch.cli.verbs.group_verbs import show_group
-    return on_fleet(show_group, options)
-
-
-def _order(options) -> int:
-    from robot_swarm_orch.cli.verbs.order_verbs import follow_order
-    return on_fleet(follow_order, options)
-
-
-def _orders(options) -> int:
-    from robot_swarm_orch.cli.verbs.order_verbs import show_orders
-    return on_fleet(show_orders, options)

@@ -8,8 +8,7 @@ import sys
 
 from robot_swarm_orch.cli.arguments import (
     a_count, a_positive, a_whole, chosen_domain, stay_on_this_machine)
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.cli.common import add_domain, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_domain, on_fleet
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.chaos import needs_network, scenario_faults, SCENARIOS
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
@@ -44,9 +43,7 @@ machine is too slow for the number of robots. See docs/how_to/simulate.md."""
 def add_demo(verbs) -> None:
     """Add `swarm demo`."""
     chosen = DemoOptions()
-    command = verbs.add_parser(
-        'demo', help=help_of('demo'), description=_DEMO_HELP,
-        formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'demo', _demo, _DEMO_HELP, raw=True)
     add = command.add_argument
     add('--robots', type=a_count, default=None, metavar='N',
         help=f'number of robots (default: {chosen.robots}; on your own site, at most one per '
@@ -91,7 +88,6 @@ def add_demo(verbs) -> None:
         'report compares the halves (default: none)')
     add('--no-open', action='store_true', help='print the URL of the web UI without opening a '
         'browser')
-    command.set_defaults(verb=_demo)
 
 
 def _add_place(command, chosen) -> None:
@@ -123,9 +119,7 @@ def add_chaos(verbs) -> None:
     chosen = DemoOptions()
     lines = '\n'.join(f'  {name:15}{scenario.summary} ({scenario.duration_s:g} s)'
                       for name, scenario in SCENARIOS.items())
-    command = verbs.add_parser(
-        'chaos', help=help_of('chaos'), description=_CHAOS_HELP.format(scenarios=lines),
-        formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'chaos', _chaos, _CHAOS_HELP.format(scenarios=lines), raw=True)
     add = command.add_argument
     add('--scenario', required=True, choices=tuple(SCENARIOS), metavar='NAME',
         help='scenario to run, from the list above')
@@ -143,7 +137,6 @@ def add_chaos(verbs) -> None:
         'of this site, after two confirmations; its coordinators must run on this machine; '
         f'scenarios: {", ".join(STAGED)} (default: start a demo fleet)')
     _add_place(command, chosen)
-    command.set_defaults(verb=_chaos)
 
 
 def _demo(options) -> int:

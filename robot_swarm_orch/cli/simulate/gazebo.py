@@ -8,7 +8,8 @@ from typing import Callable
 
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.cli.arguments import a_count, a_positive
-from robot_swarm_orch.cli.commands import help_of, Subcommands
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
@@ -22,8 +23,7 @@ files. See docs/how_to/simulate.md."""
 
 def add_gazebo(verbs: Subcommands) -> None:
     """Add `swarm gazebo`."""
-    command = verbs.add_parser('gazebo', help=help_of('gazebo'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'gazebo', None, _HELP, raw=True)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
     world = acts.add_parser('world', help='write a site as an SDF world: floor, racks, places and '
                             'walls')

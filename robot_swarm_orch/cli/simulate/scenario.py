@@ -11,8 +11,8 @@ import time
 from typing import Mapping, TYPE_CHECKING
 
 from robot_swarm_orch.cli.arguments import a_whole
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_json
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.plotting import pyplot
@@ -33,8 +33,7 @@ _TERMINAL_PERIOD_S, _LOG_PERIOD_S = 0.25, 10.0
 
 def add_simulate(verbs: Subcommands) -> None:
     """Add `swarm simulate`."""
-    command = verbs.add_parser('simulate', help=help_of('simulate'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'simulate', _simulate, _HELP, raw=True)
     add = command.add_argument
     add('scenario', type=Path, metavar='YAML', help='scenario file')
     add('--seed', type=a_whole, metavar='N', help="random seed (default: the file's, or 1)")
@@ -47,7 +46,6 @@ def add_simulate(verbs: Subcommands) -> None:
         "file's); given several times, compare them in a table")
     add('--full', action='store_true', help='run until duration_s, even if the verdict is known')
     add_json(command)
-    command.set_defaults(verb=_simulate)
 
 
 def _a_picture(text: str) -> Path:

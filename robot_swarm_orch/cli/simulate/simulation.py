@@ -4,8 +4,8 @@
 
 import argparse
 
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, FleetVerb
 from robot_swarm_orch.cli.times import a_duration
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.simtime.state import parse_speed
@@ -16,8 +16,8 @@ _STEP_MAX_S = 3600.0
 
 def add_sim(verbs: Subcommands) -> None:
     """Add `swarm sim`."""
-    command = verbs.add_parser(
-        'sim', help=help_of('sim'),
+    command = add_command(
+        verbs, 'sim', _sim,
         description='Show or control the clock of a simulated fleet. `step SECONDS` advances a '
         'simulation and leaves it paused. `speed FACTOR` requests a real-time factor. `reset` '
         'puts robots back and starts the fleet from empty state.')
@@ -27,7 +27,6 @@ def add_sim(verbs: Subcommands) -> None:
     command.add_argument('value', nargs='?', default='', metavar='SECONDS|FACTOR',
                          help='for step: 0.5, 10s, 2m; for speed: 0.5, 2, max')
     add_json(command)
-    command.set_defaults(verb=_sim)
 
 
 def value_of(action: str, text: str) -> float:
@@ -49,5 +48,4 @@ def value_of(action: str, text: str) -> float:
 
 def _sim(options: argparse.Namespace) -> int:
     options.value = value_of(options.action, options.value)
-    from robot_swarm_orch.cli.verbs.simulation_verbs import control_simulation
-    return on_fleet(control_simulation, options)
+    return FleetVerb('simulation_verbs.control_simulation')(options)

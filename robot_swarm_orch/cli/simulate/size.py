@@ -11,8 +11,8 @@ import sys
 from typing import Sequence
 
 from robot_swarm_orch.cli.arguments import a_count
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_json
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.cli.tables import add_reading, printable
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sizing.settings import SizingSettings
@@ -46,8 +46,7 @@ _RESULT_COLUMNS = {'when': 'time', 'label': 'label', 'target': 'target', 'robots
 
 def add_size(verbs: Subcommands) -> None:
     """Add `swarm size`."""
-    command = verbs.add_parser('size', help=help_of('size'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'size', _size, _HELP, raw=True)
     add = command.add_argument
     add('file', type=Path, metavar='SITE.yaml', help='site file')
     add('--orders', default='', metavar='FILE',
@@ -72,7 +71,6 @@ def add_size(verbs: Subcommands) -> None:
         help='run the simulations on a Ray cluster: host:port, auto for the one running on this '
         'machine, or local to start one (default: none)')
     add_json(command)
-    command.set_defaults(verb=_size)
 
 
 def _size(options: argparse.Namespace) -> int:

@@ -6,7 +6,7 @@ import argparse
 from pathlib import Path
 
 from robot_swarm_orch.cli.arguments import a_count
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.verification.faults import PROFILES
@@ -63,9 +63,7 @@ _FAILURES = Path('failed_seeds')
 
 def add_verify(verbs) -> None:
     """Add `swarm verify`."""
-    command = verbs.add_parser(
-        'verify', help=help_of('verify'), description=_HELP, epilog=_RANGES,
-        formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'verify', _verify, _HELP, raw=True, epilog=_RANGES)
     add = command.add_argument
     add('--seeds', type=a_count, default=100, metavar='N',
         help='number of seeds (default: %(default)s)')
@@ -90,7 +88,6 @@ def add_verify(verbs) -> None:
         help=f'with --sites: where failed seeds are saved as scenarios (default: {_FAILURES})')
     add('--full-solo', action='store_true',
         help='with --sites: run the single robot to the end, for the exact ratio of times')
-    command.set_defaults(verb=_verify)
 
 
 def _verify_sites(options: argparse.Namespace) -> int:
