@@ -11,11 +11,11 @@ leader gets one act, which is done as a whole or not at all.
 """
 
 from dataclasses import dataclass
-from typing import Callable, Dict, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Dict, List, Mapping, Optional, Tuple, Union
 
 from robot_swarm_orch.client.bulk_summaries import on_part, on_robots, places_in, robots_in
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
-from robot_swarm_orch.domain.operator_commands import Blockage, Drain, Pause, Takeover, Together
+from robot_swarm_orch.domain.operator_commands import Blockage, make_command, Pause
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import Area, Site
 from robot_swarm_orch.site.named_areas import (
@@ -27,15 +27,6 @@ ON_WAYS, PAUSES = ('close', 'open'), ('pause', 'resume')
 ON_ORDERS, BY_HAND = ('drain', 'undrain'), ('manual', 'automatic')
 VERBS = (*ON_WAYS, *PAUSES, *ON_ORDERS, *BY_HAND)
 """All that can be asked for; each second one takes the one before it back."""
-
-_RobotCommand = Union[Pause, Drain, Takeover]
-_MAKE: Dict[str, Callable[[str, str], _RobotCommand]] = {
-    'pause': lambda robot, who: Pause(robot, '', True, who),
-    'resume': lambda robot, who: Pause(robot, '', False, who),
-    'drain': lambda robot, who: Drain(robot, True, who),
-    'undrain': lambda robot, who: Drain(robot, False, who),
-    'manual': lambda robot, who: Takeover(robot, True, who),
-    'automatic': lambda robot, who: Takeover(robot, False, who)}
 
 
 class Misnamed(ConfigError):
@@ -129,7 +120,8 @@ async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: st
     if part is None or asked.verb in ON_ORDERS:
         if not robots and asked.verb not in PAUSES:
             return Outcome(True, f'there is no robot to {asked.verb}')
-        done, reason = await port.operate(_act_on_robots(asked, robots, who))
+        named = [] if asked.is_all and asked.verb in PAUSES else list(robots)
+        done, reason = await port.operate(make_command(asked.verb, who, robot=named))
         if not done and len(robots) == 1 and robots[0] not in view.robots:
             reason += did_you_mean(robots[0], view.robots)
         return Outcome(done, reason or on_robots(asked.verb, robots, asked.is_all, view.paused),
@@ -165,15 +157,6 @@ def _part_of(asked: Asked, site: Optional[Site]) -> Optional[Area]:
         raise Misnamed('area', f'{asked.area} is a single place: block it, or give two places')
     raise Misnamed('area', f'there is no area or aisle {asked.area!r}'
                    + did_you_mean(asked.area, part_names(site)))
-
-
-def _act_on_robots(asked: Asked, robots: Sequence[str],
-                   who: str) -> Union[_RobotCommand, Together]:
-    """Return the one act on some robots."""
-    if asked.is_all and asked.verb in PAUSES:
-        return _MAKE[asked.verb]('', who)
-    acts = tuple(_MAKE[asked.verb](robot, who) for robot in robots)
-    return acts[0] if len(acts) == 1 else Together(acts)
 
 
 def _act_on_part(asked: Asked, site: Optional[Site], part: Area,

@@ -95,9 +95,8 @@ def _inside(robots: Sequence[str], view: FleetView, reports: Mapping[str, Report
     """Return who drives out of what was closed, and who stands there."""
     out = [robot for robot in robots if _drives(robot, view, reports.get(robot))]
     return [*_said(out, 'is driving out', 'are driving out'),
-            *_said([robot for robot in robots if robot not in out], 'is stopped '
-                   'inside', 'are stopped '
-                   'inside')]
+            *_said([robot for robot in robots if robot not in out], 'is stopped inside',
+                   'are stopped inside')]
 
 
 def _drives(robot: str, view: FleetView, report: Optional[Report]) -> bool:

@@ -11,7 +11,6 @@ itself. Providers also publish keys for encryption and for other algorithms; tho
 import base64
 from contextlib import suppress
 import json
-import os
 from pathlib import Path
 import re
 import secrets
@@ -20,6 +19,7 @@ from typing import Any, Dict, NamedTuple
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.supervision import LOG
 from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.missing_packages import pip_install
 
 # alg -> (kty, crv): what a key for it must be
@@ -180,10 +180,4 @@ def add_to_set(path: Path, key: dict) -> None:
 def write_private(path: Path, content) -> None:
     """Write JSON into a file that nobody else on this machine may read."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    new = path.with_name(path.name + '.new')
-    new.unlink(missing_ok=True)
-    with open(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), 'w',
-              encoding='utf-8') as file:
-        json.dump(content, file, indent=2)
-        file.write('\n')
-    new.replace(path)
+    write_whole(path, f'{json.dumps(content, indent=2)}\n'.encode(), 0o600)

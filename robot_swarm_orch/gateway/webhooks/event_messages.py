@@ -81,6 +81,10 @@ def letter_of_gap(first: int, last: int) -> EventMessage:
 def _letter(index: int, kind: str, time_s: float, subject: str,
             data: Document) -> EventMessage:
     told = blake2b(f'{kind} {subject} {round(1000.0 * time_s)}'.encode(), digest_size=8)
-    return EventMessage(index, f'{index}-{told.hexdigest()}', json.dumps(
-        {'type': kind, 'timestamp': moment(time_s), 'data': data},
-        separators=(',', ':')).encode(), kind)
+    return EventMessage(index, f'{index}-{told.hexdigest()}', body_of(kind, time_s, data), kind)
+
+
+def body_of(kind: str, time_s: float, data: Document) -> bytes:
+    """Return the body of a message to a receiver."""
+    return json.dumps({'type': kind, 'timestamp': moment(time_s), 'data': data},
+                      separators=(',', ':')).encode()

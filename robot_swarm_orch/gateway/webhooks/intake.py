@@ -11,23 +11,21 @@ events tell.
 import asyncio
 from hashlib import blake2b
 import json
-from typing import Callable, Dict, List, Union
+from typing import Callable, List
 
 from pydantic import ValidationError
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.gateway.order_submission import check_order, judge
-from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.problems import COME_BACK, Problem
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
-from robot_swarm_orch.gateway.schemas.told import moment
 from robot_swarm_orch.gateway.supervision import Trouble
-from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
+from robot_swarm_orch.gateway.webhooks.event_messages import body_of, EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Message, Source, Untaken
 
 REFUSED = 'order.refused'
 _BODY_MAX = 1 << 20
 _AGAIN_S = 2.0
-_COME_BACK = frozenset((429, 503))
 
 
 class Intake:
@@ -115,16 +113,14 @@ class Intake:
         except (ValueError, OverflowError, RecursionError) as error:  # it would block all others
             return [self._refusal(b'', name, f'invalid order: {error}')]
         except Problem as problem:
-            if problem.status_code in _COME_BACK:
+            if problem.status_code in COME_BACK:
                 raise NoConsensus(problem.detail, {}, _AGAIN_S) from problem
             return [self._refusal(b'', name, problem.detail)]
         return []
 
     def _refusal(self, what: bytes, order_id: str, why: str) -> EventMessage:
         """Return the letter that says why an order was not taken."""
-        data: Dict[str, Union[str, None]] = {'order_id': order_id, 'state': 'refused',
-                                             'reason': why}
-        body = json.dumps({'type': REFUSED, 'timestamp': moment(self._port.time_s()),
-                           'data': data}, separators=(',', ':')).encode()
+        body = body_of(REFUSED, self._port.time_s(),
+                       {'order_id': order_id, 'state': 'refused', 'reason': why})
         return EventMessage(0, f'refused-{blake2b(what + body, digest_size=8).hexdigest()}', body,
                             REFUSED)

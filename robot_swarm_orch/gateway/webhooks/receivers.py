@@ -3,13 +3,13 @@
 """Reads and validates webhooks_file, in which the operator lists the trusted receivers."""
 
 import base64
-import binascii
 from dataclasses import dataclass
 from pathlib import Path
 import re
 from typing import FrozenSet, Mapping, Tuple
 from urllib.parse import urlsplit
 
+from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.told import STATES
 from robot_swarm_orch.security.secret_files import is_private
@@ -21,8 +21,7 @@ EVENTS = tuple(f'order.{state}' for state in STATES if state not in ('unknown', 
 """Types of events that a receiver may choose from; a `gap` is told to all."""
 SECRET_PREFIX, SECRET_BYTES = 'whsec_', (24, 64)
 RECEIVERS_MAX = 16
-TIMEOUT_S, _TIMEOUTS_S = 10.0, (0.1, 60.0)
-_PERIODS_S = 0.1, 3600.0
+TIMEOUT_S = 10.0
 _NAME = re.compile(r'[A-Za-z0-9][A-Za-z0-9_-]{0,63}').fullmatch
 _FIELDS = ('url', 'secret', 'events', 'timeout_s', 'user', 'password', 'sample',
            'orders', 'telemetry_s', 'virtual_host', 'client_id')
@@ -68,19 +67,21 @@ def load_receivers(path: str) -> Tuple[Receiver, ...]:
     if not isinstance(content, dict) or not 0 < len(content) <= RECEIVERS_MAX:
         raise ConfigError(f'webhooks_file {path} must list 1 to {RECEIVERS_MAX} receivers, each '
                           'as `NAME: {url: https://..., secret: whsec_...}`')
-    return tuple(_receiver(str(name), given, f'webhooks_file {path}, {name}')
-                 for name, given in content.items())
+    receivers = []
+    for name, given in content.items():
+        try:
+            receivers.append(_receiver(str(name), given))
+        except ConfigError as error:
+            raise ConfigError(f'webhooks_file {path}, {name}: {error}') from error
+    return tuple(receivers)
 
 
-def _receiver(name: str, given: object, where: str) -> Receiver:
-    if not _NAME(name):
-        raise ConfigError(f'{where}: a name must be 1 to 64 characters from A-Z a-z 0-9 _ -')
-    if not isinstance(given, dict):
-        raise ConfigError(f'{where}: needs url and secret')
+def _receiver(name: str, given: Json) -> Receiver:
+    check(bool(_NAME(name)), 'a name must be 1 to 64 characters from A-Z a-z 0-9 _ -')
+    check(isinstance(given, dict), 'needs url and secret')
     for field in given:
-        if field not in _FIELDS:
-            raise ConfigError(f'{where}: {field!r} is unknown{did_you_mean(str(field), _FIELDS)}')
-    url = _url(given, where)
+        check(field in _FIELDS, f'{field!r} is unknown{did_you_mean(str(field), _FIELDS)}')
+    url = _url(given)
     scheme = url.partition(':')[0]
     is_by_http = scheme not in BROKERS + COLLECTORS
     for field, who, takes_it in (
@@ -93,18 +94,17 @@ def _receiver(name: str, given: object, where: str) -> Receiver:
              scheme in ('mqtt', 'mqtts') and 'orders' in given),
             ('sample', 'trace collectors', scheme in COLLECTORS),
             ('telemetry_s', 'event receivers', scheme not in COLLECTORS)):
-        if field in given and not takes_it:
-            raise ConfigError(f'{where}: {field} applies only to {who}')
-    return Receiver(name, url, _secrets(given, where) if is_by_http else (),
-                    _events(given, where),
-                    _seconds(given, 'timeout_s', TIMEOUT_S, _TIMEOUTS_S, where),
+        check(takes_it or field not in given, f'{field} applies only to {who}')
+    return Receiver(name, url, _secrets(given) if is_by_http else (), _events(given),
+                    _number(given, 'timeout_s', 0.1, 60.0, '0.1 to 60'),
                     str(given.get('user', '')), str(given.get('password', '')),
-                    str(given.get('orders', '')), _sample(given, where),
-                    _seconds(given, 'telemetry_s', 0.0, _PERIODS_S, where),
+                    str(given.get('orders', '')),
+                    _number(given, 'sample', 0.0, 1.0, 'between 0 and 1'),
+                    _number(given, 'telemetry_s', 0.1, 3600.0, '0.1 to 3600'),
                     str(given.get('virtual_host') or '/'), str(given.get('client_id') or ''))
 
 
-def _url(given: Mapping[str, Json], where: str) -> str:
+def _url(given: Mapping[str, Json]) -> str:
     url = str(given.get('url', ''))
     try:
         parts = urlsplit(url)
@@ -115,58 +115,41 @@ def _url(given: Mapping[str, Json], where: str) -> str:
                    and '@' not in parts.netloc and '#' not in url)
     except ValueError:
         is_good = False
-    if not is_good:
-        raise ConfigError(f'{where}: url {url!r} must be an address such as '
-                          'https://wms.example/events or nats://10.0.0.5/fleet.events, without a '
-                          'user or #')
+    check(bool(is_good), f'url {url!r} must be an address such as https://wms.example/events or '
+          'nats://10.0.0.5/fleet.events, without a user or #')
     return url
 
 
-def _secrets(given: Mapping[str, Json], where: str) -> Tuple[bytes, ...]:
+def _secrets(given: Mapping[str, Json]) -> Tuple[bytes, ...]:
     """Return the secrets; while one is replaced, the new and the old sign."""
     listed = given.get('secret')
     secrets = []
     for text in listed if isinstance(listed, list) else [listed]:
         try:
             secret = base64.b64decode(str(text).removeprefix(SECRET_PREFIX), validate=True)
-        except (binascii.Error, ValueError):
+        except ValueError:
             secret = b''
         low, high = SECRET_BYTES
-        if not str(text).startswith(SECRET_PREFIX) or not low <= len(secret) <= high:
-            raise ConfigError(f'{where}: secret must be {SECRET_PREFIX} followed by {low} to '
-                              f'{high} random bytes in base64; generate them with `openssl rand '
-                              '-base64 32`')
+        check(str(text).startswith(SECRET_PREFIX) and low <= len(secret) <= high,
+              f'secret must be {SECRET_PREFIX} followed by {low} to {high} random bytes in '
+              'base64; generate them with `openssl rand -base64 32`')
         secrets.append(secret)
-    if not secrets:
-        raise ConfigError(f'{where}: secret is an empty list')
+    check(bool(secrets), 'secret is an empty list')
     return tuple(secrets)
 
 
-def _events(given: Mapping[str, Json], where: str) -> FrozenSet[str]:
+def _events(given: Mapping[str, Json]) -> FrozenSet[str]:
     chosen = given.get('events', list(EVENTS))
-    if not isinstance(chosen, list) or not chosen:
-        raise ConfigError(f'{where}: events must be a list such as [order.done, order.failed]; '
-                          'omit it for all events')
+    check(isinstance(chosen, list) and bool(chosen),
+          'events must be a list such as [order.done, order.failed]; omit it for all events')
     for event in chosen:
-        if event not in EVENTS:
-            raise ConfigError(f'{where}: unknown event '
-                              f'{event!r}{did_you_mean(str(event), EVENTS)}; known events: '
-                              f'{", ".join(EVENTS)}')
+        check(event in EVENTS, f'unknown event {event!r}{did_you_mean(str(event), EVENTS)}; known '
+              f'events: {", ".join(EVENTS)}')
     return frozenset(chosen)
 
 
-def _sample(given: Mapping[str, Json], where: str) -> float:
-    share = given.get('sample', 1.0)
-    if type(share) not in (int, float) or not 0.0 <= share <= 1.0:
-        raise ConfigError(f'{where}: sample {share!r} must be between 0 and 1')
-    return float(share)
-
-
-def _seconds(given: Mapping[str, Json], field: str, default: float, limits: Tuple[float, float],
-             where: str) -> float:
-    if field not in given:
-        return default
-    value, (low, high) = given[field], limits
-    if type(value) not in (int, float) or not low <= value <= high:
-        raise ConfigError(f'{where}: {field} {value!r} must be {low:g} to {high:g}')
+def _number(given: Mapping[str, Json], field: str, low: float, high: float, words: str) -> float:
+    value = given.get(field, getattr(Receiver, field))
+    check(field not in given or type(value) in (int, float) and low <= value <= high,
+          f'{field} {value!r} must be {words}')
     return float(value)

@@ -9,13 +9,12 @@ was meanwhile. Robots report anyhow, so nobody else in the fleet does anything f
 
 import asyncio
 from hashlib import blake2b
-import json
 from typing import Callable
 
 from robot_swarm_orch.client.port import FleetPort
-from robot_swarm_orch.gateway.schemas.told import moment, tell_robot
+from robot_swarm_orch.gateway.schemas.told import tell_robot
 from robot_swarm_orch.gateway.supervision import Trouble
-from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
+from robot_swarm_orch.gateway.webhooks.event_messages import body_of, EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Sink, Untaken
 
@@ -61,8 +60,7 @@ class Reporter:
         time_s = self._port.time_s()
         told = [tell_robot(name, view, *reports.get(name, (None, 0.0))).model_dump()
                 for name in view.robots]
-        body = json.dumps({'type': ROBOTS, 'timestamp': moment(time_s), 'data': {'robots': told}},
-                          separators=(',', ':')).encode()
+        body = body_of(ROBOTS, time_s, {'robots': told})
         # The time alone is no id: gateways share it, and it stands still in a paused simulation.
         name = f'{ROBOTS}-{round(1e3 * time_s)}-{blake2b(body, digest_size=4).hexdigest()}'
         try:

@@ -13,6 +13,7 @@ only while all others are up and the last such loss is made good.
 """
 
 from collections import Counter
+from contextlib import suppress
 from heapq import heappop, heappush
 import random
 
@@ -29,6 +30,10 @@ from robot_swarm_orch.site.loading import drawing_in, unpacked
 from robot_swarm_orch.types import Alarm, AlarmEnd, GroupAct, GroupVerb, SiteChange
 
 _SUPERVISOR_S = 1.0
+
+
+class _NoTarget(Exception):
+    """Nothing that a fault could hit is there now."""
 
 
 class Injector:
@@ -94,9 +99,9 @@ class Injector:
     def _hit(self, fault):
         """Let one fault happen."""
         handler = self.handlers.get(fault.kind) or getattr(self, '_' + fault.kind, None)
-        what = handler and handler(fault, random.Random(f'{fault.draw}'))
-        if what:
-            self.record(fault.kind, what)
+        with suppress(_NoTarget):
+            if what := handler and handler(fault, random.Random(f'{fault.draw}')):
+                self.record(fault.kind, what)
 
     def heal(self) -> None:
         """End all faults: everybody runs, hears everybody, and has a good disk and sensors."""
@@ -127,14 +132,24 @@ class Injector:
     # Coordinators
 
     def _up(self, rng):
-        """Return the name of a coordinator that runs, None if there is none."""
+        """Return the name of a coordinator that runs."""
         names = sorted(name for name, host in self.cluster.hosts.items()
                        if name in self.cluster.replicas
                        and not host.is_stopped(self.cluster.now_s))
-        return rng.choice(names) if names else None
+        return _one_of(names, rng)
 
     def _leader(self, rng):
         return self.cluster.leader() or self._up(rng)
+
+    def _rather_leader(self, rng, ratio):
+        """Return the leader with this probability, else any coordinator that runs."""
+        return self._leader(rng) if rng.random() < ratio else self._up(rng)
+
+    def _disk_of(self, name):
+        disk = self.cluster.hosts[name].disk
+        if disk is None:
+            raise _NoTarget
+        return disk
 
     def _restart_later(self, name, lasts_s):
         self._down.add(name)
@@ -163,12 +178,10 @@ class Injector:
         return f'{name} {"loses power" if power else "is killed"} for {lasts_s:.2f} s'
 
     def _crash_leader(self, fault, rng):
-        name = self._leader(rng)
-        return name and self._crash(name, fault.lasts_s, rng)
+        return self._crash(self._leader(rng), fault.lasts_s, rng)
 
     def _crash_coordinator(self, fault, rng):
-        name = self._up(rng)
-        return name and self._crash(name, fault.lasts_s, rng)
+        return self._crash(self._up(rng), fault.lasts_s, rng)
 
     def _crash_majority(self, fault, rng):
         names = sorted(self.cluster.replicas)
@@ -178,10 +191,8 @@ class Injector:
                          for name in chosen)
 
     def _crash_at_write(self, fault, rng):
-        name = self._leader(rng) if rng.random() < 0.6 else self._up(rng)
-        if name is None or self.cluster.hosts[name].disk is None:
-            return ''
-        disk = self.cluster.hosts[name].disk
+        name = self._rather_leader(rng, 0.6)
+        disk = self._disk_of(name)
         disk.crash_at = disk.steps + rng.randint(1, 12)
         return f'{name} at disk operation {disk.crash_at}'
 
@@ -232,31 +243,24 @@ class Injector:
         return self._freeze(self._up(rng), fault)
 
     def _freeze(self, name, fault):
-        if name is None:
-            return ''
         self.cluster.freeze_replica(name, self.cluster.now_s + fault.lasts_s)
         return f'{name} for {fault.lasts_s:.2f} s'
 
     def _slow_disk(self, fault, rng):
-        name = self._leader(rng) if rng.random() < 0.5 else self._up(rng)
-        if name is None or self.cluster.hosts[name].disk is None:
-            return ''
-        self.cluster.hosts[name].disk.sync_s = fault.size
-        self._later(fault.lasts_s, lambda: self._set_disk(name, 'sync_s', 0.0))
+        name = self._rather_leader(rng, 0.5)
+        self._impair_disk(name, fault, 'sync_s', fault.size, 0.0)
         return f'{name}, {fault.size:.3f} s per sync, for {fault.lasts_s:.2f} s'
 
     def _full_disk(self, fault, rng):
         name = self._up(rng)
-        if name is None or self.cluster.hosts[name].disk is None:
-            return ''
-        self.cluster.hosts[name].disk.free_bytes = rng.choice((0, 40, 400, 4000))
-        self._later(fault.lasts_s, lambda: self._set_disk(name, 'free_bytes', None))
+        self._impair_disk(name, fault, 'free_bytes', rng.choice((0, 40, 400, 4000)), None)
         return f'{name} for {fault.lasts_s:.2f} s'
 
-    def _set_disk(self, name, what, value):
-        host = self.cluster.hosts.get(name)
-        if host is not None:
-            setattr(host.disk, what, value)
+    def _impair_disk(self, name, fault, what, value, usual):
+        setattr(self._disk_of(name), what, value)
+        hosts = self.cluster.hosts
+        self._later(fault.lasts_s,
+                    lambda: name in hosts and setattr(hosts[name].disk, what, usual))
 
     # Loss of a disk, and of a machine
 
@@ -351,15 +355,11 @@ class Injector:
 
     def _isolate_leader(self, fault, rng):
         name = self._leader(rng)
-        if name is None:
-            return ''
         self.links.cut_peers(name, fault.lasts_s, 'both')
         return f'{name} for {fault.lasts_s:.2f} s'
 
     def _one_way(self, fault, rng):
-        name = self._leader(rng) if rng.random() < 0.7 else self._up(rng)
-        if name is None:
-            return ''
+        name = self._rather_leader(rng, 0.7)
         way = rng.choice(('in', 'out'))
         self.links.cut_peers(name, fault.lasts_s, way)
         return f'{name}, {way}, for {fault.lasts_s:.2f} s'
@@ -404,17 +404,14 @@ class Injector:
     # Robots
 
     def _a_robot(self, rng):
-        """Return a robot whose program runs, rather one that moves; None if there is none."""
+        """Return a robot whose program runs, rather one that moves."""
         cluster = self.cluster
         alive = [robot for robot in cluster.robots.values() if robot.agent is not None]
         moving = [robot for robot in alive if abs(cluster.world.v[robot.index]) > 0.3]
-        chosen = moving if moving and rng.random() < 0.7 else alive
-        return rng.choice(chosen) if chosen else None
+        return _one_of(moving if moving and rng.random() < 0.7 else alive, rng)
 
     def _crash_robot(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         self.cluster.kill_robot(robot.name)
         self._later(fault.lasts_s, lambda: self._reboot(robot.name))
         return f'{robot.name} for {fault.lasts_s:.2f} s'
@@ -435,8 +432,6 @@ class Injector:
 
     def _crash_robot_at_write(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         robot.journal.armed = rng.choice(('before', 'after'))
         self._later(fault.lasts_s + 8.0, lambda: self._reboot(robot.name))
         return f'{robot.name}, {robot.journal.armed}'
@@ -447,24 +442,21 @@ class Injector:
     def _impair(self, fault, rng, until_s):
         """Let something of a robot fail for a while; `until_s` names the robot's field for it."""
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         setattr(robot, until_s, self.cluster.now_s + fault.lasts_s)
         return f'{robot.name} for {fault.lasts_s:.2f} s'
 
     def _jump_ros_time(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         jump_s = fault.size * rng.choice((-1.0, 1.0))
         robot.ros_offset_s += jump_s
-
-        def follow(name=robot.name):
-            # Drivers stamp by the same clock, but what they have queued has old stamps.
-            now = self.cluster.robots[name]
-            now.stamp_offset_s = now.ros_offset_s
-        self._later(rng.choice((0.0, 0.05, 0.3)), follow)
+        # Drivers stamp by the same clock, but what they have queued has old stamps.
+        self._correct_stamps(robot.name, rng.choice((0.0, 0.05, 0.3)))
         return f'{robot.name} by {jump_s:.2f} s'
+
+    def _correct_stamps(self, name, after_s):
+        robots = self.cluster.robots
+        self._later(after_s,
+                    lambda: setattr(robots[name], 'stamp_offset_s', robots[name].ros_offset_s))
 
     def _drift(self, fault, rng):
         cluster, most = self.cluster, self.options.drift_ratio
@@ -474,29 +466,19 @@ class Injector:
 
     def _set_sensor_clock(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         ahead_s = fault.size * rng.choice((-1.0, 1.0))
         robot.stamp_offset_s = robot.ros_offset_s + ahead_s
-
-        def set_right(name=robot.name):
-            now = self.cluster.robots[name]
-            now.stamp_offset_s = now.ros_offset_s
-        self._later(fault.lasts_s, set_right)
+        self._correct_stamps(robot.name, fault.lasts_s)
         return f'{robot.name} by {ahead_s:.2f} s for {fault.lasts_s:.2f} s'
 
     def _second_program(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         self.cluster.add_second(robot.name)
         self._later(fault.lasts_s, lambda: self.cluster.seconds.pop(robot.name, None))
         return f'{robot.name} for {fault.lasts_s:.2f} s'
 
     def _second_base(self, fault, rng):
         robot = self._a_robot(rng)
-        if robot is None:
-            return ''
         robot.other_base_m = fault.size
         self._later(fault.lasts_s, lambda: setattr(robot, 'other_base_m', 0.0))
         return f'{robot.name}, {fault.size:.2f} m ahead, for {fault.lasts_s:.2f} s'
@@ -509,3 +491,9 @@ class Injector:
 
     def _stale_scan(self, fault, rng):
         return self._impair(fault, rng, 'scan_until_s') if self.cluster.options.scans else ''
+
+
+def _one_of(targets, rng):
+    if not targets:
+        raise _NoTarget
+    return rng.choice(targets)

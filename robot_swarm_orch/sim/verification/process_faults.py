@@ -48,9 +48,7 @@ class ProcessInjector(Injector):
         return f'each by up to {most_s:.0f} s'
 
     def _jump_coordinator_time(self, fault: Fault, rng: Random) -> str:
-        name = self._leader(rng) if rng.random() < 0.7 else self._up(rng)
-        if name is None:
-            return ''
+        name = self._rather_leader(rng, 0.7)
         error_s = fault.size * rng.choice((-1.0, 1.0))
         self.cluster.hosts[name].ros_offset_s = EPOCH_S + error_s
         return f'{name} is wrong by {error_s:.2f} s'
@@ -75,9 +73,7 @@ class ProcessInjector(Injector):
 
     def _delay_coordinator(self, fault: Fault, rng: Random) -> str:
         cluster = self.cluster
-        name = self._leader(rng) if rng.random() < 0.7 else self._up(rng)
-        if name is None:
-            return ''
+        name = self._rather_leader(rng, 0.7)
         end_s = cluster.now_s + fault.lasts_s
 
         def stall() -> None:

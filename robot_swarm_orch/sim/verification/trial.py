@@ -8,7 +8,7 @@ everything heals, and liveness is asked: somebody leads, all robots move, and ev
 accepted ends, within bounds that are computed beforehand (`Bounds`).
 """
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from functools import lru_cache
 from math import ceil
 import random
@@ -78,25 +78,30 @@ class Bounds:
     rest_s: float
 
 
+def _shown(label: str):
+    """Return a counted field of an Outcome, which the summary shows under this label."""
+    return field(default=0, metadata={'label': label})
+
+
 @dataclass
 class Outcome:
     """What came of a seed; `violations` is empty if it passed."""
 
     seed: int
     profile: str
-    virtual_s: float = 0.0
-    faults: int = 0
-    leader_changes: int = 0
-    orders_done: int = 0
-    orders_failed: int = 0
-    orders_cancelled: int = 0
-    calls: int = 0
-    stop_acts: int = 0
-    refused_stale: int = 0
-    held_back: int = 0
-    leader_found_s: float = 0.0
-    orders_ended_s: float = 0.0
-    rest_s: float = 0.0
+    virtual_s: float = _shown('virtual time [s]')
+    faults: int = _shown('faults')
+    leader_changes: int = _shown('leader changes')
+    orders_done: int = _shown('orders done')
+    orders_failed: int = _shown('orders failed')
+    orders_cancelled: int = _shown('orders cancelled')
+    calls: int = _shown('client calls')
+    stop_acts: int = _shown('emergency stops and releases')
+    refused_stale: int = _shown('stale commands rejected')
+    held_back: int = _shown('messages held back')
+    leader_found_s: float = _shown('leader after last fault [s]')
+    orders_ended_s: float = _shown('orders ended after last fault [s]')
+    rest_s: float = _shown('motion after loss of quorum [s]')
     digest: str = ''
     bounds: Bounds = None
     violations: list = field(default_factory=list)
@@ -424,6 +429,4 @@ def run_trial(trial: Trial) -> Outcome:
 
 def summary_fields() -> Tuple[str, ...]:
     """Return the counted fields of an Outcome, in the order in which a summary shows them."""
-    return ('virtual_s', 'faults', 'leader_changes', 'orders_done', 'orders_failed',
-            'orders_cancelled', 'calls', 'stop_acts', 'refused_stale', 'held_back',
-            'leader_found_s', 'orders_ended_s', 'rest_s')
+    return tuple(item.name for item in fields(Outcome) if item.metadata)

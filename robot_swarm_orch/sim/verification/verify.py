@@ -28,15 +28,7 @@ from robot_swarm_orch.util import ray_pool
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 _PROGRESS_EVERY = 50
-_LABELS = {
-    'virtual_s': 'virtual time [s]', 'faults': 'faults', 'leader_changes': 'leader changes',
-    'orders_done': 'orders done', 'orders_failed': 'orders failed',
-    'orders_cancelled': 'orders cancelled', 'calls': 'client calls',
-    'stop_acts': 'emergency stops and releases',
-    'refused_stale': 'stale commands rejected', 'held_back': 'messages held back',
-    'leader_found_s': 'leader after last fault [s]', 'orders_ended_s': 'orders ended after last '
-    'fault [s]',
-    'rest_s': 'motion after loss of quorum [s]'}
+_LABELS = {item.name: item.metadata.get('label') for item in fields(Outcome)}
 
 
 @dataclass(frozen=True)
@@ -151,9 +143,7 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
         lines.append(f'{_LABELS[name]:36}{median(values):10.4g}{min(values):10.4g}'
                      f'{max(values):10.4g}')
     bounds = outcomes[0].bounds
-    profiles = {}
-    for outcome in outcomes:
-        profiles[outcome.profile] = profiles.get(outcome.profile, 0) + 1
+    profiles = Counter(outcome.profile for outcome in outcomes)
     lines += [
         f'limits: a leader within {bounds.leader_s:.1f} s and all orders ended within '
         f'{max(outcome.bounds.orders_s for outcome in outcomes):.0f} s of the last fault; robots '
