@@ -3,7 +3,7 @@
 """Converts curves of other formats (NURBS, line strings) into the via points of a lane."""
 
 from math import dist
-from typing import Dict, List, Mapping, Sequence, Tuple
+from typing import Callable, Dict, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -51,8 +51,15 @@ class Curves:
         self._unread: Dict[Tuple[str, str], str] = {}
         self._several: Dict[str, None] = {}
 
-    def add(self, ends: Tuple[str, str], line: np.ndarray) -> None:
-        """Take a line from one end to the other, either way round; raises SiteError."""
+    def add(self, ends: Tuple[str, str], read: Callable[[], Optional[np.ndarray]]) -> None:
+        """Take the line that `read` gives, either way round, or note the SiteError it raises."""
+        try:
+            if (line := read()) is not None:
+                self._add(ends, line)
+        except SiteError as error:
+            self._unread[ends] = f'{" - ".join(ends)} ({error})'
+
+    def _add(self, ends: Tuple[str, str], line: np.ndarray) -> None:
         need(bool((abs(line) < 10.0 * FAR_M).all()), 'its points are outside the site')
         start, end = (self._drawing.nodes[name] for name in ends)
 
@@ -64,10 +71,6 @@ class Curves:
         via = tuple((x, y) for x, y in line.tolist())
         if self._drawing.curves.setdefault(ends, via) != via:
             self._several[' - '.join(ends)] = None
-
-    def leave_out(self, ends: Tuple[str, str], why: SiteError) -> None:
-        """Note a curve that is malformed."""
-        self._unread[ends] = f'{" - ".join(ends)} ({why})'
 
     def remarks(self) -> List[str]:
         """Return what people should know."""

@@ -5,7 +5,7 @@
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from math import cos, inf, radians, sin
-from typing import Dict, List, Optional, Sequence, Tuple
+from typing import Callable, Dict, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -15,8 +15,7 @@ from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.site.curves import to_line_m
 from robot_swarm_orch.util.documents import Json
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import components
 
 KINDS = tuple(kind.name.lower() for kind in PlaceKind)
 SAME_WAY_M = 0.05  # lines that are nowhere further apart are one way
@@ -135,10 +134,9 @@ class Drawing:
         """
         names = list(self.nodes)
         number = {name: index for index, name in enumerate(names)}
-        heads, tails = [number[a] for a, _ in self.streets], [number[b] for _, b in self.streets]
-        graph = csr_matrix((np.ones(len(heads)), (heads, tails)), shape=(len(names), len(names)))
-        count, label = connected_components(graph, directed=both_ways, connection='strong')
-        if count <= 1:
+        label = components(len(names), [(number[a], number[b]) for a, b in self.streets],
+                           both_ways)
+        if not label.any():
             return self
         largest = np.bincount(label).argmax()
         kept = {name: self.nodes[name] for name, part in zip(names, label) if part == largest}
@@ -149,12 +147,22 @@ class Drawing:
             remarks=[*self.remarks, f'{len(names) - len(kept)} nodes are omitted: no route leads '
                      'from them to the rest' + (' and back' if both_ways else '')])
 
+    def placed(self, move: Callable[[Point, str], Point]) -> 'Drawing':
+        """Return the drawing with its nodes, curves, walls and doors at move(point, level)."""
+        walls, doors = (
+            [line._replace(start=move(line.start, line.level), end=move(line.end, line.level))
+             for line in lines] for lines in (self.wall_lines, self.door_lines))
+        return replace(
+            self, wall_lines=walls, door_lines=doors,
+            nodes={node: move(point, self.at(node).level) for node, point in self.nodes.items()},
+            curves={lane: tuple(move(point, self.at(lane[0]).level) for point in via)
+                    for lane, via in self.curves.items()})
+
     def moved(self, transform: Transform) -> 'Drawing':
         """Return the drawing in the map frame; racks only if they stay parallel to its axes."""
         racks = []
         for x0, y0, x1, y1 in self.racks:
-            corners = [transform.apply(*corner) for corner in ((x0, y0), (x1, y1))]
-            (ax, ay), (bx, by) = corners
+            (ax, ay), (bx, by) = transform.apply(x0, y0), transform.apply(x1, y1)
             racks.append((min(ax, bx), min(ay, by), max(ax, bx), max(ay, by)))
         remarks, turned = list(self.remarks), abs(sin(2.0 * transform.yaw_rad)) > 1e-6
         if racks and turned:
@@ -162,19 +170,12 @@ class Drawing:
                            'axes of the map frame')
         walls = self.walls and replace(self.walls, corners=tuple(
             transform.apply(*corner) for corner in self.walls.corners))
-
-        def lines(drawn: List[Line]) -> List[Line]:
-            return [line._replace(start=transform.apply(*line.start),
-                                  end=transform.apply(*line.end)) for line in drawn]
         return replace(
-            self, nodes={name: transform.apply(*point) for name, point in self.nodes.items()},
+            self.placed(lambda point, _: transform.apply(*point)),
             racks=[] if turned else racks, remarks=remarks, walls=walls,
-            wall_lines=lines(self.wall_lines), door_lines=lines(self.door_lines),
             node_rules={node: replace(rules, headings={
                 name: yaw_rad + transform.yaw_rad for name, yaw_rad in rules.headings.items()})
-                for node, rules in self.node_rules.items()},
-            curves={ends: tuple(transform.apply(*point) for point in via)
-                    for ends, via in self.curves.items()})
+                for node, rules in self.node_rules.items()})
 
     def named(self, rules: Sequence[Tuple[str, str]]) -> 'Drawing':
         """

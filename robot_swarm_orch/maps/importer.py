@@ -10,6 +10,7 @@ from typing import List, NamedTuple, Optional, Tuple
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Drawing, Transform, Walls
 from robot_swarm_orch.maps.graph.pipeline import site_mapping
+from robot_swarm_orch.maps.graph.rules import as_identifier
 from robot_swarm_orch.maps.json_files import read_json
 from robot_swarm_orch.maps.lif import read_layout
 from robot_swarm_orch.maps.movingai import draw_grid, read_map, read_scenario
@@ -161,9 +162,7 @@ def _read_drawing(path, kind, options) -> Drawing:
 
 def _site_name(path):
     """Return a file's name as a site may be called: letters, digits, single underscores."""
-    words = ''.join(letter if letter.isascii() and letter.isalnum() else ' '
-                    for letter in path.name.split('.')[0]).split()
-    name = '_'.join(words) or 'site'
+    name = as_identifier(path.name.split('.')[0]) or 'site'
     return name if name[0].isalpha() else f'site_{name}'
 
 

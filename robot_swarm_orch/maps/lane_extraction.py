@@ -19,8 +19,7 @@ from typing import Callable, Dict, Iterable, List, NamedTuple, Tuple
 
 import numpy as np
 from robot_swarm_orch.site.lock_sets import point_segment_m
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import components as parts
 from scipy.spatial import cKDTree
 
 Cell = Tuple[int, int]  # (column, row)
@@ -39,7 +38,7 @@ class Lane(NamedTuple):
 def lanes(free: np.ndarray, gap: int) -> List[Lane]:
     """Return lanes along the second axis of `free`, at least `gap` cells long and apart."""
     left, laid = free.copy(), []
-    waiting = [_ranked(at, start, end, gap) for at, start, end in _runs(free, gap)]
+    waiting = [_ranked(at, start, end, gap) for at, start, end in runs_in(free, gap)]
     heapify(waiting)
     while waiting:
         _, at, start, end = heappop(waiting)
@@ -61,7 +60,7 @@ def _ranked(at: int, start: int, end: int, gap: int) -> Tuple[int, int, int, int
     return -int(_CLASSES * log2((end - start) / gap)), at, start, end
 
 
-def _runs(free: np.ndarray, shortest: int) -> Iterable[Tuple[int, int, int]]:
+def runs_in(free: np.ndarray, shortest: int) -> Iterable[Tuple[int, int, int]]:
     """Return (at, start, end) of all runs of free cells that are long enough."""
     width = free.shape[1] + 1
     flat = np.zeros(free.shape[0] * width + 1, dtype=np.int8)
@@ -174,13 +173,6 @@ class _Nodes:
         self._near[square] = cell
         self.number.setdefault(cell, len(self.number))
         return True
-
-
-def parts(count: int, streets: List[Tuple[int, int]]) -> np.ndarray:
-    """Return for each of so many nodes the number of the part that it hangs together with."""
-    one, two = np.asarray(streets, dtype=int).reshape(-1, 2).T
-    graph = csr_matrix((np.ones(len(one)), (one, two)), shape=(count, count))
-    return connected_components(graph, directed=False)[1]
 
 
 def _links(free: np.ndarray, cells: List[Cell], streets: List[Tuple[int, int]],

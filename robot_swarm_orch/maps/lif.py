@@ -15,7 +15,6 @@ from collections import Counter
 from pathlib import Path
 from typing import Dict, List, Tuple
 
-from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
@@ -61,7 +60,7 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '',
         drawing.robot_types = {name: named_like(name) for name in types}
 
     def users(*every: List[dict]) -> List[str]:
-        able = [name for name in types if all(_is_open(told, [name]) for told in every)]
+        able = [name for name in types if all(_is_open(told, name) for told in every)]
         return able if drawing.robot_types or able == types else []
     drawing.nodes = {name: point for name, (point, told) in nodes.items()
                      if users(told) or not types}
@@ -187,18 +186,11 @@ def _types(path, every, vehicle_type, remarks):
     return types
 
 
-def _is_open(told, types):
-    """Return whether all of these vehicle types may be there, with a load and without."""
-    for kind in types:
-        loads = set()
-        for one in told:
-            if _type(one) == kind:
-                limits = one.get('loadRestriction')
-                limits = limits if isinstance(limits, dict) else {}
-                loads |= {load for load in ('loaded', 'unloaded') if limits.get(load, True)}
-        if len(loads) < 2:
-            return False
-    return True
+def _is_open(told, kind):
+    """Return whether a vehicle type may be there, with a load and without."""
+    limits = [one.get('loadRestriction') for one in told if _type(one) == kind]
+    return all(any(not isinstance(one, dict) or one.get(load, True) for one in limits)
+               for load in ('loaded', 'unloaded'))
 
 
 def _without_closed(path, drawing, nodes, edges):
@@ -234,10 +226,7 @@ def _add_curves(drawing: Drawing, edges: Dict[Tuple[str, str], List[dict]],
         for trajectory in (told.get('trajectory') for told in edges[ends] if _type(told) in types):
             points = trajectory.get('controlPoints') if isinstance(trajectory, dict) else None
             if trajectory and isinstance(points, list) and len(points) > 2:
-                try:
-                    curves.add(ends, nurbs_line(trajectory))
-                except SiteError as error:
-                    curves.leave_out(ends, error)
+                curves.add(ends, lambda: nurbs_line(trajectory))
     drawing.remarks += curves.remarks()
 
 

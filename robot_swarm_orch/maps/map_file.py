@@ -16,9 +16,8 @@ import warnings
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need, Walls
-from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.maps.graph.values import finite
 from robot_swarm_orch.util.spelling import composed, did_you_mean
-from robot_swarm_orch.util.text_files import as_number
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 PIXELS_MAX = 150_000_000
@@ -97,7 +96,7 @@ def read_floor(path: Union[str, Path]) -> Floor:
     told = read_yaml(path, 'map')
     need(isinstance(told, dict) and 'image' in told, f'{path}: this is not a Nav2 map: it needs '
          '`image`, `resolution` and `origin`')
-    resolution_m = _number(path, told, 'resolution', None)
+    resolution_m = finite(f'{path}: resolution', told.get('resolution'))
     need(0.0 < resolution_m < 100.0, f'{path}: resolution is {resolution_m}: it must be meters '
          'per pixel, such as 0.05')
     seen = _image(_beside(path, str(told['image'])), _meanings(path, told))
@@ -107,21 +106,12 @@ def read_floor(path: Union[str, Path]) -> Floor:
     return replace(floor, walls=_walls(floor, seen))
 
 
-def _number(path: Path, told: dict, key: str, default: Optional[float]) -> float:
-    value: Json = told.get(key, default)
-    try:
-        return as_number(value)
-    except (TypeError, ValueError) as error:
-        raise SiteError(f'{path}: {key} is {value!r}: it must be a number, with a decimal point'
-                        ) from error
-
-
 def _origin(path: Path, told: dict) -> Tuple[float, float, float]:
     """Return the pose of the lower left corner [m, m, rad]."""
     origin = told.get('origin', [0.0, 0.0, 0.0])
     need(isinstance(origin, list) and len(origin) in (2, 3),
          f'{path}: origin is {origin!r}: it must be [x, y, yaw], with decimal points')
-    x, y, yaw = (_number(path, {'origin': value}, 'origin', None) for value in (*origin, 0.0)[:3])
+    x, y, yaw = (finite(f'{path}: origin', value) for value in (*origin, 0.0)[:3])
     need(max(abs(x), abs(y)) < 1e7, f'{path}: origin is {origin!r}: not a valid point in meters')
     need(abs(yaw) <= 2.0 * pi, f'{path}: the yaw of origin is {yaw:g}: it must be in radians')
     return x, y, yaw
@@ -132,21 +122,15 @@ def _meanings(path: Path, told: dict) -> np.ndarray:
     mode = told.get('mode', 'trinary')
     need(str(mode).lower() in ('trinary', 'scale'),
          f'{path}: mode is {mode!r}: only trinary and scale are supported')
-    occupied = _number(path, told, 'occupied_thresh', 0.65)
-    free = _number(path, told, 'free_thresh', min(0.25, occupied))
+    occupied = finite(f'{path}: occupied_thresh', told.get('occupied_thresh', 0.65))
+    free = finite(f'{path}: free_thresh', told.get('free_thresh', min(0.25, occupied)))
     for key, value in (('occupied_thresh', occupied), ('free_thresh', free)):
         need(value <= 1.0, f'{path}: {key} is {value:g}: it must be between 0 and 1')
-    grey = np.arange(256)
-    dark = grey if _is_set(path, told, 'negate') else 255 - grey
+    grey, negate = np.arange(256), str(told.get('negate', 0)).lower()
+    need(negate in _YES + _NO, f'{path}: negate is {told.get("negate")!r}: it must be 0 or 1')
+    dark = grey if negate in _YES else 255 - grey
     return np.where((dark <= 255.0 * free) & (dark < _UNKNOWN - _OFF), _FLOOR,
                     np.where(dark >= 255.0 * occupied, _WALL, _GREY)).astype(np.uint8)
-
-
-def _is_set(path: Path, told: dict, key: str) -> bool:
-    """Return whether a key is 1 or true, in any of the forms that people write."""
-    word = str(told.get(key, 0)).lower()
-    need(word in _YES or word in _NO, f'{path}: {key} is {told.get(key)!r}: it must be 0 or 1')
-    return word in _YES
 
 
 def _beside(path: Path, name: str) -> Path:

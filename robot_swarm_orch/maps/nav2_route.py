@@ -11,11 +11,10 @@ the transform to it be given. A line of more than two points is the curve of its
 
 from math import atanh, radians, sin
 from pathlib import Path
-from typing import Tuple
+from typing import Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
@@ -61,7 +60,7 @@ def read_graph(path, is_moved: bool = False, max_speed_mps: float = 0.0) -> Draw
         add_lane_metadata(drawing, where, (ends[0], ends[1]), facts.get('metadata'),
                           max_speed_mps or RobotConfig.speed_mps)
         _note(unheld, facts, 'on lanes', LANE_KEYS)
-        _add_curve(curves, (ends[0], ends[1]), shape)
+        curves.add((ends[0], ends[1]), lambda: _line(shape))
     _turn_into_metres(drawing, path, told.get('crs'))
     need(not edges or any(a != b for a, b in drawing.streets),
          f'{path}: the only lane leads from node {ends[0]} to itself' if edges else '')
@@ -155,15 +154,13 @@ def _in_metres(east: float, north: float) -> Tuple[float, float]:
     return _EARTH_M * radians(east), _EARTH_M * atanh(sin(radians(north)))
 
 
-def _add_curve(curves: Curves, ends: Tuple[str, str], shape: dict) -> None:
-    """Take the line of a street, if it has points between its ends."""
+def _line(shape: dict) -> Optional[np.ndarray]:
+    """Return the line of a street, if it has points between its ends."""
     lines = shape.get('coordinates')
     lines = lines if shape['type'] == 'MultiLineString' and isinstance(lines, list) else [lines]
     points = [point for line in lines if isinstance(line, list) for point in line]
-    if len(points) > 2:
-        try:
-            need(all(isinstance(point, list) and len(point) >= 2 for point in points),
-                 'its coordinates must be [x, y]')
-            curves.add(ends, np.asarray([point_of('coordinates', *at[:2]) for at in points]))
-        except SiteError as error:
-            curves.leave_out(ends, error)
+    if len(points) <= 2:
+        return None
+    need(all(isinstance(point, list) and len(point) >= 2 for point in points),
+         'its coordinates must be [x, y]')
+    return np.asarray([point_of('coordinates', *at[:2]) for at in points])

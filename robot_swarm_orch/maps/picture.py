@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A site on paper as an image: streets, places, racks, and red rings around what is wrong."""
 
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Iterable, List, Optional, Tuple, TYPE_CHECKING
+from typing import Iterable, Iterator, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -33,23 +34,37 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     walls: the floor plan to draw behind. site: the mapping as loaded, for its headings and docks.
     What is malformed is not drawn. Raises ImportError, saying what to install.
     """
+    with _picture(path) as axes:
+        draw_roadmap(axes, mapping, wrong, walls)
+        if site is not None:
+            draw_vehicle_rules(axes, site)
+        axes.set_title(title or str(mapping.get('name', '')))
+
+
+@contextmanager
+def _picture(path) -> Iterator['Axes']:
+    """Provide axes, and save what is drawn on them in an image of its proportions."""
     plots = pyplot()
     figure, axes = plots.subplots(dpi=_DPI, layout='constrained')
-    wide, high = draw_roadmap(axes, mapping, wrong, walls)
-    if site is not None:
-        draw_vehicle_rules(axes, site)
+    yield axes
+    wide, high = np.ptp([axes.get_xlim(), axes.get_ylim()], axis=1)
     scale = _SIDE_IN / max(wide, high)
     figure.set_size_inches(max(4.0, wide * scale), max(3.0, high * scale))
-    axes.set_title(title or str(mapping.get('name', '')))
     if axes.get_legend_handles_labels()[1]:
         axes.legend(loc='upper right')
     figure.savefig(Path(path))
     plots.close(figure)
 
 
+def _show(axes: 'Axes', points: np.ndarray) -> None:
+    """Show these points to scale, with a margin."""
+    (x0, y0), (x1, y1) = points.min(axis=0) - 2.0, points.max(axis=0) + 2.0
+    axes.set(aspect='equal', xlim=(x0, x1), ylim=(y0, y1), xlabel='x [m]', ylabel='y [m]')
+
+
 def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
-                 walls: Optional[Walls] = None) -> Tuple[float, float]:
-    """Draw a site's mapping as `draw_mapping` does; return the width and height shown [m]."""
+                 walls: Optional[Walls] = None) -> None:
+    """Draw a site's mapping as `draw_mapping` does."""
     from matplotlib.collections import LineCollection
     from matplotlib.patches import Rectangle
     mapping, curves = _as_driven(mapping)
@@ -58,7 +73,6 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
              for edge in mapping.get('edges', ())
              if str(edge[0]) in nodes and str(edge[1]) in nodes]
     xs, ys = zip(*nodes.values())
-    shown = np.vstack([[*nodes.values(), *_corners(walls)], *curves])
     if walls is not None:
         _draw_walls(axes, walls)
     for x0, y0, x1, y1 in mapping.get('racks', ()):
@@ -85,13 +99,7 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
     if at:
         axes.scatter(*zip(*at), s=140, facecolors='none', edgecolors='red', linewidths=2.0,
                      zorder=4, label=f'{len(at)} invalid')
-    axes.set_aspect('equal')
-    axes.set_xlim(shown[:, 0].min() - 2.0, shown[:, 0].max() + 2.0)
-    axes.set_ylim(shown[:, 1].min() - 2.0, shown[:, 1].max() + 2.0)
-    axes.set_xlabel('x [m]')
-    axes.set_ylabel('y [m]')
-    wide, high = np.ptp(shown, axis=0) + 4.0
-    return float(wide), float(high)
+    _show(axes, np.vstack([[*nodes.values(), *_corners(walls)], *curves]))
 
 
 def _as_driven(mapping: dict) -> Tuple[dict, List[np.ndarray]]:
@@ -107,23 +115,21 @@ def _as_driven(mapping: dict) -> Tuple[dict, List[np.ndarray]]:
 
 def draw_changes(changes: Changes, path) -> None:
     """Draw what goes in red, what comes in green, and what stays in grey, into an image file."""
-    plots = pyplot()
-    from matplotlib.collections import LineCollection
-    old, new = changes.old, changes.new
-    shown = np.vstack([old.xy[list(old.points)], new.xy[list(new.points)]])
-    wide, high = np.ptp(shown, axis=0) + 4.0
-    scale = _SIDE_IN / max(wide, high)
-    figure, axes = plots.subplots(figsize=(max(4.0, wide * scale), max(3.0, high * scale)),
-                                  dpi=_DPI, layout='constrained')
+    with _picture(path) as axes:
+        _draw_changes(axes, changes)
 
-    def ways(site: Site) -> set:
-        return {(a, b) for a in site.points for b in site.successors[a]}
-    stay = ways(new) - changes.opened
+
+def _draw_changes(axes: 'Axes', changes: Changes) -> None:
+    from matplotlib.collections import LineCollection
+
+    old, new = changes.old, changes.new
+    stay = {(a, b) for a in new.points for b in new.successors[a]} - changes.opened
     for site, some, colour, width, label in (
             (new, stay, '#90a4ae', 1.0, ''), (old, changes.closed, '#c62828', 2.5, 'goes'),
             (new, changes.opened, '#2e7d32', 2.5, 'comes')):
         axes.add_collection(LineCollection([(site.xy[a], site.xy[b]) for a, b in some],
-                                           colors=colour, linewidths=width, label=label or None))
+                                           colors=colour, linewidths=width,
+                                           label=label * bool(some)))
     for site, names, colour in (
             (old, changes.places, '#c62828'),
             (new, [*(new.places.keys() - old.places.keys()),
@@ -133,15 +139,7 @@ def draw_changes(changes: Changes, path) -> None:
             axes.plot(x, y, 's', color=colour, markersize=7)
             axes.annotate(name, (x, y), xytext=(4, 4), textcoords='offset points', fontsize=7,
                           color=colour)
-    axes.set_aspect('equal')
-    axes.autoscale()
-    axes.margins(0.05)
-    axes.set_xlabel('x [m]')
-    axes.set_ylabel('y [m]')
-    if changes.closed or changes.opened:
-        axes.legend(loc='upper right')
-    figure.savefig(Path(path))
-    plots.close(figure)
+    _show(axes, np.vstack([old.xy[list(old.points)], new.xy[list(new.points)]]))
 
 
 def _corners(walls):

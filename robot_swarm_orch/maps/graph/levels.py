@@ -4,11 +4,12 @@
 
 from dataclasses import replace
 from math import ceil
-from typing import Dict, List, Mapping, Set
+from typing import Dict, List, Mapping
 
 from robot_swarm_orch.maps.drawing import Drawing, need
-from robot_swarm_orch.maps.graph.rules import Lane, Line, Point
+from robot_swarm_orch.maps.graph.rules import Point
 from robot_swarm_orch.site.format import some
+from robot_swarm_orch.util.graphs import adjacency, breadth_first
 
 _GAP_M = 10.0  # between floors, and the grid of their origins
 
@@ -20,7 +21,9 @@ def add_lifts(drawing: Drawing, levels: Mapping[str, str]) -> None:
         drawing.set_rules(node, level=levels[node])
     rides = {(a, b) for a, b in drawing.streets if levels[a] != levels[b]}
     drawing.streets -= rides
-    for number, stops in enumerate(_shafts(rides), 1):
+    joined = adjacency(rides, both_ways=True)
+    shafts = {tuple(sorted(breadth_first([node], joined.__getitem__))) for node in joined}
+    for number, stops in enumerate(sorted(shafts), 1):
         need(len({levels[node] for node in stops}) == len(stops),
              f'the lanes between levels join {some(stops)}, but a lift has one node on each '
              'level: correct the lanes, or import one level')
@@ -31,35 +34,16 @@ def add_lifts(drawing: Drawing, levels: Mapping[str, str]) -> None:
                                'directions: if they are a ramp, join the levels by hand')
 
 
-def _shafts(rides: Set[Lane]) -> List[List[str]]:
-    """Return the groups of nodes that rides connect."""
-    shafts: List[Set[str]] = []
-    for ride in sorted(rides):
-        joined = set(ride).union(*(shaft for shaft in shafts if not shaft.isdisjoint(ride)))
-        shafts = [shaft for shaft in shafts if shaft.isdisjoint(ride)] + [joined]
-    return sorted(map(sorted, shafts))
-
-
 def side_by_side(drawing: Drawing) -> Drawing:
     """Return the drawing with each further level shifted along x, clear of the one before."""
     origins = _origins(drawing)
     if len(origins) < 2:
         return drawing
-
-    def shifted(point: Point, level: str) -> Point:
-        return point[0] + origins[level][0], point[1]
-
-    def lines(drawn: List[Line]) -> List[Line]:
-        return [line._replace(start=shifted(line.start, line.level),
-                              end=shifted(line.end, line.level))
-                for line in drawn if line.level in origins]
-    level_of = {node: drawing.at(node).level for node in drawing.nodes}
-    return replace(
-        drawing, origins=origins, wall_lines=lines(drawing.wall_lines),
-        door_lines=lines(drawing.door_lines),
-        nodes={node: shifted(point, level_of[node]) for node, point in drawing.nodes.items()},
-        curves={lane: tuple(shifted(point, level_of[lane[0]]) for point in via)
-                for lane, via in drawing.curves.items() if lane in drawing.streets})
+    walls, doors = ([line for line in lines if line.level in origins]
+                    for lines in (drawing.wall_lines, drawing.door_lines))
+    curves = {lane: via for lane, via in drawing.curves.items() if lane in drawing.streets}
+    kept = replace(drawing, origins=origins, wall_lines=walls, door_lines=doors, curves=curves)
+    return kept.placed(lambda point, level: (point[0] + origins[level][0], point[1]))
 
 
 def _origins(drawing: Drawing) -> Dict[str, Point]:

@@ -10,8 +10,7 @@ import numpy as np
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.graph.rules import EVERY_TYPE, Lane
 from robot_swarm_orch.site.format import some
-from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import connected_components
+from robot_swarm_orch.util.graphs import components
 
 
 def lift_stops(drawing: Drawing) -> Dict[str, List[str]]:
@@ -33,9 +32,7 @@ def largest_part(drawing: Drawing, lanes: Iterable[Lane]) -> Set[str]:
     number = {name: index for index, name in enumerate(names)}
     for stops in lift_stops(drawing).values():
         arcs += [(a, b) for a, b in permutations(stops, 2) if a in number and b in number]
-    ends = [number[a] for a, _ in arcs], [number[b] for _, b in arcs]
-    _, labels = connected_components(
-        csr_matrix((np.ones(len(arcs)), ends), shape=(len(names),) * 2), connection='strong')
+    labels = components(len(names), [(number[a], number[b]) for a, b in arcs], directed=True)
     return {names[index] for index in np.flatnonzero(labels == np.bincount(labels).argmax())}
 
 

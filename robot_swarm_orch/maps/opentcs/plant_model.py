@@ -13,7 +13,6 @@ from pathlib import Path
 import re
 from typing import Dict, List, Optional, Set
 
-from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import Curves
 from robot_swarm_orch.maps.drawing import Drawing, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
@@ -82,7 +81,9 @@ class _Plant:
     def add_paths(self) -> None:
         """Add the lanes; one that is driven forwards wins over a reversed path."""
         curves, admitted = Curves(self._drawing), self._admitted_types()
-        paths = _by_name(self._model, 'path')
+        paths, nodes = _by_name(self._model, 'path'), self._drawing.nodes
+        layout = self._model.first('visualLayout') or self._model
+        x_m, y_m = (MM * layout.number(key, default=50.0) for key in ('scaleX', 'scaleY'))
         locked = [name for name, path in paths.items() if path.flag('locked')]
         for key, drives in (('maxVelocity', {}), ('maxReverseVelocity', {EVERY_TYPE: BACKWARDS})):
             for name, path in paths.items():
@@ -102,7 +103,7 @@ class _Plant:
                     speed_limit(f'{path.where}: {key}', speed_mps),
                     frozenset.intersection(*limits) if limits else None, drives,
                     door=self._door(path))
-                self._add_curve(curves, path, (a, b), lane)
+                curves.add(lane, lambda: path_line(path, nodes[a], nodes[b], (x_m, y_m)))
         self._drawing.remarks += curves.remarks()
         if locked:
             self._drawing.remarks.append(f'{len(locked)} locked paths are omitted: {some(locked)}')
@@ -139,17 +140,6 @@ class _Plant:
         for other in sorted(set(doors) - set(doors[:1])):
             self._dropped.add('further doors on one path', other)
         return doors[0] if doors else ''
-
-    def _add_curve(self, curves: Curves, path: Element, ends: Lane, lane: Lane) -> None:
-        layout = self._model.first('visualLayout') or self._model
-        x_m, y_m = (MM * layout.number(key, default=50.0) for key in ('scaleX', 'scaleY'))
-        try:
-            line = path_line(path, self._drawing.nodes[ends[0]], self._drawing.nodes[ends[1]],
-                             (x_m, y_m))
-            if line is not None:
-                curves.add(lane, line)
-        except SiteError as error:
-            curves.leave_out(lane, error)
 
     def add_locations(self) -> None:
         """Add a place for each location, and for each park position without one."""
