@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs one model on the images that robots have sent."""
 
-from functools import partial
 from typing import List, NamedTuple, Optional, Sequence, Tuple
 
 import cv2
@@ -12,7 +11,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
-from robot_swarm_orch.perception.onboard.perception import BLOCKED, LaneModel
+from robot_swarm_orch.perception.onboard.perception import BLOCKED
 from robot_swarm_orch.types import Image
 
 # From this on a lane model speaks for a blocked lane.
@@ -31,9 +30,7 @@ class Inference:
 
     def __init__(self, path: str, options: DetectorOptions):
         """Load the model of a file, by default this package's."""
-        self._model = model = load_model(path, options)
-        self._look = (partial(self._judge, model) if isinstance(model, LaneModel)
-                      else partial(self._find, model))
+        self._model = load_model(path, options)
         self.name = str(self._model.name)
 
     def look(self, pictures: Sequence[bytes]) -> List[Optional[InferenceJob]]:
@@ -50,12 +47,10 @@ class Inference:
             return None
         return InferenceJob(seen, self._model.inference_s)
 
-    def _judge(self, model: LaneModel, image: Image) -> list:
-        """Return the lane as one thing if it is blocked."""
+    def _look(self, image: Image) -> list:
+        """Return the things of a detector, or the lane as one thing if it is blocked."""
+        if isinstance(self._model, Detector):
+            return [(thing.label, thing.sure, thing.box) for thing in self._model.look(image)]
         high, wide = np.shape(image.pixels)[:2]
-        sure = model.blocked_probability(image)
+        sure = self._model.blocked_probability(image)
         return [(BLOCKED, sure, (0.0, 0.0, wide, high))] if sure >= _BLOCKED_AT else []
-
-    def _find(self, model: Detector, image: Image) -> list:
-        """Return the things of a detector."""
-        return [(thing.label, thing.sure, thing.box) for thing in model.look(image)]

@@ -10,7 +10,7 @@ follows from its metadata, or from their shape and the number of classes (`outpu
 from dataclasses import dataclass
 from math import inf, isfinite
 from pathlib import Path
-from typing import Any, Callable, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Callable, List, Mapping, Sequence, Tuple, Union
 import zlib
 
 import numpy as np
@@ -26,6 +26,11 @@ from robot_swarm_orch.types import Image
 
 _MEAN, _SPREAD = np.array((0.485, 0.456, 0.406)), np.array((0.229, 0.224, 0.225))
 _FLOATS = {'tensor(float)': np.float32, 'tensor(float16)': np.float16, 'tensor(uint8)': np.uint8}
+# What each channel is multiplied with, and what is taken off then; None: nothing is.
+_SCALES: Mapping[str, Any] = {
+    'none': (None, None), 'unit': (np.full(3, 1.0 / 255.0, np.float32), None),
+    'signed': (np.full(3, 2.0 / 255.0, np.float32), np.ones(3, np.float32)),
+    'imagenet': (np.float32(1.0 / (255.0 * _SPREAD)), np.float32(_MEAN / _SPREAD))}
 _WARM_UPS = 2
 
 
@@ -64,7 +69,7 @@ class Detector:
         self._letterbox = Letterbox(rows, columns)
         shape = (1, 3, rows, columns) if self._is_planar else (1, rows, columns, 3)
         self._tensor: np.ndarray = np.zeros(shape, kind)
-        self._scale, self._shift = _scale_of(options.camera_scale, kind)
+        self._scale, self._shift = _SCALES['none' if kind is np.uint8 else options.camera_scale]
         self._feed = {self._input: self._tensor}
         self._head = head_of(self._run(), len(self.classes), options.camera_head, path, about,
                              (columns, rows))
@@ -145,17 +150,6 @@ def thing_in(mount: Mount, label: str, sure: float, box: Sequence[float], wide: 
     ahead_m, left_m = on_floor(mount, max(0.0, x0), low, wide, high)
     _, right_m = on_floor(mount, min(x1, float(wide)), low, wide, high)
     return Thing(label, sure, (x0, y0, x1, y1), ahead_m, right_m, left_m)
-
-
-def _scale_of(scale: str, kind: type) -> Tuple[Optional[np.ndarray], Optional[np.ndarray]]:
-    """Return what pixels are multiplied with, and what is taken off then; None: nothing is."""
-    if kind is np.uint8 or scale == 'none':
-        return None, None
-    if scale == 'unit':
-        return np.full(3, 1.0 / 255.0, np.float32), None
-    if scale == 'signed':
-        return np.full(3, 2.0 / 255.0, np.float32), np.ones(3, np.float32)
-    return (1.0 / (255.0 * _SPREAD)).astype(np.float32), (_MEAN / _SPREAD).astype(np.float32)
 
 
 def _side_in(about: Mapping[str, str]) -> int:

@@ -12,9 +12,8 @@ from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.detector import Detector, Thing
-from robot_swarm_orch.perception.onboard.frozen_images import FrozenImages
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
-from robot_swarm_orch.perception.onboard.perception import check_lane, pose_at
+from robot_swarm_orch.perception.onboard.perception import pose_at, Verdict
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image, Odometry, Pose, Sight
 
@@ -24,28 +23,14 @@ _BREADTH_M = 0.05
 _PEOPLE_MAX = 8
 
 
-class LaneGuard:
+class LaneGuard(Verdict):
     """One robot's eye on its lane: takes images, returns what to make of them."""
 
     def __init__(self, model: Detector, config: RobotConfig):
         """Begin with nothing seen; ConfigError if the robot can't stop within what it sees."""
-        check_lane(model.options.camera_sees_m, config)
-        self.model, self._config = model, config
+        super().__init__(model.options.camera_sees_m, config)
+        self.model = model
         self.things: List[Thing] = []       # of the last image, the nearest first
-        self._frost = FrozenImages(config)
-        self._blocked, self._streak = False, 0
-        self._lane_m = model.options.camera_sees_m
-        self._clear_at: Optional[Pose] = None
-
-    @property
-    def wonders(self) -> bool:
-        """Return whether the last image spoke against the verdict."""
-        return self._streak > 0
-
-    def resume(self, sight: Sight) -> None:
-        """Go on from what another watch of this robot has found out."""
-        self._blocked, self._streak = sight.blocked, 0
-        self._lane_m, self._clear_at = sight.lane_m, sight.clear_at
 
     def look(self, image: Image, seen: Optional[Odometry]) -> Sight:
         """Return the verdict after one more image; `seen`: the odometry as last heard."""
@@ -53,7 +38,7 @@ class LaneGuard:
         self.things = model.look(image)
         frozen = self._frost.look(model.print_of_input(), seen)
         thing = nearest_in_lane(self.things, model.options, self._config)
-        self._decide(thing is not None)
+        self._decide((thing is not None) != self._blocked)
         if seen is None:
             self._clear_at = None
         elif frozen:
@@ -76,14 +61,6 @@ class LaneGuard:
             for thing in self.things[:_PEOPLE_MAX] if thing.label == PERSON
             and self.model.tells_places and thing.ahead_m <= self.model.options.camera_sees_m
             for left_m in (0.5 * (thing.left_m + thing.right_m),))
-
-    def _decide(self, is_in_lane: bool) -> None:
-        """Change the verdict after enough images in a row that speak against it."""
-        config = self._config
-        self._streak = self._streak + 1 if is_in_lane != self._blocked else 0
-        needed = config.camera_clear_frames if self._blocked else config.camera_block_frames
-        if self._streak >= needed:
-            self._blocked, self._streak = not self._blocked, 0
 
 
 def nearest_in_lane(things: Sequence[Thing], options: DetectorOptions,

@@ -119,16 +119,15 @@ def check_lane(model_lane_m: float, config: RobotConfig) -> None:
           'camera_margin_m, or use a model with a longer range')
 
 
-class LaneWatch:
-    """One robot's eye on its lane: takes images, returns what to make of them."""
+class Verdict:
+    """Whether the lane is blocked, with hysteresis, and where it was last seen to be clear."""
 
-    def __init__(self, model: LaneModel, config: RobotConfig):
+    def __init__(self, lane_m: float, config: RobotConfig):
         """Begin with nothing seen; ConfigError if the model's lane is too short to stop in."""
-        check_lane(model.lane_length_m, config)
-        self.model, self._config = model, config
-        self._frost = FrozenImages(config)
+        check_lane(lane_m, config)
+        self._config, self._frost = config, FrozenImages(config)
         self._blocked, self._streak = False, 0
-        self._lane_m = model.lane_length_m
+        self._lane_m = lane_m
         self._clear_at: Optional[Pose] = None
 
     @property
@@ -141,6 +140,23 @@ class LaneWatch:
         self._blocked, self._streak = sight.blocked, 0
         self._lane_m, self._clear_at = sight.lane_m, sight.clear_at
 
+    def _decide(self, is_against: bool) -> None:
+        """Change the verdict after enough images in a row that speak against it."""
+        config = self._config
+        self._streak = self._streak + 1 if is_against else 0
+        needed = config.camera_clear_frames if self._blocked else config.camera_block_frames
+        if self._streak >= needed:
+            self._blocked, self._streak = not self._blocked, 0
+
+
+class LaneWatch(Verdict):
+    """One robot's eye on its lane: takes images, returns what to make of them."""
+
+    def __init__(self, model: LaneModel, config: RobotConfig):
+        """Judge by a lane model."""
+        super().__init__(model.lane_length_m, config)
+        self.model = model
+
     def look(self, image: Image, seen: Optional[Odometry]) -> Sight:
         """
         Return the verdict after one more image.
@@ -150,7 +166,8 @@ class LaneWatch:
         """
         sure = self.model.blocked_probability(image)
         frozen = self._frost.look(self.model.print_of_input(), seen)
-        self._decide(sure)
+        self._decide(sure < self._config.camera_clear_at if self._blocked
+                     else sure >= self._config.camera_block_at)
         if seen is None:
             self._clear_at = None
         elif not (self._blocked or frozen) and sure < self._config.camera_block_at:
@@ -159,16 +176,6 @@ class LaneWatch:
         return Sight(
             taken_s=image.taken_s, blocked=self._blocked, sure=sure, lane_m=self._lane_m,
             clear_at=self._clear_at, frozen=frozen)
-
-    def _decide(self, sure):
-        """Change the verdict after enough images in a row that speak against it."""
-        config = self._config
-        against = sure < config.camera_clear_at if self._blocked else \
-            sure >= config.camera_block_at
-        self._streak = self._streak + 1 if against else 0
-        needed = config.camera_clear_frames if self._blocked else config.camera_block_frames
-        if self._streak >= needed:
-            self._blocked, self._streak = not self._blocked, 0
 
 
 def pose_at(seen: Odometry, taken_s: float) -> Pose:
