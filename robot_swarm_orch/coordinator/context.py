@@ -89,7 +89,8 @@ class Context:
         if coming is not None:
             for ways in (Ways.BOTH, Ways.NEW):
                 if (coming.hash, ways) not in (shape, self._shape):
-                    self._prepare(coming.hash, coming.coming, versions.now, ways)
+                    self.workshop.begin((coming.hash, ways),
+                                        self._maker(coming.coming, versions.now, ways))
         if shape == self._shape:
             return False
         self._shape = shape
@@ -97,10 +98,6 @@ class Context:
                            else (announced.coming, versions.now))
         self._use(self.workshop.take(shape, self._maker(drawing, before, shape[1])))
         return True
-
-    def _prepare(self, site_hash: int, drawing: Drawing, before: Drawing, ways: Ways) -> None:
-        """Have a shape of the version that comes worked out."""
-        self.workshop.begin((site_hash, ways), self._maker(drawing, before, ways))
 
     def _maker(self, drawing: Drawing, before: Optional[Drawing],
                ways: Ways) -> Callable[[], Worked]:

@@ -9,6 +9,7 @@ once. A robot that has accepted its command is only reminded, in case its last w
 robot starts a command once, however often it comes.
 """
 
+from dataclasses import dataclass
 from heapq import heappop, heappush
 
 from robot_swarm_orch.types import Outcome
@@ -16,16 +17,14 @@ from robot_swarm_orch.types import Outcome
 _RETRY_REASONS = frozenset(('expired', 'stale_term', 'wrong_boot', 'busy'))
 
 
+@dataclass(slots=True)
 class _Sending:
     """One open command: when it goes out next, and how long the waits have become [s]."""
 
-    __slots__ = ('seq', 'next_s', 'wait_s', 'accepted')
-
-    def __init__(self, seq, now_s, wait_s):
-        self.seq = seq
-        self.next_s = now_s
-        self.wait_s = wait_s
-        self.accepted = False
+    seq: int
+    next_s: float
+    wait_s: float
+    accepted: bool = False
 
 
 class Dispatcher:

@@ -62,7 +62,7 @@ class Leader:
 
         parts: the replica's fixed parts (`parts.Parts`). state: the FleetState that it folds.
         """
-        self.state = state
+        self._parts, self.state = parts, state
         self.keeper = state.keeper
         self.term = term
         self.outbox = Outbox()
@@ -70,9 +70,7 @@ class Leader:
                                   parts.site)
         self.devices = Devices(parts.site, term, parts.robot, parts.config, now_s, parts.units)
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
-        self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
-                               travel=parts.travel, pauses=state.pauses, devices=self.devices,
-                               units=parts.units, obstacles=parts.floor)
+        self.traffic = self._new_traffic()
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
                                         self._is_paused,
                                         term, now_s)
@@ -81,7 +79,6 @@ class Leader:
         self.back_pressure = BackPressure(parts.robot.report_period_s,
                                           parts.config.traffic_period_s, parts.config.lease_s)
         self._tally = Tally(parts, state)
-        self._parts = parts
         self._config, self.ros_time = parts.config, parts.ros_time
         self.node_id, self.voters = parts.config.node_id, parts.config.voters
         self.has_group_id = False  # whether all members are of a release that knows such ids
@@ -112,6 +109,12 @@ class Leader:
         self._alarm_ms = 0  # log time at which an alarm was last active
         self._take_over()
 
+    def _new_traffic(self):
+        parts = self._parts
+        return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
+                       pauses=self.state.pauses, devices=self.devices, units=parts.units,
+                       obstacles=parts.floor)
+
     def _new_tasking(self):
         return Tasking(self._parts, self.state, self.reports, self.commanding.to_place,
                        self.commanding.why_not_begin, self.term, self.batteries)
@@ -136,15 +139,13 @@ class Leader:
 
     def change_site(self):
         """Go by the site that the replica's parts have now; what was heard of robots stays."""
-        parts, state, before = self._parts, self.state, self.traffic
+        parts, before = self._parts, self.traffic
         self._site = parts.site
         self.reports.change_site(parts.site)
         self.devices.change_site(parts.site, parts.units)
         self.handovers.change_site(parts.site)
         self.batteries.change_site(parts.site)
-        self.traffic = Traffic(parts.site, parts.robot, parts.config, state.keeper,
-                               travel=parts.travel, pauses=state.pauses, devices=self.devices,
-                               units=parts.units, obstacles=parts.floor)
+        self.traffic = self._new_traffic()
         self.traffic.take_over(before)
         self.stall_monitor = StallMonitor(self, parts.planner)
         self.tasking = self._new_tasking()
@@ -186,7 +187,7 @@ class Leader:
     def hear_ack(self, now_s, ack):
         """Take in a robot's answer to a command (types.Ack)."""
         if self.commanding.hear_ack(now_s, ack) and ack.reason == NO_PAYLOAD:
-            self.tasking.lacks_payload(now_s, ack.robot)
+            self.tasking.rules.lacks_payload(now_s, ack.robot)
 
     def submit(self, now_s, order) -> str:
         """
@@ -279,7 +280,7 @@ class Leader:
         missed = self._tally.missed()
         if missed:
             decided.append(events.DeadlinesMissed(missed))
-        for order, following in self.tasking.next_ones():
+        for order, following in self.tasking.later.next_ones():
             decided += [following, events.OrderRepeated(order.order_id), *self._split(order)]
         decided += self.changing.due()
         acks = self.commanding.acks

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outgoing messages of a replica, which its ROS node publishes."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, fields
 from operator import attrgetter
 from typing import List, Optional, Protocol, Sequence, Tuple
 
@@ -41,30 +41,26 @@ class Outputs:
 NOTHING = Outputs()
 
 
+@dataclass(slots=True)
 class Outbox:
     """What a leader has to say; the replica empties it at each poll."""
 
-    __slots__ = ('grants', 'commands', 'statuses', 'answers', 'reads', 'view', 'call', 'site',
-                 'devices')
-
-    def __init__(self) -> None:
-        """Start empty."""
-        self.grants: List[Grant] = []
-        self.commands: List[Command] = []
-        self.statuses: List[OrderStatus] = []
-        self.answers: List[Tuple[object, bool, str]] = []
-        self.reads: List[object] = []
-        self.view: Optional[FleetView] = None
-        self.call: Optional[CallForBids] = None
-        self.site: Optional[SiteWord] = None
-        self.devices: Tuple[DeviceRequest, ...] = ()
+    grants: List[Grant] = field(default_factory=list)
+    commands: List[Command] = field(default_factory=list)
+    statuses: List[OrderStatus] = field(default_factory=list)
+    answers: List[Tuple[object, bool, str]] = field(default_factory=list)
+    reads: List[object] = field(default_factory=list)
+    view: Optional[FleetView] = None
+    call: Optional[CallForBids] = None
+    site: Optional[SiteWord] = None
+    devices: Tuple[DeviceRequest, ...] = ()
 
     def __bool__(self) -> bool:
         """Return whether anything is in it."""
         return any(_CONTENTS(self))
 
 
-_CONTENTS = attrgetter(*Outbox.__slots__)
+_CONTENTS = attrgetter(*(item.name for item in fields(Outbox)))
 
 
 class _Leader(Protocol):
@@ -81,8 +77,7 @@ def gathered(messages: Sequence[object], answers: List[Tuple[object, bool, str]]
     box = leader.outbox
     if not (messages or answers or lease or box):
         return NOTHING
-    leader.outbox = Outbox()
-    leader.outbox.statuses = box.statuses[STATUSES_AT_ONCE:]
+    leader.outbox = Outbox(statuses=box.statuses[STATUSES_AT_ONCE:])
     return Outputs(
         tuple(messages), lease, tuple(box.grants), tuple(box.commands),
         tuple(box.statuses[:STATUSES_AT_ONCE]), box.view, tuple(answers + box.answers),

@@ -96,18 +96,13 @@ class SiteChanges:
         versions = self._state.versions
         if versions.coming is None:
             return []
-        if not versions.is_told:
-            ready = not in_the_way(self._state) and self._is_ready(versions.coming, Ways.BOTH)
-            return [events.SiteTold()] if ready else []
-        if self._taken:
+        if versions.is_told and self._taken:
             taken, self._taken = tuple(sorted(self._taken.items())), {}
             return [events.SiteTaken(taken)]
-        ready = not in_the_way(self._state) and self._is_ready(versions.coming, Ways.NEW)
-        return [events.SiteOpened()] if ready else []
-
-    def _is_ready(self, coming: events.SiteProposed, ways: Ways) -> bool:
-        """Return whether this coordinator can go by a shape of the version that comes at once."""
-        return self._workshop.is_ready((coming.hash, ways))
+        shape = versions.coming.hash, Ways.NEW if versions.is_told else Ways.BOTH
+        if in_the_way(self._state) or not self._workshop.is_ready(shape):
+            return []
+        return [events.SiteOpened() if versions.is_told else events.SiteTold()]
 
     def word(self, now_s: float) -> Optional[SiteWord]:
         """Return what robots are to be told now, None if they know."""

@@ -26,22 +26,21 @@ def waits(leader, now_s):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):
             continue
+        at = report.held[-1] if report.held else -1
         if report.carrying and leader.state.is_idle(name):
-            rows.append((name, report.held[-1] if report.held else -1, 'load',
-                         _stranded_at(leader.state, name), 0.0))
+            rows.append((name, at, 'load', _stranded_at(leader.state, name), 0.0))
         order = leader.state.live.get(leader.state.robots[name].order_id)
         if order is not None and order.wait_ms:
-            rows.append((name, report.held[-1] if report.held else -1, WAIT_KIND,
-                         f'{order.order_id} {order.wait_reason}',
+            rows.append((name, at, WAIT_KIND, f'{order.order_id} {order.wait_reason}',
                          round(0.001 * (leader.log_time_ms(now_s) - order.wait_ms), 1)))
             continue
         device = '' if order is None else leader.handovers.needed_by(now_s, order)
         if device:
-            rows.append((name, report.held[-1] if report.held else -1, 'device', device,
+            rows.append((name, at, 'device', device,
                          round(leader.handovers.asked_for_s(now_s, device), 1)))
             continue
         if name in charging and report.goal < 0 and report.held:
-            rows.append((name, report.held[-1], CHARGING if charging[name] else CHARGER_QUEUE,
+            rows.append((name, at, CHARGING if charging[name] else CHARGER_QUEUE,
                          charging[name], 0.0))
         if report.safety != Reason.AUTHORITY:
             continue

@@ -16,7 +16,7 @@ from math import hypot, isnan, nan
 from typing import NamedTuple, Tuple
 
 import numpy as np
-from robot_swarm_orch.coordinator.assignment.market import Market
+from robot_swarm_orch.coordinator.assignment.market import IMPOSSIBLE, Market
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401: also here
     ALLOCATORS, warm_up)
@@ -338,30 +338,24 @@ class Reasons:
         names: of the robots. times_s: (robots, lanes). lane_of: lane by robot, -1: none. goes:
         row to order id of all that got one.
         """
-        self._names, self._lane_of, self._goes = names, lane_of, goes
+        self._names, self._goes = names, goes
         rows = np.array(sorted(goes), dtype=int)
-        columns = times_s[:, lane_of[rows]]
-        own_s = columns[rows, np.arange(len(rows))]
-        self._own_s = dict(zip(rows.tolist(), own_s.tolist()))
-        self._rank = dict(zip(rows.tolist(), ((columns < own_s).sum(axis=0) + 1).tolist()))
-        self._nearest = {}
-        for lane in np.unique(lane_of[rows]).tolist():
-            column = times_s[:, lane]
-            two = np.argpartition(column, 1)[:2] if len(column) > 1 else np.array([0])
-            self._nearest[lane] = [(int(row), float(column[row])) for row in
-                                   two[np.argsort(column[two], kind='stable')]]
+        columns, each = times_s[:, lane_of[rows]], np.arange(len(rows))
+        own_s = columns[rows, each]
+        others_s = np.minimum(columns, IMPOSSIBLE)
+        others_s[rows, each] = np.inf
+        other = others_s.argmin(axis=0) if len(rows) else each
+        self._facts = dict(zip(rows.tolist(), zip(*(values.tolist() for values in (
+            own_s, (columns < own_s).sum(axis=0) + 1, other, columns[other, each])))))
 
     def of(self, row) -> str:
         """Return in words why a robot got its order."""
-        count, own_s, rank = len(self._names), self._own_s[row], self._rank[row]
+        count, (own_s, rank, other, other_s) = len(self._names), self._facts[row]
         if count == 1:
             return OrderReason.ONLY_IDLE(away_s=own_s)
-        nearest = self._nearest[int(self._lane_of[row])]
         if rank == 1:
-            other, other_s = nearest[1] if nearest[0][0] == row else nearest[0]
             return OrderReason.NEAREST(idle=count, away_s=own_s, other=self._names[other],
                                        other_s=other_s)
-        first, first_s = nearest[0]
         ranked = OrderReason.RANKED(rank=rank, idle=count, away_s=own_s)
-        return ranked if first not in self._goes else OrderReason.NEAREST_TAKEN(
-            why=ranked, other=self._names[first], other_s=first_s, order=self._goes[first])
+        return ranked if other not in self._goes else OrderReason.NEAREST_TAKEN(
+            why=ranked, other=self._names[other], other_s=other_s, order=self._goes[other])

@@ -88,8 +88,7 @@ class Backlog:
         self.version = 0  # counts changes
         self._numbers = {}
         self._ids, self._rows = [], {}
-        self._placed_ms, self._priority = np.zeros(_ROOM), np.zeros(_ROOM)
-        self._deadline_s, self._must_begin_s = np.zeros(_ROOM), np.zeros(_ROOM)
+        self._terms = np.zeros((4, _ROOM))  # placed_ms, priority, deadline_s, must_begin_s
         self._lane = np.zeros(_ROOM, dtype=np.int64)
         for order in orders:
             self.put(order)
@@ -115,11 +114,9 @@ class Backlog:
             row = self._rows[order.order_id] = len(self._ids)
             self._ids.append(order.order_id)
             if row == len(self._lane):
-                self._resize(2 * row)
-        self._placed_ms[row] = order.placed_ms if since_ms is None else since_ms
-        self._priority[row] = order.priority
-        self._deadline_s[row] = order.deadline_s
-        self._must_begin_s[row] = must_begin_s
+                self._terms, self._lane = np.tile(self._terms, 2), np.tile(self._lane, 2)
+        self._terms[:, row] = (order.placed_ms if since_ms is None else since_ms, order.priority,
+                               order.deadline_s, must_begin_s)
         self._lane[row] = self._number(self._lane_of(order))
 
     def drop(self, order_id) -> None:
@@ -131,8 +128,7 @@ class Backlog:
         last_id, last = self._ids.pop(), len(self._ids)
         if row != last:
             self._ids[row], self._rows[last_id] = last_id, row
-            for column in self._columns():
-                column[row] = column[last]
+            self._terms[:, row], self._lane[row] = self._terms[:, last], self._lane[last]
         if len(self.lanes) > 2 * last + _SPARE_LANES:  # each load id makes a lane of its own
             used, self._lane[:last] = np.unique(self._lane[:last], return_inverse=True)
             self.lanes = [self.lanes[number] for number in used.tolist()]
@@ -150,20 +146,11 @@ class Backlog:
 
     def pressing_lanes(self, now_s):
         """Return the Lanes with a raised priority, a near deadline or a due appointment."""
-        _, priority, deadline_s, must_begin_s, lane = (
-            column[:len(self._ids)] for column in self._columns())
+        _, priority, deadline_s, must_begin_s = self._terms[:, :len(self._ids)]
+        lane = self._lane[:len(self._ids)]
         is_pressing = (priority > NORMAL_PRIORITY) | (now_s >= must_begin_s) | (
             (deadline_s > 0.0) & (deadline_s - now_s < DEADLINE_HORIZON_S))
         return {self.lanes[number] for number in np.unique(lane[is_pressing]).tolist()}
-
-    def _columns(self):
-        return (self._placed_ms, self._priority, self._deadline_s, self._must_begin_s,
-                self._lane)
-
-    def _resize(self, room):
-        (self._placed_ms, self._priority, self._deadline_s, self._must_begin_s, self._lane) = (
-            np.concatenate([column, np.zeros(room - len(column), dtype=column.dtype)])
-            for column in self._columns())
 
     def _number(self, lane):
         number = self._numbers.get(lane)
@@ -174,7 +161,7 @@ class Backlog:
 
     def of_highest_priority(self, count, without=()):
         """Return the ids of orders with the highest priority, but those in `without`."""
-        priority = self._priority[:len(self._ids)]
+        _, priority, _, _ = self._terms[:, :len(self._ids)]
         most = min(count + len(without), len(priority))
         rows = np.argsort(-priority, kind='stable')[:most].tolist()
         return [order_id for order_id in map(self._ids.__getitem__, rows)
@@ -185,7 +172,7 @@ class Backlog:
         row = self._rows.get(order.order_id)
         return float(bonus_s(now_ms, now_s, *(
             (order.placed_ms, order.priority, order.deadline_s) if row is None
-            else (column[row] for column in self._columns()[:-1]))))
+            else self._terms[:, row])))
 
     def ahead_of(self, order_id, now_ms, now_s):
         """
@@ -193,8 +180,7 @@ class Backlog:
 
         That is for a deadline or an appointment, without which they would come later.
         """
-        row, count = self._rows[order_id], len(self._ids)
-        columns = [column[:count] for column in self._columns()[:-1]]
+        row, columns = self._rows[order_id], self._terms[:, :len(self._ids)]
         urgent_s = bonus_s(now_ms, now_s, *columns)
         patient_s = bonus_s(now_ms, now_s, *columns[:2], 0.0)
         ahead = urgent_s > urgent_s[row]
@@ -207,13 +193,11 @@ class Backlog:
         now_ms: log time. now_s: ROS time [s], 0: unknown. without: ids of orders that can't be
         given out now. floor_s(lane): the bonus that its orders must exceed to be given out.
         """
-        count = len(self._ids)
-        rows = np.arange(count)
+        rows = np.arange(len(self._ids))
         if without:
             rows = np.delete(rows, [self._rows[order_id] for order_id in without
                                     if order_id in self._rows])
-        bonuses_s = bonus_s(now_ms, now_s, self._placed_ms[rows], self._priority[rows],
-                            self._deadline_s[rows], self._must_begin_s[rows])
+        bonuses_s = bonus_s(now_ms, now_s, *self._terms.take(rows, axis=1))
         if floor_s is not None:
             lanes, lane_of = np.unique(self._lane[rows], return_inverse=True)
             floors_s = np.array([floor_s(self.lanes[lane]) for lane in lanes.tolist()])

@@ -128,9 +128,9 @@ class DropPlaces:
         """Return (where a waiting order's load can go, why nowhere); ('', '') if it has none."""
         if order.leg_kind == OrderKind.CHARGE:
             return '', self._why_no_charger(order, aimed)
-        begin = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
         if order.leg_kind != OrderKind.MOVE:
-            return '', self._why_blocked(begin)
+            return '', self._why_blocked(order.place('drop'))
+        begin = order.place('pick')
         why_not = begin and self._why_closed(begin) or (
             self.groups.why_not_begin(order, promises) if order.place_groups else '')
         if why_not or order.place_group('drop'):
@@ -138,8 +138,7 @@ class DropPlaces:
         first, begin = '', self._site.places[begin].node if begin else None
         leg = order if order.kind == OrderKind.MOVE else order.present
         for place in (leg.drop, *leg.alternates):
-            why_not = (self._state.why_not_ready(order, place) or self._why_blocked(place, begin)
-                       or self.out_of_order.get(place)
+            why_not = (self._state.why_not_ready(order, place) or self._why_closed(place, begin)
                        or place in aimed and OrderReason.PLACE_CLAIMED(place=place))
             if not why_not:
                 return place, ''
@@ -277,8 +276,7 @@ class DropPlaces:
         if self._site.places[place].node in self._site.barred_to(order.robot):
             return OrderReason.PLACE_FORBIDDEN(robot=order.robot, place=place)
         return (self._state.slots.why_taken(place, order.order_id)
-                or self._why_blocked(place, self._node_of(order.robot))
-                or self.out_of_order.get(place)
+                or self._why_closed(place, self._node_of(order.robot))
                 or ('' if self._site.takes_load(place, order.load_of_leg) else
                     OrderReason.LOAD_NOT_ACCEPTED(place=place)))
 

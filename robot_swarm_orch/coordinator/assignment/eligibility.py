@@ -57,8 +57,7 @@ class Eligibility:
 
     def why_not_idle(self, now_s: float, name: str) -> Optional[Code]:
         """Return what keeps a robot from starting on something new now."""
-        bar: Optional[Code] = self._state.why_not_idle(name)
-        return bar or self._why_not_begin(now_s, name)
+        return self._state.why_not_idle(name) or self._why_not_begin(now_s, name)
 
     def why_no_order(self, name: str) -> Optional[Code]:
         """Return what keeps an idle robot from orders, though it may park and charge."""
@@ -153,8 +152,7 @@ class Eligibility:
 
     def _limits(self, name: str) -> Tuple[float, Tuple[str, ...]]:
         """Return the payload limit [kg] and the tools of a robot."""
-        payload_kg, tools = self._bids.limits(name, self._boot_of(name), self._parts.robot)
-        return payload_kg, tools
+        return self._bids.limits(name, self._boot_of(name), self._parts.robot)
 
     def _boot_of(self, name: str) -> int:
         keeper = self._state.keeper

@@ -11,7 +11,7 @@ finds no refuge free, or is under way for long. It is asked anew several times a
 pushed out of its refuge, or whose way was closed, is sent again.
 """
 
-from heapq import heappop, heappush
+from itertools import islice
 from math import inf
 from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Optional, Tuple
 
@@ -22,12 +22,12 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind
+from robot_swarm_orch.util.graphs import cheapest_first, path_to
 
 AT_ONCE = 50
 """Robots that are sent in one decision; the others come next time."""
 
 _LOOKED_AT = 1500  # nodes at most, in the search for one robot's refuge
-_NOWHERE: FrozenSet[int] = frozenset()
 # What it costs to enter a doorway or an escape route, or to pass where somebody stands [m].
 _BARRIER_M = 1e6
 # Who was under way to a refuge for this long stands at the next node where it may [s]; a slow
@@ -54,31 +54,21 @@ class Floor(NamedTuple):
 def way_to_refuge(floor: Floor, start: int,
                   barred: FrozenSet[int] = frozenset()) -> Optional[Tuple[int, ...]]:
     """Return the nodes from `start` to the best place to stand at, None if there is none."""
-    site = floor.site
+    def steps(node: int) -> List[Tuple[int, float]]:
+        return [(after, _cost_m(floor, node, after)) for after in floor.site.successors[node]
+                if after not in floor.closed and after not in barred
+                and (node, after) not in floor.shut and after not in parents]
+
     best: Dict[Tuple[float, int], int] = {}  # (barriers passed, rank) -> node
-    came: Dict[int, int] = {}
-    queue: List[Tuple[float, int, int]] = [(0.0, start, start)]
-    while queue and len(came) < _LOOKED_AT:
-        way_m, node, before = heappop(queue)
+    parents: Dict[int, int] = {}
+    for node, way_m in islice(cheapest_first(start, steps, parents), _LOOKED_AT):
         barriers = way_m // _BARRIER_M
         if best and min(best) <= (barriers, 0):
             break
-        if node in came:
-            continue
-        came[node] = before
         rank = _rank(floor, node)
         if rank is not None:
             best.setdefault((barriers, rank), node)
-        for after in site.successors[node]:
-            if (after not in came and after not in floor.closed and after not in barred
-                    and (node, after) not in floor.shut):
-                heappush(queue, (way_m + _cost_m(floor, node, after), after, node))
-    if not best:
-        return None
-    way = [best[min(best)]]
-    while way[-1] != start:
-        way.append(came[way[-1]])
-    return tuple(reversed(way))
+    return path_to(best[min(best)], parents) if best else None
 
 
 def _rank(floor: Floor, node: int) -> Optional[int]:
@@ -148,7 +138,7 @@ class Evacuation:
             self._alarm_ms, self._ways, self._since_s = state.alarms.since_ms, {}, {}
         shut = frozenset(keeper.shut_nodes).union(keeper.blocked, closed)
         told, leaving = [], []
-        taken, passed = set(keeper.blocked), set(_NOWHERE)
+        taken, passed = set(keeper.blocked), set[int]()
         for name, record in state.robots.items():
             node, aim = self._node_of(name), self._aim_of(name, site)
             if not self._may_go(now_s, name) or node is None:

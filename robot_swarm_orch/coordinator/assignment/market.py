@@ -41,11 +41,11 @@ class Market:
         """Return how many orders each lane has."""
         return np.diff(self.first)
 
-    def head(self, counts):
-        """Return (lane, bonus [s]) of the first `counts[lane]` orders of each lane."""
+    def head(self, counts, taken=0):
+        """Return (lane, bonus [s]) of `counts[lane]` orders of each lane, after those `taken`."""
         lanes = np.repeat(np.arange(len(counts)), counts)
         rank = np.arange(len(lanes)) - np.repeat(np.cumsum(counts) - counts, counts)
-        return lanes, self.bonus_s[self.first[lanes] + rank]
+        return lanes, self.bonus_s[(self.first[:-1] + taken)[lanes] + rank]
 
     def total_s(self, lane_of):
         """Return the total cost when robot i takes an order of lane_of[i]; -1: none."""
@@ -87,10 +87,7 @@ class Market:
     def of_robots(self, rows, taken):
         """Return the market of some robots when others take the first `taken` of each lane."""
         lengths = self.lengths - taken
-        lanes = np.repeat(np.arange(len(lengths)), lengths)
-        rank = np.arange(len(lanes)) - np.repeat(np.cumsum(lengths) - lengths, lengths)
-        return Market(self.times_s[rows],
-                      self.bonus_s[(self.first[:-1] + taken)[lanes] + rank],
+        return Market(self.times_s[rows], self.head(lengths, taken)[1],
                       np.concatenate([[0], np.cumsum(lengths)]))
 
 

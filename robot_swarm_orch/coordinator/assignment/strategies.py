@@ -13,7 +13,7 @@ has_time: says whether there is still time to improve an answer; always true if 
 time for, and shares what they leave out as `greedy` does.
 """
 
-from heapq import heapify, heappop, heapreplace
+from heapq import heappop, heappush
 
 import numpy as np
 from robot_swarm_orch.config import ALLOCATORS
@@ -28,7 +28,6 @@ EPSILON_S = 0.01
 AT_ONCE = 128
 """Robots up to which `hungarian` is exact without Numba while its time is bounded."""
 
-_NEAREST = 16  # robots of a lane that `greedy` looks at in one go
 _SCALE = 6.0  # by which the auction's epsilon shrinks from phase to phase
 
 
@@ -70,57 +69,21 @@ def auction(market, has_time=None):
 
 def greedy(market, has_time=None):
     """Return lanes by repeatedly taking the least cost that is left."""
-    robots, lengths = len(market.times_s), market.lengths
-    lane_of, is_free = np.full(robots, -1), np.ones(robots, dtype=bool)
-    by_lane = np.ascontiguousarray(market.times_s.T)
+    by_lane = np.array(market.times_s.T, order='C')  # inf for a robot that has its lane
+    lane_of, left = np.full(len(market.times_s), -1), len(market.times_s)
     bonus_s, first = market.bonus_s.tolist(), market.first.tolist()
-    nearest, taken, heap = _nearest_of_all(by_lane), [0] * len(lengths), []
-    for lane in np.flatnonzero(lengths).tolist():
-        for time_s, robot in nearest[lane]:
-            heap.append((time_s - bonus_s[first[lane]], lane, robot))
-            break
-    heapify(heap)
-    while heap:
-        _, lane, robot = heap[0]
-        if is_free[robot]:
-            is_free[robot], lane_of[robot] = False, lane
-            taken[lane] += 1
-        robot_left = next((pair for pair in nearest[lane] if is_free[pair[1]]), None)
-        if taken[lane] == lengths[lane]:
-            heappop(heap)
-            continue
-        if robot_left is None:
-            nearest[lane] = iter(_nearest(by_lane[lane], np.flatnonzero(is_free)))
-            robot_left = next(nearest[lane], None)
-        # Costs of a lane only grow, so the least on the heap is the least of all.
-        if robot_left is None:
-            heappop(heap)
-        else:
-            time_s, robot = robot_left
-            heapreplace(heap, (time_s - bonus_s[first[lane] + taken[lane]], lane, robot))
+    # (cost, lane, its next order, robot). Costs only grow, so the least here is the least of all.
+    heap = [(-np.inf, lane, first[lane], -1) for lane in np.flatnonzero(market.lengths).tolist()]
+    while heap and left:
+        _, lane, order, robot = heappop(heap)
+        if robot >= 0 and lane_of[robot] < 0:
+            lane_of[robot], by_lane[:, robot] = lane, np.inf
+            order, left = order + 1, left - 1
+        robot = int(by_lane[lane].argmin())
+        time_s = by_lane.item(lane, robot)
+        if order < first[lane + 1] and time_s < np.inf:
+            heappush(heap, (time_s - bonus_s[order], lane, order, robot))
     return lane_of
-
-
-def _nearest_of_all(by_lane):
-    """Return what `_nearest` does of each lane, as iterators."""
-    few = (np.argpartition(by_lane, _NEAREST, axis=1)[:, :_NEAREST]
-           if by_lane.shape[1] > _NEAREST else
-           np.broadcast_to(np.arange(by_lane.shape[1]), by_lane.shape))
-    times_s = np.take_along_axis(by_lane, few, axis=1)
-    in_order = np.lexsort((few, times_s), axis=1)
-    few, times_s = (np.take_along_axis(each, in_order, axis=1).tolist() for each in (few, times_s))
-    return [iter([pair for pair in zip(*pairs) if pair[0] < np.inf])
-            for pairs in zip(times_s, few)]
-
-
-def _nearest(times_s, robots):
-    """Return (time [s], robot) of the nearest few of some robots that can come, in order."""
-    times_s = times_s[robots]
-    if len(robots) > _NEAREST:
-        few = np.argpartition(times_s, _NEAREST)[:_NEAREST]
-        robots, times_s = robots[few], times_s[few]
-    return sorted((time_s, robot) for time_s, robot in zip(times_s.tolist(), robots.tolist())
-                  if time_s < np.inf)
 
 
 ALLOCATORS.update(hungarian=hungarian, greedy=greedy, auction=auction)

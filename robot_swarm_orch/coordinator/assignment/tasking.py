@@ -63,24 +63,24 @@ class Tasking:
                               parts.travel.routes)
         self._batteries = batteries
         self._forecast = Forecast(parts, state, reports, batteries)
-        self._bids = BidBook(term, parts.config.bid_period_s)
-        self._rules = Eligibility(parts, state, self._forecast, self._bids, why_not_begin,
-                                  self._pick_nodes)
+        self.bids = BidBook(term, parts.config.bid_period_s)
+        self.rules = Eligibility(parts, state, self._forecast, self.bids, why_not_begin,
+                                 self._pick_nodes)
         self._plugins = PluginCalls(parts.plugins, parts.site, state, self._forecast.battery,
                                     self._forecast.routes)
         self.charging = EnergyManager(parts, state, self._forecast, command,
                                       lambda now_s, name: why_not_begin(now_s, name) is None,
                                       self._plugins)
-        self._busy = BusyRobots(parts, state, self._forecast, self._rules)
+        self._busy = BusyRobots(parts, state, self._forecast, self.rules)
         self._schedule = TripSchedule(
-            parts, state, self._forecast, self._rules.gets_on, self._urgency_s,
-            lambda now_s, name, order, way_s: self._rules.could_do(
+            parts, state, self._forecast, self.rules.gets_on, self._urgency_s,
+            lambda now_s, name, order, way_s: self.rules.could_do(
                 now_s, name, self._starts.lane_of(order), way_s))
         self._reassignment = Reassignment(parts, state, reports, self._way_s)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
         self._adapt_s = -inf
-        self._drop_places = DropPlaces(parts, state, self._rules.node_of,
+        self._drop_places = DropPlaces(parts, state, self.rules.node_of,
                                        self._forecast.chargers_of)
         self._dead_ends = DeadEndLimits(parts.site, parts.units.single_lanes.dead_ends,
                                         parts.travel.routes, parts.robot.speed_mps)
@@ -88,17 +88,13 @@ class Tasking:
         self._stations = frozenset(parts.site.stations)
         self._held = set()  # waiting orders whose drop place can't be used
         self._call = None
-        self._later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
-                                      parts.ros_time, self._starts.nodes_of)
+        self.later = ScheduledOrders(state, parts.travel.routes, batteries.slowest_pace,
+                                     parts.ros_time, self._starts.nodes_of)
         self._backlog = Backlog(self._starts.lane_of, pick_nodes=self._pick_nodes)
         self._matching = Matching(parts, state, self._backlog, self._busy, self._plugins)
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
-
-    def lacks_payload(self, now_s, robot) -> None:
-        """Note that a robot has no payload device that answers."""
-        self._rules.lacks_payload(now_s, robot)
 
     def applied(self, effects) -> None:
         """Follow what an entry of the log did to orders (records.Effects)."""
@@ -111,7 +107,7 @@ class Tasking:
                 self._backlog.drop(order_id)
                 self._held.discard(order_id)
                 if order_id not in self._state.live:
-                    self._later.forget(order_id)
+                    self.later.forget(order_id)
                     self._wake_followers(order_id, effects)
 
     def _wake_followers(self, order_id, effects):
@@ -123,16 +119,12 @@ class Tasking:
                 if one.order_id in self._state.waiting:
                     self._put(one)
 
-    def next_ones(self) -> list:
-        """Return repeated orders that may begin once their next ones are placed."""
-        return self._later.next_ones()
-
     def _put(self, order):
         """Take in an order that waits, or what was changed about it."""
-        for order_id in self._later.press(order):
+        for order_id in self.later.press(order):
             if order_id in self._backlog:
                 self._queue(self._state.live[order_id])
-        if self._later.holds(order):
+        if self.later.holds(order):
             self._backlog.drop(order.order_id)
             return
         self._queue(order)
@@ -141,7 +133,7 @@ class Tasking:
     def _queue(self, order):
         """Let an order wait for a robot, as urgent as it is now."""
         rough = self._energy.rough
-        self._backlog.put(order, self._later.since_ms(order), self._later.must_begin_s(order))
+        self._backlog.put(order, self.later.since_ms(order), self.later.must_begin_s(order))
         if self._energy.rough != rough:
             self._outdated[order.order_id] = None
 
@@ -160,8 +152,8 @@ class Tasking:
 
     def idle(self, now_s, excluded) -> list:
         """Return the robots that could start on something new now, as Candidates."""
-        return [self._rules.candidate(now_s, name) for name in self._state.keeper.names
-                if name not in excluded and self._rules.why_not_idle(now_s, name) is None]
+        return [self.rules.candidate(now_s, name) for name in self._state.keeper.names
+                if name not in excluded and self.rules.why_not_idle(now_s, name) is None]
 
     def status_of(self, order, now_s=None):
         """
@@ -172,7 +164,7 @@ class Tasking:
         status = self._state.status_of(order, self._term)
         if order.state != saga.State.WAITING or order.held_ms:
             return status
-        why_not = self._later.why_not(order)
+        why_not = self.later.why_not(order)
         if why_not:
             return replace(status, reason=why_not)
         why_not = '' if now_s is None else self._drop_places.why_not(order)
@@ -181,9 +173,9 @@ class Tasking:
         why_not = '' if now_s is None else (self._why_crowded(order, self._state.time_ms)
                                             or self._schedule.reasons.get(order.order_id))
         lane = self._starts.lane_of(order)
-        if why_not and not self._rules.who_could(lane, None):
+        if why_not and not self.rules.who_could(lane, None):
             return replace(status, reason=OrderReason.HELD_BACK(why=why_not))
-        told = self._rules.who_could(lane, now_s)
+        told = self.rules.who_could(lane, now_s)
         if told.code is OrderReason.CAN_TAKE and (
                 why_not := self._matching.why_waits(order.order_id)):
             return replace(status, reason=bars.shortened(OrderReason.HELD_BACK(why=why_not)))
@@ -217,7 +209,7 @@ class Tasking:
         self._plugins.begin_round()
         self._busy.count(now_s, len(idle))
         self._drop_places.out_of_order = dict(out_of_order)
-        for order_id in self._later.due():
+        for order_id in self.later.due():
             if order_id in state.waiting:
                 self._put(state.live[order_id])
         decided = self._drop_places.decide(now_ms)
@@ -246,7 +238,7 @@ class Tasking:
             self._drop_places.chargers_wanted(self._in_turn(self._held)),
             may_top_up(self._state, self._parts.config, now_ms, self._busy.load, idle))
         plan = self.charging.plan
-        self._rules.charging = frozenset(plan.busy)
+        self.rules.charging = frozenset(plan.busy)
         self._drop_places.no_charging = {
             **dict.fromkeys(self._forecast.chargers if plan.is_urgent else (),
                             OrderReason.CHARGER_NEEDED),
@@ -260,8 +252,8 @@ class Tasking:
         if not self.charging.may_interrupt:
             return given, decided
         able = [robot.name for robot in idle
-                if robot.name not in self._rules.charging
-                and self._rules.why_no_order(robot.name) is None]
+                if robot.name not in self.rules.charging
+                and self.rules.why_no_order(robot.name) is None]
         for released, order, name in self._reassignment.decide(
                 now_s, able, self._drop_places.out_of_order,
                 lambda robot: self._has_other_work(now_s, robot, able)):
@@ -295,7 +287,7 @@ class Tasking:
 
     def _allocate(self, now_s, now_ms, idle):
         """Return (names of robots that get an order, the events that give it and others)."""
-        parts, rules = self._parts, self._rules
+        parts, rules = self._parts, self.rules
         free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
         able = [robot for robot in free if robot.name not in rules.charging]
         again, decided = self._drop_places.look_again(self._in_turn(self._held), now_ms)
@@ -303,7 +295,7 @@ class Tasking:
         self._dead_ends.count(now_ms, map(self._state.live.get, self._state.engaged),
                               lambda order: self._urgency_s(order, now_ms))
         queues = self._queues(now_ms, held)
-        self._call = self._call or self._bids.call(
+        self._call = self._call or self.bids.call(
             now_s, self._free_soon(able), queues.urgent_goals())
         round_, asked = Round(now_ms), set(held)
         given, whys = self._offer(now_s, now_ms, free, queues, asked, round_)
@@ -366,8 +358,8 @@ class Tasking:
         """
         orders, costs_s, latest_s = self._in_turn(robot_of), {}, {}
         for order in orders:
-            node = self._rules.node_of(robot_of[order.order_id][0])
-            cost_s = (self._rules.to_goal_s(node, self._starts.lane_of(order))
+            node = self.rules.node_of(robot_of[order.order_id][0])
+            cost_s = (self.rules.to_goal_s(node, self._starts.lane_of(order))
                       - self._urgency_s(order, now_ms))
             drop = order.place('drop')
             if drop not in self._stations:
@@ -378,7 +370,7 @@ class Tasking:
     def _charge_targets(self, queues, given, idle):
         """Return the charge that idle robots need for the most urgent orders that are left."""
         forecast, robots = self._forecast, self._state.robots
-        idle = [robot for robot in idle if self._rules.why_no_order(robot.name) is None]
+        idle = [robot for robot in idle if self.rules.why_no_order(robot.name) is None]
         low = self._parts.config.charge_below  # while all are low, they charge anyway
         if not forecast.chargers or all(forecast.battery(robot.name) < low for robot in idle):
             return {}
@@ -389,7 +381,7 @@ class Tasking:
         lanes = [lane._replace(goal=goals[0], pick=None)
                  if lane.pick and (goals := self._pick_nodes(lane.pick)) else lane
                  for lane in lanes]
-        return charge_targets(lanes, idle, forecast, self._parts.travel, self._rules.can_go,
+        return charge_targets(lanes, idle, forecast, self._parts.travel, self.rules.can_go,
                               lambda name: robots[name].parking in forecast.node_at)
 
     def _in_turn(self, order_ids):
@@ -428,18 +420,14 @@ class Tasking:
         return decided
 
     def _way_s(self, now_s, name, order):
-        return self._rules.way_s(now_s, name, self._starts.lane_of(order))
+        return self.rules.way_s(now_s, name, self._starts.lane_of(order))
 
     def _pick_nodes(self, pick):
         return self._drop_places.groups.pick_nodes(pick)
 
     def _robots_at(self):
         """Return the nodes where the robots of the fleet are."""
-        return filter(lambda node: node is not None, map(self._rules.node_of, self._state.robots))
-
-    def hear_bid(self, now_s, bid) -> None:
-        """Take in a robot's Bid."""
-        self._bids.hear(now_s, bid)
+        return filter(lambda node: node is not None, map(self.rules.node_of, self._state.robots))
 
     def take_call(self):
         """Return the CallForBids to send now, or None, and forget it."""

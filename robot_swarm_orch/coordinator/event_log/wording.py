@@ -8,7 +8,7 @@ An event that has no sentence of its own here is told by its name and fields.
 
 from dataclasses import fields, is_dataclass
 import json
-from typing import Dict
+from typing import Dict, NamedTuple
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
@@ -42,13 +42,11 @@ def event_at(known: tuple, position: int):
     return known[min(position, len(known) - 1)]
 
 
-class _Other:
+class _Other(NamedTuple):
     """What is told of an entry that holds no events."""
 
-    __slots__ = ('kind', 'text')
-
-    def __init__(self, kind, text):
-        self.kind, self.text = kind, text
+    kind: str
+    text: str
 
 
 def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes,
@@ -59,7 +57,7 @@ def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes
     details: by order id, the full status after the entry (`order_details.py`). site: names the
     nodes in the text; the JSON has their numbers.
     """
-    values = dict(_plain(event)) if is_dataclass(event) else {}
+    values = _plain(event) if is_dataclass(event) else {}
     if why_not:
         values['why_not'] = why_not
     if changes:

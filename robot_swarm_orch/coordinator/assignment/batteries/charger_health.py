@@ -98,18 +98,17 @@ class ChargerHealth:
                 min(stay.peak, _TOPPING_UP) - battery >= _FALL
                 or is_flat and not stay.is_at_limit
                 or stay.steps_down >= _STEPS_DOWN and now_s - stay.rose_s >= _HANDSHAKE_S):
-            stay.is_failing = True
-            self._fail(now_s, robot, stay.charger)
+            self._fail(now_s, robot, stay)
 
     def note_docking_failure(self, now_s: float, robot: str) -> None:
         """Count the charger on which a robot stands as failed: the robot could not dock."""
         stay = self._stays.get(robot)
         if stay is not None and not stay.is_failing:
-            stay.is_failing = True
-            self._fail(now_s, robot, stay.charger)
+            self._fail(now_s, robot, stay)
 
-    def _fail(self, now_s: float, robot: str, charger: str) -> None:
-        failure = self._failures.setdefault(charger, _Failure(now_s, 0.5 * _RETRY_S))
+    def _fail(self, now_s: float, robot: str, stay: _Stay) -> None:
+        stay.is_failing = True
+        failure = self._failures.setdefault(stay.charger, _Failure(now_s, 0.5 * _RETRY_S))
         failure.delay_s = min(2.0 * failure.delay_s, _RETRY_MAX_S)
         failure.retry_s = now_s + failure.delay_s
         failure.robots.add(robot)

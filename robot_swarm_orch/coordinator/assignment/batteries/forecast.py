@@ -87,8 +87,7 @@ class Forecast:
 
     def report(self, robot: str) -> Optional[Report]:
         """Return a robot's newest report."""
-        report: Optional[Report] = self._reports.report_of(self._state.keeper.numbers[robot])
-        return report
+        return self._reports.report_of(self._state.keeper.numbers[robot])
 
     def battery(self, robot: str) -> float:
         """Return a robot's charge; NaN if unknown."""
