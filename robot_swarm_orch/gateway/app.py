@@ -29,28 +29,15 @@ from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
-from robot_swarm_orch.gateway.routes.acts import add_act_routes
-from robot_swarm_orch.gateway.routes.alarm import add_alarm_routes
+from robot_swarm_orch.gateway.routes import (
+    acts, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
+    sights, simulation, site_editor, stops, streams, webhooks)
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.api import Api
-from robot_swarm_orch.gateway.routes.audit import add_audit_routes
-from robot_swarm_orch.gateway.routes.bulk_commands import add_at_once_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
-from robot_swarm_orch.gateway.routes.fault_injection import add_demo_routes
-from robot_swarm_orch.gateway.routes.loads import add_load_routes
-from robot_swarm_orch.gateway.routes.maps import add_map_routes
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
-from robot_swarm_orch.gateway.routes.order_groups import add_group_routes
-from robot_swarm_orch.gateway.routes.orders import add_order_routes
-from robot_swarm_orch.gateway.routes.reports import add_report_routes
-from robot_swarm_orch.gateway.routes.sights import add_sight_routes
-from robot_swarm_orch.gateway.routes.simulation import add_simulation_routes
 from robot_swarm_orch.gateway.routes.site import add_site_routes
-from robot_swarm_orch.gateway.routes.site_editor import add_draft_routes
-from robot_swarm_orch.gateway.routes.stops import add_stop_routes
-from robot_swarm_orch.gateway.routes.streams import add_stream_routes
 from robot_swarm_orch.gateway.routes.web_ui import add_page, PAGE_PATH
-from robot_swarm_orch.gateway.routes.webhooks import add_webhook_routes
 from robot_swarm_orch.gateway.schemas.given import words_of
 from robot_swarm_orch.gateway.schemas.order_responses import tell_event
 from robot_swarm_orch.gateway.settings import GatewayConfig
@@ -102,8 +89,8 @@ class Gateway:
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self.app = self._application(config, site)
         if config.desk:
-            add_draft_routes(self.app, self.studio,
-                             files=EditorFiles(Path(self.gate.config.data_dir) / 'editor'))
+            site_editor.add_draft_routes(self.app, self.studio,
+                                         files=EditorFiles(Path(config.data_dir) / 'editor'))
         self.asgi = Shield(self.app, config)
 
     def _application(self, config, site):
@@ -121,23 +108,23 @@ class Gateway:
             await self.close()
         app = Api(self.gate, life)
         names = Names(site, self.gate.port)
-        add_order_routes(app, self.gate, names)
-        add_group_routes(app, self.gate)
-        add_load_routes(app, self.gate, names, time.monotonic)
-        add_act_routes(app, self.gate, names)
-        add_at_once_routes(app, self.gate, names)
-        add_stop_routes(app, self.gate, names)
-        add_alarm_routes(app, self.gate)
+        orders.add_order_routes(app, self.gate, names)
+        order_groups.add_group_routes(app, self.gate)
+        loads.add_load_routes(app, self.gate, names, time.monotonic)
+        acts.add_act_routes(app, self.gate, names)
+        bulk_commands.add_at_once_routes(app, self.gate, names)
+        stops.add_stop_routes(app, self.gate, names)
         add_alert_routes(app, self.alerts)
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
-        add_sight_routes(app, self.gate, names)
-        add_audit_routes(app, self.gate, site)
-        add_report_routes(app, self.gate, config.shifts)
-        add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)
-        add_webhook_routes(app, self.couriers)
-        add_map_routes(app, site, self.film, self.film.heat, self.gate.port, bool(config.demo_dir))
-        add_demo_routes(app, config.demo_dir)
-        add_simulation_routes(app, self.gate)
+        sights.add_sight_routes(app, self.gate, names)
+        audit.add_audit_routes(app, self.gate, site)
+        reports.add_report_routes(app, self.gate, config.shifts)
+        streams.add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)
+        webhooks.add_webhook_routes(app, self.couriers)
+        maps.add_map_routes(app, site, self.film, self.film.heat, self.gate.port,
+                            bool(config.demo_dir))
+        fault_injection.add_demo_routes(app, config.demo_dir)
+        simulation.add_simulation_routes(app, self.gate)
         if self.login:
             add_login_routes(app, self.gate, self.login)
         if config.desk:

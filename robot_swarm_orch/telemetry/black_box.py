@@ -119,12 +119,13 @@ def _left(data: bytes) -> Left:
     ring = data[_WHO + _STATE:_SIZE]
     newest, _, oldest = ring.partition(b'\0')
     lines = (oldest.partition(b'\n')[2] if oldest.strip(b'\0') else b'') + newest
-    return Left(_json(data[:_WHO]), _json(data[_WHO:_WHO + _STATE]),
+    return Left(object_in(data[:_WHO]), object_in(data[_WHO:_WHO + _STATE]),
                 lines.replace(b'\0', b'').decode(errors='replace').splitlines(),
                 data[_SIZE:].rstrip(b'\0').decode(errors='replace'))
 
 
-def _json(data: bytes) -> Document:
+def object_in(data: bytes) -> Document:
+    """Return the JSON object before the first zero byte; an empty one if there is none."""
     try:
         content = json.loads(data.partition(b'\0')[0])
     except ValueError:

@@ -16,7 +16,7 @@ import re
 import traceback
 from typing import Iterator, List, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.telemetry.black_box import Left, left_behind, SUFFIX
+from robot_swarm_orch.telemetry.black_box import Left, left_behind, object_in, SUFFIX
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.documents import Document, Json
 
@@ -120,10 +120,9 @@ def found_in(folder: Path) -> List[Crash]:
 
 def _read(path: Path) -> Document:
     try:
-        content = json.loads(path.read_bytes())
-    except (OSError, ValueError):
+        return object_in(path.read_bytes())
+    except OSError:
         return {}
-    return content if isinstance(content, dict) else {}
 
 
 def unsent(folder: Path) -> Iterator[Tuple[Path, Document]]:

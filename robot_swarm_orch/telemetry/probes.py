@@ -28,15 +28,8 @@ class Standing:
 
     def answers(self, now_s: float) -> Dict[str, Tuple[HTTPStatus, str]]:
         """Return (status, words) for each path that a probe may ask for."""
-        if self._said is None:
-            live = HTTPStatus.SERVICE_UNAVAILABLE, 'starting'
-        elif now_s - self._said[0] > HANGS_S:
-            live = (HTTPStatus.SERVICE_UNAVAILABLE,
-                    f'the main loop has not responded for {now_s - self._said[0]:.0f} s')
-        else:
-            live = HTTPStatus.OK, 'alive'
-        if live[0] is not HTTPStatus.OK or not self._said:
-            return {LIVE: live, READY: live}
-        lacks = self._said[1]
-        return {LIVE: live, READY: (HTTPStatus.SERVICE_UNAVAILABLE, lacks) if lacks
-                else (HTTPStatus.OK, 'ready')}
+        said_s, lacks = self._said or (None, '')
+        hangs = ('starting' if said_s is None else '' if now_s - said_s <= HANGS_S
+                 else f'the main loop has not responded for {now_s - said_s:.0f} s')
+        return {path: (HTTPStatus.SERVICE_UNAVAILABLE, why) if why else (HTTPStatus.OK, fine)
+                for path, why, fine in ((LIVE, hangs, 'alive'), (READY, hangs or lacks, 'ready'))}

@@ -20,7 +20,7 @@ from robot_swarm_orch.coordinator.event_log.replay import first_entry, replay, s
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import Entry
 from robot_swarm_orch.types import Outcome
@@ -158,10 +158,13 @@ def test_the_whole_record_of_an_ended_order_is_kept(fold):
     assert fold.state.ended['o0'].trace_id == ''
     record = fold.chronicle.ended_order('o0')
     assert (record.trace_id, record.drop, record.state) == ('trace', 'd', State.DONE)
-    assert [order.order_id for order in fold.chronicle.ended_orders('o1', 3)] == [
-        'o10', 'o100', 'o101']
-    assert fold.chronicle.ended_orders('', 10, states=[State.FAILED]) == []
-    assert len(fold.chronicle.ended_orders('', 500, [State.DONE], 'r0')) == 250
+
+    def found(**search):
+        return [order.order_id for order in fold.chronicle.find_orders(
+            OrderSearch(**search), lambda order: True)]
+    assert found(after='o1')[:3] == ['o10', 'o100', 'o101']
+    assert found(states=(OrderState.FAILED,)) == []
+    assert len(found(states=(OrderState.DONE,), robot='r0')) == 250
 
 
 @same_folder

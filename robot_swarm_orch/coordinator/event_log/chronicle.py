@@ -12,7 +12,6 @@ Indices are those of the Raft log, so they mean the same on every replica.
 
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import islice
 from typing import Dict, Iterator, List, Optional, Tuple
 import zlib
 
@@ -25,8 +24,7 @@ from robot_swarm_orch.coordinator.event_log.order_search import OrderFinder
 from robot_swarm_orch.coordinator.event_log.wording import (
     event_at, events_of, gap_line, line_of, who_of)
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
-from robot_swarm_orch.coordinator.state.saga import PUBLIC
-from robot_swarm_orch.domain.orders import LogLine, OrderEvent, OrderSearch
+from robot_swarm_orch.domain.orders import LogLine, OrderEvent
 from robot_swarm_orch.raft import Entry
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.codec import unpack
@@ -152,16 +150,6 @@ class Chronicle(OrderFinder, LoadHistory):
         """Return the whole record of an order that ended, None if it is not kept."""
         rows = self._rows('SELECT record FROM ended WHERE order_id = ?', order_id)
         return unpack(rows[0][0]) if rows else None
-
-    def ended_orders(self, after: str, limit: int, states=(), robot: str = '',
-                     client: str = '') -> List[OrderRecord]:
-        """
-        Return records of orders that ended, by id from `after` on.
-
-        states: only those in one of these `saga.State`; robot, client: only theirs; '' for any.
-        """
-        search = OrderSearch(tuple(PUBLIC[state] for state in states), robot, client, after=after)
-        return list(islice(self.find_orders(search, lambda order: True), limit))
 
     def order_changes(self, states) -> Iterator[Tuple[str, int, int, object]]:
         """

@@ -104,10 +104,8 @@ def add_site_routes(app: Api, gate: Gate, site: Site,
         try:  # this gateway will have to load the site too
             await workers.ask(**plan_question(word().now, given.site))
         except Refused as error:
-            done, reason = False, error.detail
-        else:
-            done, reason = await gate.port.operate(
-                SiteChange(given.site, given.note, who(request)))
+            raise rejected(gate, request, error.detail) from error
+        done, reason = await gate.port.operate(SiteChange(given.site, given.note, who(request)))
         if not done:
             raise rejected(gate, request, reason)
         return told_done(reason or 'the fleet is switching to the new version')

@@ -47,12 +47,9 @@ def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
                 pattern=EVENT_ID, examples=['3f2a9c01-4711'])] = None):
         """Stream order events, starting now or after the event in Last-Event-ID."""
         caller = request.state.caller
-        if hub.closing:
-            raise Problem('closing', 'this gateway is shutting down: use another', 1.0)
-        if request.method == 'HEAD':
+        if request.method == 'HEAD' and not hub.closing:
             return StreamingResponse(iter(()), media_type=EVENTS_TYPE)
-        if not gate.streams.take(caller.subject):
-            raise Problem('too-many-requests', 'too many streams are open', 5.0)
+        _take_stream(gate, hub, caller)
         until_s = caller.until_s - gate.wall_clock()
         return StreamingResponse(
             _server_sent(hub, last_event_id, until_s, lambda: gate.streams.give_back(
@@ -64,10 +61,7 @@ def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
         try:
             caller = gate.admit(websocket, 'viewer')
             wanted = _wanted(websocket)
-            if hub.closing:
-                raise Problem('closing', 'this gateway is shutting down: use another', 1.0)
-            if not gate.streams.take(caller.subject):
-                raise Problem('too-many-requests', 'too many streams are open', 5.0)
+            _take_stream(gate, hub, caller)
         except Problem as problem:
             await refuse(websocket.scope, websocket.receive, websocket.send, problem)
             return
@@ -76,6 +70,14 @@ def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
                 caller.until_s - gate.wall_clock())
         finally:
             gate.streams.give_back(caller.subject)
+
+
+def _take_stream(gate, hub, caller):
+    """Count a new stream of a caller; raise Problem if there can be none."""
+    if hub.closing:
+        raise Problem('closing', 'this gateway is shutting down: use another', 1.0)
+    if not gate.streams.take(caller.subject):
+        raise Problem('too-many-requests', 'too many streams are open', 5.0)
 
 
 async def _server_sent(hub, after, until_s, done):

@@ -10,7 +10,7 @@ slow leaves its letters in the log.
 import asyncio
 from contextlib import suppress
 from random import Random
-from typing import Callable, cast, Dict, List, NamedTuple, Optional, Tuple, Union
+from typing import Callable, cast, Dict, List, NamedTuple, Tuple, Union
 
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.client.replica_reads import EventLogUnavailable
@@ -173,10 +173,9 @@ class Deliveries:
                  wall_clock: Callable[[], float], count: Callable[[str], None]):
         """Read who they are, and how far each is; '': nobody. Raises ConfigError."""
         receivers = load_receivers(webhooks_file) if webhooks_file else ()
-        log: Optional[LogReader] = LogReader(port) if receivers else None
-        self._couriers: List[Delivery] = [
-            Delivery(receiver, webhooks_dir, log, port, wall_clock, count)
-            for receiver in receivers if log is not None]
+        log = LogReader(port) if receivers else None
+        self._couriers = [Delivery(receiver, webhooks_dir, log, port, wall_clock, count)
+                          for receiver in receivers if log is not None]
         self.intakes = [
             Intake(receiver, cast(Source, sink_of(receiver, wall_clock, port, webhooks_dir)), port,
                    count) for receiver in receivers if receiver.orders]

@@ -29,11 +29,9 @@ class ObstacleCache:
     def hear(self, now_s: float, leads: bool) -> None:
         """Take in what robots said."""
         is_asked = False
-        for msg in self._in.all():
-            news = self._wire.hear(self._wire.read_floor_news, msg)
-            if news is not None:
-                self._board.hear(now_s, news)
-                is_asked = is_asked or news.asks
+        for news in self._wire.hear_all(self._wire.read_floor_news, self._in.all()):
+            self._board.hear(now_s, news)
+            is_asked = is_asked or news.asks
         blocked = self._board.blocked(now_s)
         if blocked.keys() != self._since_s.keys():
             self._since_s = {way: self._since_s.get(way, now_s) for way in blocked}

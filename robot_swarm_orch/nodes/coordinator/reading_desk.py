@@ -153,91 +153,62 @@ class ReadingDesk:
             response.order = wire.write_order(order)
         self._order.answer(ticket, response)
 
-    # Orders by id
+    # Lists of orders
 
     def _look_orders(self, ticket, request, leads=True):
-        state, term = self._replica.state, self._replica.raft.term
-        limit, after = min(request.limit or _PAGE, LINES_MAX), unmark(request.after)[1]
-        wanted = frozenset(request.states)
-        live = [order for order in state.live.values()
-                if order.order_id > after
-                and (not wanted or saga.PUBLIC[order.state] in wanted)
-                and request.robot_id in ('', order.robot)
-                and request.client in ('', order.client)]
-        statuses = {order.order_id: state.status_of(order, term)
-                    for order in sorted(live, key=lambda order: order.order_id)[:limit + 1]}
-        ends = [one for one in sorted(saga.ENDED) if not wanted or saga.PUBLIC[one] in wanted]
-        self._list(
-            request, OrderSearch(tuple(wanted), request.robot_id, request.client), leads,
-            lambda chronicle: chronicle.ended_orders(
-                after, limit + 1, ends, request.robot_id, request.client) if ends else [],
-            partial(self._tell_orders, ticket, statuses, len(state.live), limit, term))
+        def answer(records, **page):
+            self._orders.answer(ticket, ListOrders.Response(**page))
+        self._find(OrderSearch(tuple(request.states), request.robot_id, request.client,
+                               after=request.after, limit=request.limit), leads, answer)
 
-    def _tell_orders(self, ticket, statuses, live, limit, term, ended, marked):
-        state = self._replica.state
-        for order in ended or ():
-            statuses.setdefault(order.order_id, state.status_of(order, term))
-        names = sorted(statuses)
-        page = names[:limit]
-        self._orders.answer(ticket, ListOrders.Response(
-            orders=[self._wire.write_status(statuses[name]) for name in page],
-            next=marked(page[-1] if len(names) > limit else ''), live=live))
+    def _look_found(self, ticket, request, leads=True):
+        def answer(records, **page):
+            wire, clock = self._wire, self._scribe.notes.clock
+            self._search.answer(ticket, FindOrders.Response(
+                facts=[wire.write_facts(facts_of(order, clock)) for order in records], **page))
+        search = self._wire.hear(self._wire.read_order_search, request)
+        if search is not None:
+            self._find(search, leads, answer)
+        elif leads:
+            self._search.answer(ticket, FindOrders.Response())
 
-    def _list(self, request, search, leads, find, tell):
+    def _find(self, asked, leads, answer):
         """
-        Let the scribe `find` the ended orders of a list, and check that none is missing.
+        Search the live orders, let the scribe find the ended ones, and check that none is missing.
 
-        tell: called with what was found (None without the event log) and a function that marks
-        the page's `next`; on a follower only if the list is complete.
+        answer: called with the records of a page and the fields that both services have; on a
+        follower only if the list is complete.
         """
-        index, clock = self._replica.state.index, self._scribe.notes.clock
-        prefix = '' if unmark(request.after)[0] is None else COMPLETE
-        needs_ended = not is_incomplete(request.after) and (not search.states or any(
+        state, clock = self._replica.state, self._scribe.notes.clock
+        index, (index_wanted, after) = state.index, unmark(asked.after)
+        search = replace(asked, limit=min(asked.limit or _PAGE, LINES_MAX), after=after)
+        fits = filter_of(search, clock)
+        live = list(filter(fits, state.live.values()))
+        needs_ended = not is_incomplete(asked.after) and (not search.states or any(
             saga.PUBLIC[one] in search.states for one in saga.ENDED))
 
         def look(chronicle):
-            return find(chronicle), needs_ended and chronicle.why_incomplete(index, search, clock)
+            return (list(islice(chronicle.find_orders(search, fits), search.limit + 1)),
+                    chronicle.placed_ms(after),
+                    needs_ended and chronicle.why_incomplete(index, search, clock))
 
-        def done(answer):
-            found, why = ((None, needs_ended and _UNWRITTEN)
-                          if isinstance(answer, ChronicleRefused) else answer)
-            if leads or not why:
-                tell(found, lambda after: incomplete(index, why) if why else prefix + after)
-        if needs_ended or search.newest_first and search.after:
+        def done(found):
+            ended, placed_ms, why = (([], -1, needs_ended and _UNWRITTEN)
+                                     if isinstance(found, ChronicleRefused) else found)
+            if why and not leads:
+                return
+            now, term = self._replica.state, self._replica.raft.term
+            last = now.order(after)
+            page, has_more = page_of(search, live, ended,
+                                     last.placed_ms if last and last.trace_id else placed_ms)
+            following = COMPLETE * (index_wanted is not None) + (
+                page[-1].order_id if has_more else '')
+            answer(page, next=incomplete(index, why) if why else following, live=len(now.live),
+                   orders=[self._wire.write_status(now.status_of(one, term)) for one in page])
+        if needs_ended or search.newest_first and after:
             self._scribe.ask(look, done)
         else:
-            done((None, ''))
-
-    # Orders by what they are about
-
-    def _look_found(self, ticket, request, leads=True):
-        search = self._wire.hear(self._wire.read_order_search, request)
-        if search is None:
-            if leads:
-                self._search.answer(ticket, FindOrders.Response())
-            return
-        search = replace(search, limit=min(search.limit or _PAGE, LINES_MAX),
-                         after=unmark(search.after)[1])
-        fits = filter_of(search, self._scribe.notes.clock)
-        live = [order for order in self._replica.state.live.values() if fits(order)]
-        self._list(
-            request, search, leads,
-            lambda chronicle: (list(islice(chronicle.find_orders(search, fits), search.limit + 1)),
-                               chronicle.placed_ms(search.after)),
-            partial(self._tell_found, ticket, search, live))
-
-    def _tell_found(self, ticket, search, live, found, marked):
-        ended, placed_ms = found or ([], -1)
-        state, wire = self._replica.state, self._wire
-        last = state.order(search.after)
-        if last is not None and last.trace_id:
-            placed_ms = last.placed_ms
-        page, has_more = page_of(search, live, ended, placed_ms)
-        clock, term = self._scribe.notes.clock, self._replica.raft.term
-        self._search.answer(ticket, FindOrders.Response(
-            orders=[wire.write_status(state.status_of(order, term)) for order in page],
-            facts=[wire.write_facts(facts_of(order, clock)) for order in page],
-            next=marked(page[-1].order_id if has_more else ''), live=len(state.live)))
+            done(([], -1, ''))
 
     # The event log
 

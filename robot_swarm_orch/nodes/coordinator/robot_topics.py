@@ -66,14 +66,10 @@ class RobotTopics:
                 self._trail.ack(ack)
                 replica.hear_ack(now_s, ack)
             replica.show_life()
-        for msg in self._bids_in.all():
-            bid = wire.hear(wire.read_bid, msg)
-            if bid is not None:
-                replica.hear_bid(now_s, bid)
-        for msg in self._devices_in.all():
-            state = wire.hear(wire.read_device_state, msg)
-            if state is not None:
-                replica.hear_device(now_s, state)
+        for bid in wire.hear_all(wire.read_bid, self._bids_in.all()):
+            replica.hear_bid(now_s, bid)
+        for state in wire.hear_all(wire.read_device_state, self._devices_in.all()):
+            replica.hear_device(now_s, state)
         for data in self._reports_in.all_raw():
             said = wire.hear(head, data)
             if said is not None and (said[1] in reports or len(reports) < ROBOTS_MAX):
