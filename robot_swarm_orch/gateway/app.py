@@ -25,6 +25,7 @@ from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.routes import add_login_routes
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.names import Names
@@ -33,7 +34,6 @@ from robot_swarm_orch.gateway.routes import (
     acts, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
     sights, simulation, site_editor, stops, streams, webhooks)
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
 from robot_swarm_orch.gateway.routes.site import add_site_routes

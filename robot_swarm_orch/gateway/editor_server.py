@@ -14,10 +14,10 @@ from typing import AsyncIterator, Tuple
 
 from fastapi.responses import JSONResponse, Response
 from robot_swarm_orch.gateway.app import add_refusals
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.site_editor import (
     add_draft_routes, GivenFile, PATH, SiteFile, SizingCompute)
 from robot_swarm_orch.gateway.routes.web_ui import add_page

@@ -17,12 +17,12 @@ from fastapi.responses import RedirectResponse, Response
 from pydantic import BaseModel, ConfigDict, Field
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.users import PASSWORD_MAX
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import address_of, ANYBODY, Gate
 from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.middleware.shield import CALLBACK_PATH
 from robot_swarm_orch.gateway.middleware.tokens import Caller
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.supervision import LOG
 
 if TYPE_CHECKING:

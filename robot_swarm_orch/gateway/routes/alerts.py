@@ -8,8 +8,8 @@ from fastapi import Path, Query, Request
 from robot_swarm_orch.gateway.alerts.book import Alert
 from robot_swarm_orch.gateway.alerts.conditions import STOP
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.alerts import (
     ALERT_ID, EXAMPLE_ID, GivenAlerts, GivenStopReason, ToldAlert, ToldAlerts)
 from robot_swarm_orch.gateway.schemas.told import moment

@@ -13,9 +13,9 @@ from robot_swarm_orch.domain.audit import (
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
 from robot_swarm_orch.gateway.audit.trail import Found, read_trail
 from robot_swarm_orch.gateway.audit.wording import reason_of, Wording
+from robot_swarm_orch.gateway.middleware.api import Api, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api, in_query
 from robot_swarm_orch.gateway.routes.commands import notes_of, told_done
 from robot_swarm_orch.gateway.schemas.given import examples, Given, Name, ROBOT_ID, STOP_ID, TEXT
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named

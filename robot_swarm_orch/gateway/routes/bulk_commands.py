@@ -11,10 +11,10 @@ from pydantic import BaseModel, Field
 from robot_swarm_orch.client.bulk_commands import carry_out, Misnamed, parts_now
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.order_submission import what_changes
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import rejected, who, WithReason
 from robot_swarm_orch.gateway.schemas.given import (
     AnyOrderId, examples, Given, GivenAct, GivenChange)

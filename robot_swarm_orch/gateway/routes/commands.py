@@ -17,11 +17,11 @@ from robot_swarm_orch.domain.audit import subject_of
 from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Kind, PLACE_KINDS, ROBOT_KINDS)
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, make_command
+from robot_swarm_orch.gateway.middleware.api import Api, Handler, in_path
 from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.routes.api import Api, Handler, in_path
 from robot_swarm_orch.gateway.schemas.given import (
     ANY_ORDER_ID, AnyOrderId, Given, GivenReason, NAME, Name, ROBOT_ID, RobotId, Text)
 from robot_swarm_orch.gateway.schemas.told import ToldAct

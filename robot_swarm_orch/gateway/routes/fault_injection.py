@@ -5,8 +5,8 @@
 from typing import Dict
 
 from robot_swarm_orch.domain.fault_requests import FaultRequests
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import told_done
 from robot_swarm_orch.gateway.schemas.given import GivenFault
 from robot_swarm_orch.gateway.schemas.told import ToldAct, ToldFault, ToldFaults

@@ -14,10 +14,10 @@ from fastapi import Query, Request
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
+from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.routes.commands import route
 from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (

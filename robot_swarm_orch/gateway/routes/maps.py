@@ -11,8 +11,8 @@ from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.fleet_history import recall
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.told import (
     moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
 from robot_swarm_orch.gateway.site_map import tell_site

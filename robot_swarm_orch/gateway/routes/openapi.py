@@ -9,10 +9,10 @@ import json
 from fastapi import Request
 from fastapi.openapi.utils import get_openapi
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH, VERSION
 from robot_swarm_orch.gateway.problems import KINDS, MEDIA_TYPE
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.told import Problem
 
 TITLE = 'robot_swarm_orch gateway'

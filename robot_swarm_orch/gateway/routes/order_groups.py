@@ -7,10 +7,10 @@ from typing import Annotated, Union
 from fastapi import Request
 from robot_swarm_orch.client.port import GetGroup, GroupPage
 from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
+from robot_swarm_orch.gateway.middleware.api import Api, in_path
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api, in_path
 from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
 from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
 from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup

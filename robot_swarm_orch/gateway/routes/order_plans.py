@@ -14,13 +14,13 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.operator_commands import Cancellation
 from robot_swarm_orch.domain.recurrence import next_s
+from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.order_tools.lookup import (
     next_occurrences, PLAIN_IDS_MAX, repeating_orders, series_of)
 from robot_swarm_orch.gateway.order_tools.templates import TemplateFile
 from robot_swarm_orch.gateway.problems import of_reason, Problem
-from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.routes.commands import told_done, who
 from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, examples, Given, GROUP, NAME
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder

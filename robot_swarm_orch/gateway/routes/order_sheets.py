@@ -13,10 +13,10 @@ from zoneinfo import ZoneInfo
 from fastapi import Query, Request
 from fastapi.responses import JSONResponse, Response
 from pydantic import AfterValidator, Field
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_tools.lookup import find_orders
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import AnyOrderId, Given, NAME, ORDER_ID, TEXT
 from robot_swarm_orch.site import PlaceKind
 

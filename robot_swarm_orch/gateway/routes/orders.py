@@ -10,12 +10,12 @@ from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
+from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_submission import (
     check_order, hand_in_many, judge, places_for, what_changes)
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.routes.commands import (
     operate, OrderId, rejected, route, told_done, who)
 from robot_swarm_orch.gateway.routes.order_plans import add_schedule_routes, add_template_routes

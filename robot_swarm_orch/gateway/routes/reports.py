@@ -16,9 +16,9 @@ from robot_swarm_orch.domain.report_fields import (
     SPANS_MAX, TITLES, told, WORDS)
 from robot_swarm_orch.domain.shifts import DailyShift, read_shifts, shifts_between
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
 from robot_swarm_orch.sheets.writing import Cell
 

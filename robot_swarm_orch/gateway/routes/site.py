@@ -8,9 +8,9 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from robot_swarm_orch.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.domain.operator_commands import SiteChange
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
 from robot_swarm_orch.gateway.schemas.given import GivenSite
 from robot_swarm_orch.gateway.schemas.told import moment, ToldAct

@@ -15,8 +15,8 @@ from typing import (
 from fastapi import Request
 from fastapi.responses import JSONResponse, Response, StreamingResponse
 from pydantic import Field
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import Given
 from robot_swarm_orch.gateway.site_workers import SiteWorkers, SIZE_S
 from robot_swarm_orch.util.documents import Document, Json

@@ -14,12 +14,12 @@ from typing import Annotated, Iterable, List, Optional
 
 from fastapi import Body, Request
 from robot_swarm_orch.client.simulation import is_paused, PAUSED
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.schemas.given import GivenStop, ROBOT_ID
 from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)

@@ -18,11 +18,11 @@ from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, protocols
 from robot_swarm_orch.gateway.middleware.shield import refuse
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
 from robot_swarm_orch.gateway.schemas.given import EVENT_ID
 from robot_swarm_orch.gateway.schemas.told import tell_fleet, tell_robot

@@ -14,9 +14,9 @@ from typing import Dict, Iterator, Tuple, TYPE_CHECKING
 from fastapi import Request
 from fastapi.responses import RedirectResponse, Response
 from robot_swarm_orch.domain.robot_states import as_json, GROUPS, STATES
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.api import Api
 from robot_swarm_orch.gateway.static_content import StaticContent
 
 if TYPE_CHECKING:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The route that shows the delivery status of the configured webhook receivers."""
 
-from robot_swarm_orch.gateway.routes.api import Api
+from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.schemas.told import ToldWebhook, ToldWebhooks
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 

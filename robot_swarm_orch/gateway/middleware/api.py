@@ -5,10 +5,9 @@
 from functools import wraps
 from typing import Any, Awaitable, Callable
 
-from fastapi import FastAPI, Path, Query
+from fastapi import FastAPI, Path, Query, Response
 from pydantic import BaseModel
 from robot_swarm_orch.gateway.middleware.gate import Gate, GuardedRoute, needs
-from robot_swarm_orch.gateway.schemas.told import answer
 
 Handler = Callable[..., Awaitable[Any]]
 
@@ -46,8 +45,10 @@ class Api(FastAPI):
         def add(handler: Handler) -> Handler:
             @wraps(handler)
             async def endpoint(**arguments: Any) -> Any:
-                result = await handler(**arguments)  # FastAPI would validate a model again
-                return answer(result) if isinstance(result, BaseModel) else result
+                result = await handler(**arguments)
+                if isinstance(result, BaseModel):  # FastAPI would validate it again
+                    return Response(result.model_dump_json(), media_type='application/json')
+                return result
             self.add_api_route(path, endpoint, methods=[method], tags=[tag],
                                include_in_schema=bool(tag), openapi_extra=extra, **more)
             return handler
