@@ -20,7 +20,7 @@ from robot_swarm_orch.cli import parser
 ROOT = Path(__file__).resolve().parent.parent
 CODE = sorted((ROOT / 'robot_swarm_orch').rglob('*.py'))
 DOCS = [ROOT / 'README.md', *sorted(ROOT.glob('docs/**/*.md'))]
-OF_CHECKOUT = {'setup', 'env', 'test', 'docs'}  # what ./swarm itself does
+OF_CHECKOUT = {'setup', 'env', 'check', 'test', 'docs'}  # what ./swarm itself does
 
 _IN_TICKS = re.compile(r'`((?:\./)?swarm(?: [^`]*)?)`')
 _BLOCK = re.compile(r'(?ms)^ *```\S*\n(.*?)^ *```')

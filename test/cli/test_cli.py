@@ -24,7 +24,7 @@ PAGES = [path for path in (ROOT / 'README.md', *sorted((ROOT / 'docs').rglob('*.
 COMMAND = re.compile(
     r'^(?:\./|.*robot_swarm_orch |\$ )?swarm ([a-z].*?)(?:  .*|\s[#>].*)?$',
     re.MULTILINE)
-SCRIPT_VERBS = ('setup', 'env', 'test', 'docs')
+SCRIPT_VERBS = ('setup', 'env', 'check', 'test', 'docs')
 
 VERBS = ('demo', 'chaos', 'order', 'orders', 'robots', 'leader', 'estop', 'why', 'doctor', 'top',
          'coordinators', 'enrol', 'bench')

@@ -8,12 +8,13 @@ import os
 from typing import Any, Generator
 
 from bootstrap.costs import update_costs
+from fork_server import ForkedProcess
 import pytest
 
 
 def cpu_time_s() -> float:
-    """Return the CPU time of this process and of its children that have ended."""
-    return sum(os.times()[:4])
+    """Return the CPU time of this process and of its children and forks that have ended."""
+    return sum(os.times()[:4]) + ForkedProcess.cpu_s
 
 
 class Durations:
