@@ -6,6 +6,7 @@ from typing import List, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.site import Area, Site
 from robot_swarm_orch.site.named_areas import BETWEEN, closed_parts, part_named, ways_in
+from robot_swarm_orch.site.node_names import lane_name, node_name
 from robot_swarm_orch.types import FleetView, Mode, Report
 
 _NAMED_AT_MOST = 6
@@ -115,11 +116,6 @@ def _still_shut(part: Area, site: Site, view: FleetView) -> List[str]:
     inside = [node for node in view.blocked if node in part.nodes]
     streets = [edge for edge in sorted(shut) if not part.nodes.isdisjoint(edge)]
     return [*_said([one.name for one in around], 'is still closed', 'are still closed'),
-            *_said([_name_of(site, node) for node in inside]
-                   + ['-'.join(_name_of(site, node) for node in edge) for edge in streets],
+            *_said([node_name(site, node) for node in inside]
+                   + [lane_name(site, *edge) for edge in streets],
                    'is still blocked', 'are still blocked')]
-
-
-def _name_of(site: Site, node: int) -> str:
-    place = site.place_at(node)
-    return site.node_names[node] if place is None else place.name

@@ -11,7 +11,7 @@ from robot_swarm_orch.gateway.middleware.api import Api, in_path
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
+from robot_swarm_orch.gateway.routes.commands import operate, route, who
 from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
 from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup
 from robot_swarm_orch.gateway.schemas.told import ToldAct
@@ -49,9 +49,8 @@ async def _known(gate: Gate, group: str) -> GroupPage:
 async def _act(gate: Gate, request: Request,
                act: Union[GroupAmendment, GroupCancellation]) -> ToldAct:
     """Carry out an act on a group; raise Problem if it is refused."""
-    done, reason = await gate.port.operate(act)
-    if not done:
-        problem = rejected(gate, request, reason)
+    try:
+        return await operate(gate, request, act)
+    except Problem:
         await _known(gate, act.group)
-        raise problem
-    return told_done(reason)
+        raise
