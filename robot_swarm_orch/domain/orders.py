@@ -13,6 +13,12 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.util.codec import pack
 from robot_swarm_orch.util.spelling import composed_fields
 
+# Released parts of sentences, for programs that do not read the codes of `order_reasons.py` yet.
+BY_PEOPLE, BEHIND, HOLDS = (
+    ' was blocked by an operator', ' is unreachable because the route is blocked', ' holds ')
+NO_ROBOT, CAN_TAKE, BEHIND_OTHERS = 'no robot can take it: ', ' can take it now', '; behind '
+AT_WORK, CHARGING = ('is busy with an order', 'are busy with orders'), ('charges', 'charge')
+COMES_AFTER, NOT_YET = 'comes after order ', 'does not begin before '
 NO_PLACE = str(OrderReason.NO_PLACE(why=''))
 """How the reason of an order begins whose load could not be set down anywhere now."""
 

@@ -11,6 +11,7 @@ Clients of earlier releases read others.
 from pathlib import Path
 
 import pytest
+from robot_swarm_orch.domain import orders
 from robot_swarm_orch.domain.order_reasons import Bar, Clause, OrderReason
 
 SAMPLES = {'d': 3, 'f': 7.0, 'g': 2.5, 's': 'x1'}
@@ -60,6 +61,14 @@ def test_a_reason_keeps_its_code_whatever_is_wrong_with_the_place(outer):
 def test_an_operator_is_not_sent_to_a_command_line(code):
     reason = sample(code)
     assert '`' not in reason.operator_text + reason.remedy(True)
+
+
+def test_the_released_parts_of_sentences_are_still_in_the_table():
+    sentences = '|'.join(code.text + code.one for code in (*OrderReason.codes(), *Clause.codes()))
+    for part in (orders.BY_PEOPLE, orders.BEHIND, orders.HOLDS, orders.NO_ROBOT, orders.CAN_TAKE,
+                 orders.BEHIND_OTHERS, *orders.AT_WORK, *orders.CHARGING, orders.COMES_AFTER,
+                 orders.NOT_YET):
+        assert part in sentences
 
 
 def test_a_part_that_went_through_the_log_gets_its_code_back():
