@@ -31,7 +31,7 @@ from robot_swarm_orch.gateway.middleware.shield import Shield
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes import (
-    acts, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
+    acts, alarm, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
     sights, simulation, site_editor, stops, streams, webhooks)
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
@@ -114,6 +114,7 @@ class Gateway:
         acts.add_act_routes(app, self.gate, names)
         bulk_commands.add_at_once_routes(app, self.gate, names)
         stops.add_stop_routes(app, self.gate, names)
+        alarm.add_alarm_routes(app, self.gate)
         add_alert_routes(app, self.alerts)
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         sights.add_sight_routes(app, self.gate, names)

@@ -75,6 +75,11 @@ def write_private(path: Path, text: str) -> None:
     write_whole(path, text.encode(), PRIVATE)
 
 
+def write_secret(path: Path, name: str, seed: bytes, authority: str) -> None:
+    """Write the file of a member's secret; authority: public key of who signs the roster."""
+    write_private(path, secret_text(name, seed, authority))
+
+
 def secret_text(name: str, seed: bytes, authority: str) -> str:
     """Return the content of a member's key file."""
     return json.dumps({'name': name, 'secret': base64.b64encode(seed).decode(),

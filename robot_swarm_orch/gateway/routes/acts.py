@@ -18,7 +18,7 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.routes.commands import (  # noqa: F401: Area is a released name
     add_command_routes, Area, operate, Place, Robot, route, who)
 from robot_swarm_orch.gateway.schemas.given import (
-    GivenAlarm, GivenAlarmEnd, GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays)
+    GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays)
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, tell_last_place, tell_pose, ToldConfirmation)
 
@@ -37,9 +37,6 @@ def add_act_routes(app: Api, gate: Gate, names: Names) -> None:
     _add_clear(app, gate, names)
     _add_ways(app, gate, names, 'block')
     _add_ways(app, gate, names, 'unblock')
-    add_command_routes(app, gate, names, DESCRIPTORS['alarm'], GivenAlarm, '/alarm', 'raise_alarm')
-    add_command_routes(app, gate, names, DESCRIPTORS['end_alarm'], GivenAlarmEnd, '/alarm/end',
-                       'end_alarm')
 
 
 def _described(app, name, path, /, **more):

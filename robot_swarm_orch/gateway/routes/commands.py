@@ -45,13 +45,13 @@ def route(app: Api, name: str, path: str, /, method: str = 'POST', tag: str = 'a
                      **{'response_model': ToldAct, **more})
 
 
-def add_command_routes(app: Api, gate: Gate, names: Names, descriptor: Descriptor,
+def add_command_routes(app: Api, gate: Gate, names: Optional[Names], descriptor: Descriptor,
                        body: Optional[Type[Given]] = None, path: str = '', name: str = '') -> None:
     """
     Add `POST /robots/{robot}/NAME` or its like for each target, and `/fleet/NAME` for none.
 
     The other arguments are the body. body, path, name (the operation id): in place of the
-    generated ones.
+    generated ones. names: None if the command names nothing.
     """
     model = body or _body_of(descriptor)
     optional = [None] * all(map(descriptor.is_optional, descriptor.targets))
@@ -84,14 +84,14 @@ def _body_of(descriptor: Descriptor) -> Type[Given]:
     return model
 
 
-def _endpoint(gate: Gate, names: Names, descriptor: Descriptor,
+def _endpoint(gate: Gate, names: Optional[Names], descriptor: Descriptor,
               target: Optional[Argument], model: Type[Given]) -> Callable[..., Any]:
     async def endpoint(request: Request, given: Optional[Given], **in_path: str) -> ToldAct:
         values = {one.name: getattr(given, one.name) for one in descriptor.arguments
                   if hasattr(given, one.name) and one not in descriptor.targets}
         values.update(in_path)
         for one in descriptor.arguments:
-            if values.get(one.name):
+            if names is not None and values.get(one.name):
                 _check(names, one, values[one.name], 'path' if one is target else 'body')
         return await operate(gate, request, make_command(descriptor.name, who(request), **values),
                              given if isinstance(given, GivenReason) else None)
