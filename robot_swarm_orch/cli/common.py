@@ -3,15 +3,17 @@
 """Options that several verbs share, and how they meet a running fleet."""
 
 import argparse
+from dataclasses import dataclass
 from importlib import import_module
-from typing import Any, Callable, NamedTuple, Optional
+from typing import Any, Callable, Optional
 
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
 
 
-class FleetVerb(NamedTuple):
+@dataclass(frozen=True)
+class FleetVerb:
     """
     A command that talks to a running fleet: `module.function` in `cli/verbs/`.
 

@@ -9,7 +9,7 @@ and outlive a leader. The main thread takes requests; an event loop in another t
 
 import os
 import sys
-from typing import Any, List, Optional, Tuple
+from typing import List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.client.loop_thread import LoopThread
@@ -34,12 +34,8 @@ IDLE_PERIOD_S = 0.25
 class ActionNode(Host):
     """The lifecycle host of one action server."""
 
-    pulse: Any
-
     def __init__(self) -> None:
         """Declare and check parameters; raises ConfigError."""
-        self._open: Optional[Tuple[Any, ActionEndpoints, FleetLink, LoopThread]] = None
-        self._server: Optional[GoalServer] = None
         super().__init__('action')
         self._config = declare(self, ActionParams)
         # A server that refuses unsigned goals needs no key, and cannot misuse one.
@@ -59,12 +55,12 @@ class ActionNode(Host):
 
     def build(self) -> None:
         """Open the action; the connection to the fleet waits for the first goal."""
-        node = self.open_io()
-        endpoints = ActionEndpoints(node, self.endpoints, self.site_id)
+        endpoints = ActionEndpoints(self.open_io(), self.endpoints, self.site_id)
+        self.resources.callback(endpoints.close)
         link = FleetLink(lambda: RosTransport(self.site_id, CLIENT, context=self.context,
                                               guard=self.endpoints.guard))
         thread = LoopThread('goals')
-        self._open = node, endpoints, link, thread
+        self.resources.callback(thread.close, link.close)  # drops all goals; orders continue
         self._server = server = GoalServer(
             endpoints, None if self._refuses else link, self.site_id, self._config.goals_max,
             self.ros_ns, lambda text: self.get_logger().warning(text, throttle_duration_sec=1.0))
@@ -77,19 +73,9 @@ class ActionNode(Host):
                 thread.loop.call_soon_threadsafe(server.receive, call)
         self.pulse = Pulse(IDLE_PERIOD_S, lambda: None, lambda: endpoints.wait_set, receive)
 
-    def dismantle(self) -> None:
-        """Drop all goals; their orders continue."""
-        if self._open is not None:
-            node, endpoints, link, thread = self._open
-            self._open = self._server = None
-            thread.close(link.close)
-            endpoints.close()
-            self.endpoints.close()
-            self.close_io(node)
-
     def health(self) -> Tuple[int, str]:
         """Return whether goals are accepted."""
-        if not self.active or self._server is None:
+        if not self.active:
             return 1, 'inactive'
         if self._refuses:
             return 0, 'aborts all goals, because the fleet uses message authentication'

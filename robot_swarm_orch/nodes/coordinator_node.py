@@ -106,12 +106,15 @@ class CoordinatorNode(Host):
         config, options = self._config, self._options
         self._plugins = PluginHost(config, lambda text: self.event_log.event(
             'plugin_failed', WARNING, reason=text))
+        self.resources.callback(self._plugins.close)
         folder = run_folder(options.data_dir, self.run)
         self._store = FileStore(folder, f'{self.site_id}/{config.cluster_id}/{config.node_id}')
+        self.resources.callback(self._store.close)
         if self._store.repaired:
             self.event_log.event('log_repaired', WARNING, reason=self._store.repaired)
         self._scribe = Scribe(folder, Bounds(options.chronicle_age_s, options.chronicle_mib << 20),
                               Places(frozenset(self.site.storage), frozenset(self.site.chargers)))
+        self.resources.callback(self._scribe.close)
         seed = secrets.randbits(63) if options.seed < 0 else options.seed
         rng = random.Random(f'{seed}/{config.node_id}')
         self._kept = StoredSite(folder)
@@ -135,6 +138,7 @@ class CoordinatorNode(Host):
         self._open(placement)
         self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
                                  lambda: self._replica.state.keeper.enrolled_names())
+        self.resources.callback(self._stops.close)
         self.clock.poll()  # building took time
         self._leads, self._led_s = False, self.clock.now_s()
         self._presence = Presence(self.site_id, config.cluster_id, config.node_id,
@@ -200,21 +204,8 @@ class CoordinatorNode(Host):
 
     def dismantle(self) -> None:
         """Close the log and everything else."""
-        self.endpoints.close()
-        if self._node is not None:
-            self.close_io(self._node)
-            self._node = None
-        if self._stops is not None:
-            self._stops.close()
-            self._stops = None
-        if self._plugins is not None:
-            self._plugins.close()
-        if self._scribe is not None:
-            self._scribe.close()
-            self._scribe = None
-        if self._store is not None:
-            self._store.close()
-            self._store = self._replica = None
+        super().dismantle()
+        self._node = self._stops = self._scribe = self._store = self._replica = None
 
     # -- running --------------------------------------------------------------------------------
 

@@ -10,10 +10,10 @@ asks, doors stay as they are.
 
 import sys
 import time
-from typing import Any, Dict, Optional
+from typing import Dict, Optional
 
 from robot_swarm_orch.devices.device_table import read_table
-from robot_swarm_orch.devices.driver import Driver, link_of
+from robot_swarm_orch.devices.driver import link_of
 from robot_swarm_orch.devices.settings import DeviceParams
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.params import declare
@@ -29,11 +29,8 @@ FORGET_S = 3.0
 class DeviceNode(Host):
     """The lifecycle host of the doors of one table."""
 
-    pulse: Any
-
     def __init__(self) -> None:
         """Declare and check parameters; raises ConfigError."""
-        self._link: Optional[Driver] = None
         super().__init__('device')
         self._options = declare(self, DeviceParams)
         self._table = read_table(self._options.doors_file)
@@ -46,25 +43,18 @@ class DeviceNode(Host):
         self._heard_s = 0.0
         self._faults: Dict[str, str] = {}
         self._link = link_of(self._table)
+        self.resources.callback(self._link.close)  # lets go of the doors as they are
         self.pulse = Pulse(self._options.look_s, self._step)
-
-    def dismantle(self) -> None:
-        """Let go of the doors as they are."""
-        self.endpoints.close()
-        if self._link is not None:
-            self._link.close()
-            self._link = None
 
     def _step(self) -> None:
         """Hear, hand on, look, tell."""
         link, now_s = self._link, time.monotonic()
-        if not self.active or link is None:
+        if not self.active:
             return
         if now_s - self._heard_s > FORGET_S:
             self._requests.clear()
-        for msg in self._asked_in.all():
-            request = self.wire.hear(self.wire.read_device_request, msg)
-            if request is not None and request.device in self._table:
+        for request in self.wire.hear_all(self.wire.read_device_request, self._asked_in.all()):
+            if request.device in self._table:
                 self._heard_s = now_s
                 known = self._requests.get(request.device)
                 if known is None or request.seq > known.seq:
@@ -89,7 +79,7 @@ class DeviceNode(Host):
 
     def health(self) -> tuple:
         """Return which doors have a fault."""
-        if self._link is None or not self.active:
+        if not self.active:
             return 1, 'inactive'
         words = [f'{name}: {fault}' for name, fault in sorted(self._faults.items())]
         if words:

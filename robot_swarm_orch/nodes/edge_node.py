@@ -67,17 +67,11 @@ class EdgeNode(RosBases, RobotHost):
                                     self._stop_between_ticks) for inboxes in (direct, relays))
             for trigger in self._stop_triggers:
                 self.add_waitable(trigger)
+                self.resources.callback(self.remove_waitable, trigger)
         elif self._timer is None and not self.shared.simulation_time:
             wait_sets = (None, WaitSet(self.context, direct),
                          WaitSet(self.context, direct + relays))
             self.pulse.listen(lambda: wait_sets[sum(self._may_wake())], self._stop_between_ticks)
-
-    def dismantle(self) -> None:
-        """Take the robots down."""
-        for trigger in self._stop_triggers:
-            self.remove_waitable(trigger)
-        self._stop_triggers = ()
-        super().dismantle()
 
     def _tick(self) -> None:
         """Run one control period of all robots."""
@@ -121,7 +115,7 @@ class EdgeNode(RosBases, RobotHost):
 
     def _host(self, robot) -> HostedRobot:
         """Return one robot with its agent."""
-        node = self._node(robot) if self._options.robots else self._io
+        node = self.open_node('_edge', f'/{robot}') if self._options.robots else self._io
         if robot not in self._drivers:
             self._drivers[robot] = make_driver(self._options.driver, robot, self._config, self)
         agent = self._agent(robot, self._drivers[robot])

@@ -12,21 +12,19 @@ from dataclasses import replace
 import sys
 import time
 
-from rclpy.node import Node
 from robot_swarm_orch.client.desk import NEWS_S
 from robot_swarm_orch.client.simulation import is_paused
-from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.clock import ObserverClock
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.util.missing_packages import importing
 
 REPORTS_PERIOD_S = 0.1
 # The period without viewers [s]. Requests and their answers wake the thread at once.
@@ -36,36 +34,29 @@ IDLE_PERIOD_S = 0.25
 class GatewayNode(Host):
     """The lifecycle host of one gateway."""
 
-    uses_frames = True
+    uses_frames = only_observes = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
-        self._node = self._radio = self._server = self._desk = self._gateway = None
+        self._desk = self._gateway = None
         self._restarts, self._restart_s = Restarts('the web server', self._count), None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
 
-    def make_clock(self, node: Node, endpoints: Endpoints) -> ObserverClock:
-        """Follow the simulator's clock if there is one; the pulse stays in real time."""
-        return ObserverClock(node, endpoints, self.wire, self.clock.ros_ns)
-
     def build(self) -> None:
         """Open topics and the socket, and serve."""
-        if TOO_OLD:
-            raise ConfigError(TOO_OLD)
-        try:
+        check(not TOO_OLD, TOO_OLD)
+        with importing(HOW_TO_GET):
             from robot_swarm_orch.gateway.app import Gateway
             from robot_swarm_orch.gateway.server import WebServer
-        except ImportError as error:
-            raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         if not self._config.data_dir:
             self._config = replace(self._config, data_dir=str(default_data_dir(self.site_id)))
-        self._node = self.open_io()
-        clock = self.clock
-        self._radio = Radio(self._node, self.context, self.endpoints, self.wire, clock.ros_ns,
+        node, clock = self.open_io(), self.clock
+        self._radio = Radio(node, self.context, self.endpoints, self.wire, clock.ros_ns,
                             self.site, True, clock, standby=True)
 
-        watch = self._site_watch = SiteWatch(self.endpoints, self._node, self.wire, self.site)
+        self.resources.callback(self._radio.close)
+        watch = self._site_watch = SiteWatch(self.endpoints, node, self.wire, self.site)
 
         def make(loop):
             self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)
@@ -73,6 +64,7 @@ class GatewayNode(Host):
                                     site_word=lambda: watch.word)
             return self._gateway
         self._server = WebServer(make, self._config)
+        self.resources.callback(self._server.stop)
         self._restart_s = None
         self._server.start()
         self.get_logger().info(f'serving site {self.site_id} at {self._server.url}, API '
@@ -115,18 +107,6 @@ class GatewayNode(Host):
             self.dismantle()
             self._build()
 
-    def dismantle(self) -> None:
-        """Stop serving, then close everything."""
-        if self._server is not None:
-            self._server.stop()
-            self._server = None
-        if self._radio is not None:
-            self._radio.close()
-        self.endpoints.close()
-        if self._node is not None:
-            self.close_io(self._node)
-            self._node = self._radio = self._desk = None
-
     def gather(self) -> None:
         """Add what waits for the fleet."""
         super().gather()
@@ -135,7 +115,7 @@ class GatewayNode(Host):
 
     def health(self):
         """Return whether requests are served, and whether the fleet answers."""
-        if not self.active or self._server is None or self._desk is None:
+        if not self.active or self._desk is None:
             return 1, 'inactive'
         if not self._server.is_alive:
             return 2, self._restarts.trouble or 'the web server has stopped'

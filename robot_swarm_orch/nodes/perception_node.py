@@ -8,7 +8,7 @@ Robots never wait for it. What it cannot answer in time it leaves unanswered.
 
 import sys
 import time
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import Answer, Asked, read_question, write_answer
@@ -16,8 +16,9 @@ from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.pulse import Pulse
+from robot_swarm_orch.nodes.process.rclpy_internals import Wakeup
 from robot_swarm_orch.nodes.process.running import run
-from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.perception.offload.inference import InferenceJob
 from robot_swarm_orch.perception.offload.scheduler import Job, Scheduler
 from robot_swarm_orch.perception.offload.settings import PerceptionParams
@@ -35,11 +36,8 @@ ROBOTS_MAX = 1000
 class PerceptionNode(Host):
     """The lifecycle host of one model and those who look with it."""
 
-    pulse: Any
-
     def __init__(self) -> None:
         """Declare and check parameters; raises ConfigError."""
-        self._crew: Optional[Workers] = None
         super().__init__('perception')
         self._options = declare(self, PerceptionParams)
         self._eye = declare(self, DetectorOptions)
@@ -48,6 +46,7 @@ class PerceptionNode(Host):
         """Load the model, then open the topics."""
         self._bell = Wakeup(self.context)
         self._crew = self._make_crew()
+        self.resources.callback(self._crew.close)
         self._placing = Scheduler(self._crew.workers, self._options.batch)
         self._given: Dict[int, List[Tuple[Asked, float]]] = {}  # by worker, with when it is due
         self._outlets: Dict[str, Outlet] = {}  # robot -> where it hears answers
@@ -65,18 +64,10 @@ class PerceptionNode(Host):
         from robot_swarm_orch.perception.offload.ray_workers import RayWorkers
         return RayWorkers(self._eye, options, self._bell.ring)
 
-    def dismantle(self) -> None:
-        """Let the workers go."""
-        self.pulse = None
-        self.endpoints.close()
-        if self._crew is not None:
-            self._crew.close()
-            self._crew = None
-
     def _hear(self) -> None:
         """Take questions in, give them out, and send what is answered."""
         crew, placing = self._crew, self._placing
-        if crew is None or not self.active:
+        if not self.active:
             self._asked_in.discard()
             return
         while True:
@@ -119,7 +110,6 @@ class PerceptionNode(Host):
 
     def _answer(self, asked: Asked, look: InferenceJob) -> None:
         """Tell a robot what was seen."""
-        assert self._crew is not None
         outlet = self._outlets.pop(asked.robot, None) or self.endpoints.outlet(
             self, topics.LOOK_ANSWER, robot=asked.robot)
         self._outlets[asked.robot] = outlet  # the one that was used last is the last
@@ -132,7 +122,7 @@ class PerceptionNode(Host):
 
     def health(self) -> tuple:
         """Return who looks with which model."""
-        if self._crew is None or not self.active:
+        if not self.active:
             return 1, 'inactive'
         workers = self._crew.workers
         if self._lost:

@@ -24,7 +24,6 @@ from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
@@ -68,7 +67,7 @@ class SimNode(Host):
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
-        self._robots, self._truth, self._cameras = [], None, None
+        self._cameras = None
         super().__init__('sim')
         self._config = declare(self, RobotConfig)
         self._options = declare(self, SimParams)
@@ -90,17 +89,16 @@ class SimNode(Host):
         self._doors_out = self.endpoints.outlet(self, topics.DEVICE_STATE)
         self._clock_out = (self.endpoints.outlet(self, topics.CLOCK)
                            if options.publish_clock or self.shared.simulation_time else None)
-        for index, robot in enumerate(self._world.robots):
-            node = quiet_node(self, '_base', f'/{robot}')
-            self.traffic.opened()
-            self._robots.append(SimulatedRobot(index, robot, node, self.endpoints, options,
-                                               self.wire.header))
+        self._robots = [SimulatedRobot(index, robot, self.open_node('_base', f'/{robot}'),
+                                       self.endpoints, options, self.wire.header)
+                        for index, robot in enumerate(self._world.robots)]
         self.metrics.set('robots', len(self._robots))
         self._tf = FleetFrames(self, [robot.node for robot in self._robots], self._world, options)
         if options.camera_frames_per_s > 0.0:
             from robot_swarm_orch.nodes.simulation.camera_feed import CameraFeed
             self._cameras = CameraFeed(self, [(robot.robot, robot.node) for robot in self._robots],
                                        options.camera_frames_per_s, options.seed)
+            self.resources.callback(self._cameras.close)
         turns = max(1, round(SENSOR_PERIOD_S / options.step_s))
         self._turns = sensor_turns(self._world.robots, self.shared.frame_groups, turns)
         self._slow_turns = max(1, round(SLOW_PERIOD_S / options.step_s))
@@ -109,8 +107,11 @@ class SimNode(Host):
         self._site_watch = SiteWatch(self.endpoints, self, self.wire, self.site)
         self._shown_paused = self._is_held = False
         self._begin_run()
+        # The truth is closed first, since a large fleet may be killed before the end.
+        self.resources.callback(lambda: self._truth.close())
         if self.shared.simulation_time:
             self.clock.controls = self._controls
+            self.resources.callback(setattr, self.clock, 'controls', list)
         self._pace = Pace(options.step_s, self.metrics, 'sim_', self.clock.now_s, self.pulse.due_s)
 
     def _begin_run(self) -> None:
@@ -160,21 +161,6 @@ class SimNode(Host):
             self.get_logger().warning('step, real-time factor and reset need simulation time: '
                                       'start without --real-time or real_time:=true')
 
-    def dismantle(self) -> None:
-        """Close everything; the truth first, since a large fleet may be killed before the end."""
-        if self._truth is not None:
-            self.clock.controls = list
-            self._truth.close()
-            self._truth = None
-        if self._cameras is not None:
-            self._cameras.close()
-            self._cameras = None
-        self.endpoints.close()
-        for robot in self._robots:
-            robot.node.destroy_node()
-            self.traffic.opened(-1)
-        self._robots = []
-
     def _step(self) -> None:
         """Run one step of the world; while inactive its time stands still."""
         now_s, frames = self.clock.now_s(), self.endpoints.frames
@@ -223,10 +209,8 @@ class SimNode(Host):
         if self._doors is None:
             return
         wire, world = self.wire, self._world
-        for msg in self._asked_in.all():
-            request = wire.hear(wire.read_device_request, msg)
-            if request is not None:
-                self._doors.hear(request)
+        for request in wire.hear_all(wire.read_device_request, self._asked_in.all()):
+            self._doors.hear(request)
         for state in self._doors.step(world.time_s, passed_s, world.x, world.y):
             self._doors_out.send(wire.write_device_state(state))
         world.ride(self._doors.rides)
@@ -267,7 +251,7 @@ class SimNode(Host):
 
     def health(self):
         """Return how the simulation keeps up."""
-        if self._truth is None:
+        if self.pulse is None:
             return 1, 'inactive'
         stalled_s = self.metrics.counters.get('sim_stalled_s', 0.0)
         word = f'{len(self._robots)} robots, {self._truth.overlaps} overlaps'

@@ -20,21 +20,6 @@ from importlib import import_module
 import sys
 from typing import Dict, Optional, Tuple
 
-__all__ = [
-    'ACTION_STEPS', 'ALARM', 'AUTHORITY', 'BATTERY_STATE', 'BEGIN', 'BID', 'BY_KEY',
-    'CALL_FOR_BIDS', 'CAMERA_INFO', 'CLOCK', 'CMD_VEL', 'COMMAND', 'COMMAND_ACK', 'DETECTIONS',
-    'DEVICE_REQUEST', 'DEVICE_STATE', 'DIAGNOSTICS', 'EMERGENCY_STOP', 'END', 'EXECUTE_ORDER',
-    'FIND_LOADS', 'FIND_ORDERS', 'FLEET', 'FLEET_STATUS', 'FLEET_STOPS', 'FLOOR_NEWS', 'FRAME',
-    'GET_AUDIT', 'GET_GROUP', 'GET_LOG', 'GET_ORDER', 'GET_REPORT', 'GOAL_MARKERS', 'GOAL_POSE',
-    'IMAGE',
-    'INITIAL_POSE', 'JOINT_STATES', 'LEASE', 'LEVEL', 'LIST_ORDERS', 'LOAD_COMMAND', 'LOAD_STATE',
-    'LOOK_ANSWER', 'LOOK_REQUEST', 'main', 'MANUAL', 'MAP', 'markdown_table', 'MARKERS', 'MODELS',
-    'NEW_ESTIMATE', 'ODOM', 'OF_ACTION', 'OF_ROBOT', 'OPERATE', 'ORDER', 'ORDER_NEWS', 'ORDERS',
-    'OURS', 'POSE', 'PRESENCE', 'Qos', 'RAFT', 'ROADMAP', 'ROBOT_DESCRIPTION', 'ROBOT_MARKERS',
-    'ROBOT_REPORT', 'ROBOT_STATE', 'ROBOT_STOP', 'ROBOT_STOPS', 'ROBOT_TF', 'ROBOT_TF_STATIC',
-    'SAFETY_STATE', 'SCAN', 'SIMULATION_ACK', 'SIMULATION_CONTROL', 'SIMULATION_TIME', 'SITE',
-    'SUBMIT_ORDER', 'TASK_STATUS', 'TF', 'TF_STATIC', 'Topic', 'TOPICS', 'with_table']
-
 OURS = 'robot_swarm_orch'
 _NAMESPACE = '/{robot}/'
 _OTHERS = frozenset(('operator', 'client', 'base', 'localisation', 'laser', 'camera', 'payload',
@@ -133,24 +118,34 @@ def _latched(depth):
 FLEET = '/fleet/{site}/'
 OF_ROBOT = FLEET + 'robot/{robot}/'
 
+
+def _fleet(key: str, kind: str, flow: str, qos: Qos, reason: str,
+           heard: Optional[Qos] = None) -> Topic:
+    """Return the topic `/fleet/<site>/<key>`; a type without a package is one of our messages."""
+    type_name = kind if '/' in kind else f'{OURS}/msg/{kind}'
+    return Topic(key, FLEET + key, type_name, flow, qos, reason, heard)
+
+
+def _service(key: str, kind: str, flow: str, reason: str) -> Topic:
+    return _fleet(key, f'{OURS}/srv/{kind}', flow, _reliable(10), reason)
+
+
 RAFT = Topic(
     'raft', FLEET + 'raft/{coordinator}', f'{OURS}/msg/RaftMessage', 'coordinator -> coordinator',
     _reliable(256),
     'Raft messages. Reliable, because each lost append costs a heartbeat; volatile, so that a '
     'restarted coordinator receives no old votes; one topic per receiver, because a message wakes '
     'every subscriber.')
-PRESENCE = Topic(
-    'presence', FLEET + 'presence', f'{OURS}/msg/RaftMessage', 'coordinator -> coordinators',
-    _best_effort(64),
+PRESENCE = _fleet(
+    'presence', 'RaftMessage', 'coordinator -> coordinators', _best_effort(64),
     'Coordinator presence, used to detect two processes with the same id. Sent at 5 Hz, so loss '
     'is harmless.')
-LEASE = Topic(
-    'lease', FLEET + 'lease', f'{OURS}/msg/FleetLease', 'leader -> robots', _best_effort(8),
+LEASE = _fleet(
+    'lease', 'FleetLease', 'leader -> robots', _best_effort(8),
     'Lease renewals, which permit robots to move. Best effort, because the next follows in 50 ms; '
     "depth 8, so that a deposed leader cannot displace its successor's message.")
-ROBOT_REPORT = Topic(
-    'robot_report', FLEET + 'robot_report', f'{OURS}/msg/RobotReport', 'robot -> coordinators',
-    _best_effort(256),
+ROBOT_REPORT = _fleet(
+    'robot_report', 'RobotReport', 'robot -> coordinators', _best_effort(256),
     'Complete robot state, sent periodically and on change, so loss is harmless. Subscription '
     'depth 2048: two reports from each of 1,000 robots between reads.', heard=_best_effort(2048))
 AUTHORITY = Topic(
@@ -161,9 +156,8 @@ AUTHORITY = Topic(
 COMMAND = Topic(
     'command', OF_ROBOT + 'command', f'{OURS}/msg/TaskCommand', 'leader -> robot', _reliable(8),
     'Task commands, one open step per robot. Repeated until acknowledged, with a time to live.')
-COMMAND_ACK = Topic(
-    'command_ack', FLEET + 'command_ack', f'{OURS}/msg/CommandAck', 'robot -> coordinators',
-    _reliable(256),
+COMMAND_ACK = _fleet(
+    'command_ack', 'CommandAck', 'robot -> coordinators', _reliable(256),
     "Command acknowledgments, which advance an order's saga. The depth holds one from every robot "
     'between reads.')
 ROBOT_STATE = Topic(
@@ -171,128 +165,119 @@ ROBOT_STATE = Topic(
     'robot -> robots of the zone', _best_effort(256),
     'Robot state for collision avoidance between neighbors, at up to 10 Hz. Read once per tick, '
     'so the depth holds a full zone.')
-FLOOR_NEWS = Topic(
-    'floor_news', FLEET + 'floor_news', f'{OURS}/msg/FloorNews', 'robots -> robots',
-    _best_effort(256), 'Obstacles and people that robots detect. New reports are repeated, so '
-    "loss is harmless; the depth holds the whole fleet's replies to a joining robot.")
-MODELS = Topic(
-    'models', FLEET + 'models', 'std_msgs/msg/String', 'robots -> robots', _latched(1),
+FLOOR_NEWS = _fleet(
+    'floor_news', 'FloorNews', 'robots -> robots', _best_effort(256),
+    'Obstacles and people that robots detect. New reports are repeated, so loss is harmless; the '
+    "depth holds the whole fleet's replies to a joining robot.")
+MODELS = _fleet(
+    'models', 'std_msgs/msg/String', 'robots -> robots', _latched(1),
     "Camera model rollout and each robot's status in it, as JSON. Latched for late joiners. "
     'Subscription depth 256: one message per process.',
     heard=_latched(256))
-LOOK_REQUEST = Topic(
-    'look_request', FLEET + 'look_request', f'{OURS}/msg/LookRequest', 'robot -> perception',
-    _best_effort(64),
+LOOK_REQUEST = _fleet(
+    'look_request', 'LookRequest', 'robot -> perception', _best_effort(64),
     'Offloaded inference requests: images that a robot is unsure of. Never retransmitted, because '
     'a late result is useless.')
 LOOK_ANSWER = Topic(
     'look_answer', OF_ROBOT + 'look_answer', f'{OURS}/msg/Detections', 'perception -> robot',
     _best_effort(4), 'Offloaded inference results. Only the reply to the latest request is used, '
     'and the robot can drive without it.')
-CALL_FOR_BIDS = Topic(
-    'call_for_bids', FLEET + 'call_for_bids', f'{OURS}/msg/CallForBids', 'leader -> robots',
-    _best_effort(2),
+CALL_FOR_BIDS = _fleet(
+    'call_for_bids', 'CallForBids', 'leader -> robots', _best_effort(2),
     'Calls for bids, sent only while orders wait. Best effort, because calls repeat and the '
     'leader can allocate without bids.')
-BID = Topic(
-    'bid', FLEET + 'bid', f'{OURS}/msg/Bid', 'robot -> coordinators', _best_effort(256),
+BID = _fleet(
+    'bid', 'Bid', 'robot -> coordinators', _best_effort(256),
     "Robots' bids for waiting orders. Late bids are useless; the depth holds one from every robot "
     'that was asked.')
-DEVICE_REQUEST = Topic(
-    'device_request', FLEET + 'device_request', f'{OURS}/msg/DeviceRequest', 'leader -> doors',
-    _reliable(64),
+DEVICE_REQUEST = _fleet(
+    'device_request', 'DeviceRequest', 'leader -> doors', _reliable(64),
     'Requests to doors and lifts, at 5 Hz. Reliable, to match default third-party subscriptions.')
-DEVICE_STATE = Topic(
-    'device_state', FLEET + 'device_state', f'{OURS}/msg/DeviceState', 'door -> coordinators',
-    _reliable(64), 'State of doors and lifts, sent on change and in reply to each request. '
-    'Subscribed best effort, to match any publisher.', heard=_best_effort(64))
-ORDER = Topic(
-    'order', FLEET + 'order', f'{OURS}/msg/TaskOrder', 'client -> leader', _reliable(1000),
+DEVICE_STATE = _fleet(
+    'device_state', 'DeviceState', 'door -> coordinators', _reliable(64),
+    'State of doors and lifts, sent on change and in reply to each request. Subscribed best '
+    'effort, to match any publisher.',
+    heard=_best_effort(64))
+ORDER = _fleet(
+    'order', 'TaskOrder', 'client -> leader', _reliable(1000),
     'Order submission. The depth holds a burst of 1,000 orders; repeat an order until a '
     'TaskStatus confirms it.')
-ORDERS = Topic(
-    'orders', FLEET + 'orders', f'{OURS}/msg/OrderBatch', 'client -> leader', _reliable(100),
+ORDERS = _fleet(
+    'orders', 'OrderBatch', 'client -> leader', _reliable(100),
     'Batch order submission, and orders with dependencies or schedules. Repeat a batch until a '
     'TaskStatus confirms each order.')
-TASK_STATUS = Topic(
-    'task_status', FLEET + 'task_status', f'{OURS}/msg/TaskStatus', 'leader -> clients',
-    _reliable(1000),
+TASK_STATUS = _fleet(
+    'task_status', 'TaskStatus', 'leader -> clients', _reliable(1000),
     'Order status updates. Reliable, because clients depend on them; to recover a missed update, '
     'submit the order again.')
-ORDER_NEWS = Topic(
-    'order_news', FLEET + 'order_news', f'{OURS}/msg/OrderNews', 'leader -> gateways',
-    _reliable(1000),
+ORDER_NEWS = _fleet(
+    'order_news', 'OrderNews', 'leader -> gateways', _reliable(1000),
     'Order status updates that include the order contents. Published only while there is a '
     'subscriber.')
-FLEET_STATUS = Topic(
-    'status', FLEET + 'status', f'{OURS}/msg/FleetStatus', 'leader -> everybody', _latched(1),
+FLEET_STATUS = _fleet(
+    'status', 'FleetStatus', 'leader -> everybody', _latched(1),
     'Fleet status summary. Latched, so that a dashboard or a starting robot receives it '
     'immediately.')
-SITE = Topic(
-    'site', FLEET + 'site', f'{OURS}/msg/RaftMessage', 'leader -> everybody', _latched(1),
+SITE = _fleet(
+    'site', 'RaftMessage', 'leader -> everybody', _latched(1),
     'The active site version and the pending one. Latched, so that a starting node gets the site '
     'from the fleet.')
-EMERGENCY_STOP = Topic(
-    'emergency_stop', FLEET + 'emergency_stop', f'{OURS}/msg/EmergencyStop',
-    'operator -> robots', _latched(16),
+EMERGENCY_STOP = _fleet(
+    'emergency_stop', 'EmergencyStop', 'operator -> robots', _latched(16),
     'Emergency stops and releases for all robots. Coordinators subscribe too, and every receiver '
     "relays a stop. Depth 16, so that one source cannot displace another's message.")
-ROBOT_STOPS = Topic(
-    'robot_stops', FLEET + 'robot_stops', f'{OURS}/msg/StopState', 'robots -> everybody',
-    _reliable(16),
+ROBOT_STOPS = _fleet(
+    'robot_stops', 'StopState', 'robots -> everybody', _reliable(16),
     'Emergency stops latched by robots: sent three times after a change, then each second while '
     'any is active. Relays fleet stops without a leader, and gives clients the ids to release. '
     'Subscribed best effort, because it is repeated.', heard=_best_effort(1024))
-FLEET_STOPS = Topic(
-    'fleet_stops', FLEET + 'fleet_stops', f'{OURS}/msg/StopState', 'coordinators -> everybody',
-    _latched(1),
+FLEET_STOPS = _fleet(
+    'fleet_stops', 'StopState', 'coordinators -> everybody', _latched(1),
     'Active and released fleet-wide emergency stops known to a coordinator. Latched for robots '
     'that start later; subscription depth 32, because every coordinator publishes.',
     heard=_latched(32))
-ALARM = Topic(
-    'alarm', FLEET + 'alarm', 'std_msgs/msg/String', 'anybody -> coordinators', _reliable(16),
+ALARM = _fleet(
+    'alarm', 'std_msgs/msg/String', 'anybody -> coordinators', _reliable(16),
     'Raises an alarm; the string is its location. Every coordinator keeps it until it is in the '
     'log. No message ends an alarm. Subscribed best effort, to match any publisher.',
     heard=_best_effort(16))
-SUBMIT_ORDER = Topic(
-    'submit_order', FLEET + 'submit_order', f'{OURS}/srv/SubmitOrder', 'client -> leader',
-    _reliable(10), 'Service: submit an order. Replies once a quorum has it on disk. Only the '
-    'leader replies, so retry with the same order_id after a timeout.')
-OPERATE = Topic(
-    'operate', FLEET + 'operate', f'{OURS}/srv/Operate', 'operator -> leader', _reliable(10),
+SUBMIT_ORDER = _service(
+    'submit_order', 'SubmitOrder', 'client -> leader',
+    'Service: submit an order. Replies once a quorum has it on disk. Only the leader replies, so '
+    'retry with the same order_id after a timeout.')
+OPERATE = _service(
+    'operate', 'Operate', 'operator -> leader',
     'Service: operator commands for orders, robots, lanes, places and coordinators. Replies once '
     'the command is in the log.')
 
-GET_ORDER = Topic(
-    'get_order', FLEET + 'get_order', f'{OURS}/srv/GetOrder', 'client -> leader', _reliable(10),
+GET_ORDER = _service(
+    'get_order', 'GetOrder', 'client -> leader',
     'Service: one order with its history. Only the leader replies, after a quorum has confirmed '
     'its leadership.')
-LIST_ORDERS = Topic(
-    'list_orders', FLEET + 'list_orders', f'{OURS}/srv/ListOrders', 'client -> leader',
-    _reliable(10), 'Service: list orders by id, paginated. Only the leader replies.')
-GET_GROUP = Topic(
-    'get_group', FLEET + 'get_group', f'{OURS}/srv/GetGroup', 'client -> leader', _reliable(10),
+LIST_ORDERS = _service(
+    'list_orders', 'ListOrders', 'client -> leader',
+    'Service: list orders by id, paginated. Only the leader replies.')
+GET_GROUP = _service(
+    'get_group', 'GetGroup', 'client -> leader',
     'Service: progress of an order group, and the dependencies of an order. Only the leader '
     'replies.')
-GET_LOG = Topic(
-    'get_log', FLEET + 'get_log', f'{OURS}/srv/GetLog', 'client -> leader', _reliable(10),
+GET_LOG = _service(
+    'get_log', 'GetLog', 'client -> leader',
     'Service: one page of the event log. Only the leader replies.')
-GET_REPORT = Topic(
-    'get_report', FLEET + 'get_report', f'{OURS}/srv/GetReport', 'client -> leader',
-    _reliable(10),
+GET_REPORT = _service(
+    'get_report', 'GetReport', 'client -> leader',
     'Service: hourly fleet statistics for the last 400 days. Only the leader replies.')
-GET_AUDIT = Topic(
-    'get_audit', FLEET + 'get_audit', f'{OURS}/srv/GetAudit', 'client -> leader', _reliable(10),
+GET_AUDIT = _service(
+    'get_audit', 'GetAudit', 'client -> leader',
     'Service: one page of the audit trail. Only the leader replies.')
-FIND_ORDERS = Topic(
-    'find_orders', FLEET + 'find_orders', f'{OURS}/srv/FindOrders', 'client -> leader',
-    _reliable(10), 'Service: search orders by their contents, paginated. Only the leader replies.')
-FIND_LOADS = Topic(
-    'find_loads', FLEET + 'find_loads', f'{OURS}/srv/FindLoads', 'client -> coordinators',
-    _reliable(10), 'Service: look up where loads are. Followers reply; use the first response.')
-EXECUTE_ORDER = Topic(
-    'execute_order', FLEET + 'execute_order', f'{OURS}/action/ExecuteOrder',
-    'operator -> action server', _reliable(1000),
+FIND_ORDERS = _service(
+    'find_orders', 'FindOrders', 'client -> leader',
+    'Service: search orders by their contents, paginated. Only the leader replies.')
+FIND_LOADS = _service(
+    'find_loads', 'FindLoads', 'client -> coordinators',
+    'Service: look up where loads are. Followers reply; use the first response.')
+EXECUTE_ORDER = _fleet(
+    'execute_order', f'{OURS}/action/ExecuteOrder', 'operator -> action server', _reliable(1000),
     'Action: submit an order, follow it and cancel it. Clients use the default QoS; the depth '
     'holds a burst of goals. Goals cannot be signed, see the parameter `accept_unsigned_goals`.')
 ACTION_STEPS = Topic(
@@ -364,13 +349,12 @@ MANUAL = Topic(
     'Manual mode. true: a person drives the robot by joystick or control panel; false: automatic '
     'mode. Latched for an edge node that starts later.')
 
-MARKERS = Topic(
-    'markers', FLEET + 'markers', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove',
-    _reliable(1),
+MARKERS = _fleet(
+    'markers', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove', _reliable(1),
     'Markers of the whole fleet, at 5 Hz while there is a subscriber. Reliable, as RViz requests; '
     'depth 1, because only the latest is used.')
-ROBOT_MARKERS = Topic(
-    'robot_markers', FLEET + 'robot_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
+ROBOT_MARKERS = _fleet(
+    'robot_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
     'Markers of the robot `shown_robot`, while there is a subscriber. Namespaces: `route`, '
     '`reserved_area`, `detection` and `detection_text`. Beyond the nodes that the robot has '
     'requested, the route is the shortest one, which ignores congestion and obstacles.')
@@ -378,15 +362,14 @@ GOAL_POSE = Topic(
     'goal_pose', '/goal_pose', 'geometry_msgs/msg/PoseStamped', 'RViz, Foxglove -> viz',
     _reliable(1), "Goals from RViz's 2D Goal Pose tool: an order sends the robot `goal_robot` to "
     'the nearest place within 5 m. A fleet with keys rejects them.')
-GOAL_MARKERS = Topic(
-    'goal_markers', FLEET + 'goal_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
+GOAL_MARKERS = _fleet(
+    'goal_markers', MARKERS.type_name, MARKERS.flow, _reliable(1),
     "The state of the last goal's order, or why the goal was rejected, as text. Sent on change.")
-ROADMAP = Topic(
-    'roadmap', FLEET + 'roadmap', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove',
-    _latched(1),
+ROADMAP = _fleet(
+    'roadmap', 'visualization_msgs/msg/MarkerArray', 'viz -> RViz, Foxglove', _latched(1),
     'Markers of lanes and places, published once. Latched for viewers that start later.')
-MAP = Topic(
-    'map', FLEET + 'map', 'nav_msgs/msg/OccupancyGrid', 'viz -> RViz, Foxglove', _latched(1),
+MAP = _fleet(
+    'map', 'nav_msgs/msg/OccupancyGrid', 'viz -> RViz, Foxglove', _latched(1),
     'Occupancy grid of racks and lanes, published once. Latched, as is usual for ROS maps.')
 TF = Topic(
     'tf', '/tf', 'tf2_msgs/msg/TFMessage', 'viz -> all', _reliable(100),
@@ -440,20 +423,12 @@ FRAME = Topic(
     'All messages of one process and tick, batched into one sample. Best effort, like their '
     'subscriptions. Hidden, so that tools that subscribe to everything get the plain topics.')
 
-TOPICS: Tuple[Topic, ...] = (
-    RAFT, PRESENCE, LEASE, ROBOT_REPORT, AUTHORITY, COMMAND, COMMAND_ACK, ROBOT_STATE,
-    FLOOR_NEWS, MODELS, LOOK_REQUEST, LOOK_ANSWER, CALL_FOR_BIDS, BID, DEVICE_REQUEST,
-    DEVICE_STATE, ORDER, ORDERS, TASK_STATUS, ORDER_NEWS, FLEET_STATUS, SITE, EMERGENCY_STOP,
-    ROBOT_STOPS, FLEET_STOPS, ALARM,
-    SUBMIT_ORDER, OPERATE, GET_ORDER, LIST_ORDERS, GET_GROUP, GET_LOG, GET_REPORT, GET_AUDIT,
-    FIND_ORDERS, FIND_LOADS,
-    ODOM, POSE, INITIAL_POSE, NEW_ESTIMATE, LEVEL, SCAN, IMAGE, CAMERA_INFO,
-    BATTERY_STATE, CMD_VEL, LOAD_COMMAND, LOAD_STATE, SAFETY_STATE, DETECTIONS, ROBOT_STOP, MANUAL,
-    MARKERS, ROBOT_MARKERS, GOAL_POSE, GOAL_MARKERS, ROADMAP, MAP, TF, TF_STATIC, ROBOT_TF,
-    ROBOT_TF_STATIC, JOINT_STATES, ROBOT_DESCRIPTION, DIAGNOSTICS, CLOCK, SIMULATION_TIME,
-    SIMULATION_ACK, SIMULATION_CONTROL, FRAME)
 OF_ACTION: Tuple[Topic, ...] = (EXECUTE_ORDER, ACTION_STEPS)
 """The action and the topic between its servers. Neither is ever signed."""
+TOPICS: Tuple[Topic, ...] = tuple(
+    one for one in tuple(globals().values()) if isinstance(one, Topic) and one not in OF_ACTION)
+"""All others, in the order above."""
+
 BY_KEY: Dict[str, Topic] = {topic.key: topic for topic in TOPICS}
 
 
@@ -504,6 +479,9 @@ def main() -> None:
     with open(path, 'w', encoding='utf-8') as page:
         page.write(text)
 
+
+__all__ = ['main', 'markdown_table', 'Qos', 'Topic', 'with_table',
+           *(name for name in tuple(globals()) if name.isupper() and name[0] != '_')]
 
 if __name__ == '__main__':
     main()

@@ -13,12 +13,12 @@ import time
 from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import run
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.vda5050.hosted_vehicle import HostedVehicle
+from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import config_of
 from robot_swarm_orch.vda5050.roster import read_roster
@@ -47,8 +47,6 @@ class Vda5050Node(RobotHost[HostedVehicle]):
         self._robots = tuple(self._entries)
         self._check_size()
         self._broker: Optional['MqttClient'] = None
-        self._by_topic: Dict[str, HostedVehicle] = {}
-        self._leases: Dict[str, tuple] = {}
 
     @property
     def _period_s(self) -> float:
@@ -57,17 +55,18 @@ class Vda5050Node(RobotHost[HostedVehicle]):
 
     def build(self) -> None:
         """Make the minds, and connect to the broker."""
-        try:
+        with importing(HOW_TO_GET):
             from robot_swarm_orch.devices.mqtt_client import MqttClient
-        except ImportError as error:
-            raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         super().build()
+        self._leases: Dict[str, tuple] = {}
         self._by_topic = {topic: robot for robot in self._hosted
                           for topic in robot.vehicle.topics}
         self._broker = MqttClient(
             self._options, [robot.vehicle.topics for robot in self._hosted],
             live_only=[entry.address.topic(kind) for entry in self._entries.values()
                        for kind in ('state', 'visualization')])
+        self.resources.callback(setattr, self, '_broker', None)
+        self.resources.callback(self._broker.stop)  # first sends what the robots were told last
         self._broker.start()
 
     def _host(self, robot: str) -> HostedVehicle:
@@ -76,21 +75,13 @@ class Vda5050Node(RobotHost[HostedVehicle]):
         config = config_of(self._config, entry.options)
         vehicle = Vehicle(robot, entry.address, self.site, config, entry.options)
         return HostedVehicle(
-            self._agent(robot, vehicle, config), vehicle, self._node(robot), self.endpoints,
-            self.wire, self.metrics, self._fleet, self, self._send)
+            self._agent(robot, vehicle, config), vehicle, self.open_node('_edge', f'/{robot}'),
+            self.endpoints, self.wire, self.metrics, self._fleet, self, self._send)
 
     def _send(self, letter: MqttMessage) -> None:
         """Give a message to the broker, once there is one."""
         if self._broker is not None:
             self._broker.send(letter)
-
-    def dismantle(self) -> None:
-        """Take the robots down; what they were told last is sent first."""
-        if self._broker is not None:
-            self._broker.stop()
-            self._broker = None
-        super().dismantle()
-        self._by_topic, self._leases = {}, {}
 
     def _due(self, shared: Shared, now_s: float) -> List[HostedVehicle]:
         """Return the robots for which something came, and those whose reports are due."""

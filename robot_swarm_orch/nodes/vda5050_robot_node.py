@@ -15,7 +15,6 @@ from typing import Iterable, List, Optional, TYPE_CHECKING
 
 from rclpy.node import Node
 from robot_swarm_orch.config import check
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_pose
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
@@ -28,6 +27,7 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.stop_link import StopLink
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.types import Odometry, STANDSTILL
+from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, ObedienceConfig
 from robot_swarm_orch.vda5050.vehicle_agent import VehicleAgent
 
@@ -66,10 +66,8 @@ class Vda5050RobotNode(RosBases):
 
     def _host(self, robot: str) -> HostedRobot:
         """Return the robot with its agent, and look for the broker."""
-        try:
+        with importing(HOW_TO_GET):
             from robot_swarm_orch.devices.mqtt_client import MqttClient
-        except ImportError as error:
-            raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         agent = VehicleAgent(robot, self._address, self._config, self._master.map_id,
                              self._journal(robot), self._master.visualization_s)
         agent.type = self._master.robot_type
@@ -78,7 +76,6 @@ class Vda5050RobotNode(RosBases):
         self._broker = MqttClient(self._master, [heard], _KEEPALIVE_S,
                                   agent.last_will(datetime.now(timezone.utc)), live_only=heard)
         self._broker.start()
-        assert self._io is not None
         return self._body(agent, self._io, SimpleNamespace(), self._stop_link.inbox)
 
     def _tick(self) -> None:

@@ -11,16 +11,12 @@ while, so that reports are not even received. Map and roadmap are latched and sa
 import sys
 import time
 
-from rclpy.node import Node
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, write_grid
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.clock import ObserverClock
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import run
@@ -28,6 +24,7 @@ from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.viz_focus import FocusMarkers
 from robot_swarm_orch.nodes.viz_goal import GoalTool
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.viz.focus import Focus
 from robot_swarm_orch.viz.roadmap import occupancy, roadmap
 from robot_swarm_orch.viz.scene import Scene
@@ -43,18 +40,13 @@ class VizNode(Host):
     """The lifecycle host of a drawing."""
 
     signs = False
-    uses_frames = True
+    uses_frames = only_observes = True
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
-        self._node = None
         super().__init__('viz')
         self._options = declare(self, VizParams)
         self._tf_type = _tf_type() if self._options.publish_tf else None
-
-    def make_clock(self, node: Node, endpoints: Endpoints) -> ObserverClock:
-        """Follow the simulator's clock if there is one; drawing stays in real time."""
-        return ObserverClock(node, endpoints, self.wire, self.clock.ros_ns)
 
     def build(self) -> None:
         """Make the scene and the publishers, and say what stands still."""
@@ -77,23 +69,11 @@ class VizNode(Host):
                            if options.goal_robot else None)
         self._due_s, self._left_s, self._stamp_ns = 0.0, None, 0
         self._scene_s = self.metrics.histogram('scene_s')
-        self._say_what_stands(occupancy(self.site, options.map_resolution_m))
+        self.wire.set_time(self.ros_ns())
+        self._map_out.send(write_grid(occupancy(self.site, options.map_resolution_m), header))
+        self._roadmap_out.send(MarkerWriter(header).write(roadmap(self.site)))
         self._site_watch = SiteWatch(endpoints, self._node, self.wire, self.site)
         self.pulse = Pulse(min(self._period_s, READ_PERIOD_S), self._step)
-
-    def _say_what_stands(self, grid) -> None:
-        """Publish map and roadmap."""
-        self.wire.set_time(self.ros_ns())
-        self._map_out.send(write_grid(grid, self._header))
-        self._roadmap_out.send(MarkerWriter(self._header).write(roadmap(self.site)))
-
-    def dismantle(self) -> None:
-        """Close everything."""
-        self.endpoints.close()
-        self._inboxes = ()
-        if self._node is not None:
-            self.close_io(self._node)
-            self._node = None
 
     # -- running --------------------------------------------------------------------------------
 
@@ -162,35 +142,27 @@ class VizNode(Host):
 
     def _read(self, now_s) -> None:
         """Take in what was said."""
-        scene, refused = self._scene, self.wire.counters.refuse
+        scene, wire = self._scene, self.wire
         if self.endpoints.frames is not None:
             self.endpoints.frames.receive()
-        for data in self._reports_in.all_raw():
-            try:
-                _, report = glance(data)
-            except WireError as error:
-                refused(str(error).split(':', 1)[0])
-                continue
+        for _, report in wire.hear_all(glance, self._reports_in.all_raw()):
             if not scene.hear(now_s, report):
-                refused('RobotReport.pose')
-        msg = self._views_in.newest()
-        if msg is not None:
-            view = self.wire.hear(self.wire.read_view, msg)
-            if view is not None:
-                scene.hear_view(view)
+                wire.counters.refuse('RobotReport.pose')
+        if (view := wire.hear_newest(wire.read_view, self._views_in)) is not None:
+            scene.hear_view(view)
         if self._leases_in.discard():
             scene.hear_lease(now_s)
 
     def gather(self) -> None:
         """Add who looks, and at how many robots."""
         super().gather()
-        if self._node is not None:
+        if self.pulse is not None:
             self.metrics.set('viewers', self._markers_out.listeners)
             self.metrics.set('drawn_robots', self._scene.robots if self._inboxes else 0)
 
     def health(self):
         """Return what is drawn for whom."""
-        if not self.active or self._node is None:
+        if not self.active:
             return 1, 'inactive'
         if not self._inboxes:
             return 0, 'no viewers'
@@ -199,11 +171,9 @@ class VizNode(Host):
 
 def _tf_type():
     """Return the message type of /tf; raises ConfigError when it is not installed."""
-    try:
+    with importing('publish_tf needs tf2_msgs (apt install ros-$ROS_DISTRO-tf2-msgs): install it, '
+                   'or set publish_tf: false'):
         return topics.TF.message
-    except ImportError as error:
-        raise ConfigError('publish_tf needs tf2_msgs (apt install ros-$ROS_DISTRO-tf2-msgs): '
-                          f'install it, or set publish_tf: false ({error})') from error
 
 
 def main(args=None) -> None:

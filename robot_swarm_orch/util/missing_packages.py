@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Builds the pip command that installs a missing package into the running Python."""
 
+from contextlib import contextmanager
 from pathlib import Path
 import sys
 import sysconfig
+from typing import Iterator
 
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.dependencies import DEPENDENCIES, needed_for
 from robot_swarm_orch.util.installed_versions import installed
 
@@ -20,6 +23,15 @@ With `--user` nothing of the distribution's is touched, though the other flag so
 # that ROS runs on has the packages of these features.
 _ONLY_FROM_PIP = needed_for('camera', 'ray', 'training')
 _REQUIREMENTS = {one.name: one.requirement for one in DEPENDENCIES if one not in _ONLY_FROM_PIP}
+
+
+@contextmanager
+def importing(advice: str) -> Iterator[None]:
+    """Turn a failed import of an optional package into a ConfigError that says how to get it."""
+    try:
+        yield
+    except ImportError as error:
+        raise ConfigError(f'{advice} ({error})') from error
 
 
 def pip_install(packages: str, replacing_in: str = '') -> str:

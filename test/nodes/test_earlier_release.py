@@ -135,11 +135,11 @@ def test_polled_and_called_back_readers_hear_an_earlier_release():
         heard, node = [], quiet_node(client.node, 'polled', '/')
         inbox = Endpoints(client.node, 'north', Traffic()).inbox(node, topics.FLEET_STATUS)
         client.subscribe(topics.FLEET_STATUS, heard.append)
-        out = client.publisher(topics.FLEET_STATUS)
+        out = client.endpoints.outlet(client.node, topics.FLEET_STATUS)
         end_s = time.monotonic() + 20.0
         polled = []
         while not (heard and polled) and time.monotonic() < end_s:
-            out.publish(data)
+            out.send(data)
             client.wait(0.1)
             polled += inbox.all()
         assert holds(heard[0], fields) and holds(polled[0], fields)

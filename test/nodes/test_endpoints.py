@@ -5,6 +5,7 @@
 import time
 from types import SimpleNamespace
 
+from free_domains import free_domain
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -29,7 +30,7 @@ pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 def context():
     """Return a context of its own."""
     made = rclpy.Context()
-    made.init()
+    made.init(domain_id=free_domain())
     yield made
     made.try_shutdown()
 
@@ -174,7 +175,8 @@ def test_an_old_word_is_no_news_to_who_has_heard_a_newer_one():
     def inbox():
         queue = []
         return SimpleNamespace(queue=queue, qos=profile(topics.LOAD_STATE), has_news=True,
-                               all_told=lambda: [queue.pop(0) for _ in range(len(queue))])
+                               all_told=lambda: [queue.pop(0) for _ in range(len(queue))],
+                               handle=None)
 
     def word(name, sent_ns):
         return name, {'source_timestamp': sent_ns, 'publication_sequence_number': sent_ns}

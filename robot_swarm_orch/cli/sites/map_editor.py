@@ -10,6 +10,7 @@ import webbrowser
 from robot_swarm_orch.cli.arguments import a_count
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.missing_packages import importing
 
 _LOOK_S = 0.5
 
@@ -36,13 +37,11 @@ def add_edit(acts: Subcommands) -> None:
 
 def _edit(options: argparse.Namespace) -> int:
     """Serve until it is interrupted."""
-    try:
+    from robot_swarm_orch.gateway.packages import HOW_TO_GET
+    with importing(HOW_TO_GET):
         from robot_swarm_orch.gateway.editor_server import EditorServer
         from robot_swarm_orch.gateway.routes.site_editor import SizingCompute
         from robot_swarm_orch.gateway.server import WebServer
-    except ImportError as error:
-        from robot_swarm_orch.gateway.packages import HOW_TO_GET
-        raise ConfigError(f'{HOW_TO_GET} ({error})') from error
     path = Path(options.file)
     if path.suffix.lower() not in ('.yaml', '.yml'):
         raise ConfigError(f'{path} is not a site file (.yaml): convert it with `swarm map import '

@@ -10,7 +10,6 @@ status of the command.
 import asyncio
 from dataclasses import replace
 from functools import partial
-import getpass
 from math import inf
 import sys
 from typing import Any, Callable, Coroutine, Iterator, List, Optional, Sequence
@@ -25,11 +24,12 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import (  # noqa: F401: released names
     Connection, on_domain, sites_on, where_else)
 from robot_swarm_orch.nodes.client.probing import key_problem
-from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.qos import profile
+from robot_swarm_orch.nodes.process.signed_endpoints import user_name
 from robot_swarm_orch.types import FleetView
 
 _LOOK_EVERY_S = 0.02
@@ -63,19 +63,11 @@ class FleetClient(Connection):
         self._resources.callback(self._executor.shutdown, timeout_sec=1.0)
         self._has_clock: Optional[bool] = None
 
-    def publisher(self, topic, **parts):
-        """Return a publisher on a topic of the table."""
-        return self.node.create_publisher(
-            topic.message, topic.name(site=self.site_id, **parts), profile(topic))
-
     def subscribe(self, topic, callback):
         """Listen on a topic of the table."""
         def on_bytes(data):
-            try:
-                msg = message_of(data, topic.message)
-            except RuntimeError:  # as the middleware would: what is no such message is not heard
-                return
-            callback(msg)
+            if (msg := self.wire.hear(read_message, data, topic.message)) is not None:
+                callback(msg)
         self.node.create_subscription(topic.message, topic.name(site=self.site_id), on_bytes,
                                       profile(topic), raw=True)
 
@@ -235,7 +227,4 @@ class FleetClient(Connection):
 
 def operator() -> str:
     """Return who acts, for the record."""
-    try:
-        return getpass.getuser()
-    except (ImportError, KeyError, OSError):
-        return 'operator'
+    return user_name() or 'operator'

@@ -8,7 +8,6 @@ what is latched is asked for reliably. Of each robot's reports the newest one is
 read when a picture is made: a hundred robots cost a few percent of a core.
 """
 
-from contextlib import suppress
 from functools import partial
 import time
 from types import SimpleNamespace
@@ -21,7 +20,7 @@ from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -72,12 +71,11 @@ class Lookout:
         self._endpoints = Endpoints(node, site_id, Traffic(), guard)
         self._inbox = partial(self._endpoints.tap, node)
         self._began_s = self._clock.timeout_s()
-        fleet = {key: self._inbox(topic) for key, topic in (
+        self._in = SimpleNamespace(**{key: self._inbox(topic) for key, topic in (
             ('reports', topics.ROBOT_REPORT), ('leases', topics.LEASE),
             ('views', topics.FLEET_STATUS), ('statuses', topics.TASK_STATUS),
             ('health', topics.DIAGNOSTICS), ('sites', topics.SITE),
-            ('robot_stops', topics.ROBOT_STOPS), ('fleet_stops', topics.FLEET_STOPS))}
-        self._in = SimpleNamespace(**fleet)
+            ('robot_stops', topics.ROBOT_STOPS), ('fleet_stops', topics.FLEET_STOPS))})
         self._presence_in = self._inbox(topics.PRESENCE) if presence else None
         self._safety_in, self._grants_in = {}, {}
         self._reports, self._offsets, self._boots = {}, {}, {}
@@ -169,8 +167,8 @@ class Lookout:
         for data in self._in.reports.all_raw():
             self._hear_report(data, now_s, ros_s)
         for data in self._in.leases.all_raw():
-            with suppress(RuntimeError):  # no such message
-                self._hear_lease(message_of(data, topics.LEASE.message), now_s, ros_s)
+            if (msg := self.wire.hear(fields_of, data, topics.LEASE.message)) is not None:
+                self._hear_lease(msg, now_s, ros_s)
                 self._lease_bytes = data
         for view in self.wire.hear_all(self.wire.read_view, self._in.views.all()):
             self._reign.hear_view(view)
@@ -190,11 +188,9 @@ class Lookout:
         self._hear_robots(ros_s)
 
     def _hear_report(self, data, now_s, ros_s):
-        try:
-            stamp_s, robot, boot_id = head(data)
-        except WireError:
-            self.wire.counters.refuse('RobotReport.bytes')
+        if (found := self.wire.hear(head, data)) is None:
             return
+        stamp_s, robot, boot_id = found
         self._reports[robot] = (data, now_s)
         self._note_offset(robot, ros_s - stamp_s)
         boots = self._boots.setdefault(robot, [])
@@ -308,8 +304,7 @@ class Lookout:
         hashes = {report.site_hash for report in reports.values()}
         if self._view is not None:
             hashes.add(self._view.site_hash)
-        msg = self._in.sites.newest()
-        word = None if msg is None else self.wire.hear(self.wire.read_site, msg)
+        word = self.wire.hear_newest(self.wire.read_site, self._in.sites)
         if word is not None and (self._site is None or self._site.hash != word.hash):
             self._site = site_of(word.now, word.before)
         return self._site if self._site is not None and hashes == {self._site.hash} else None

@@ -28,8 +28,9 @@ from robot_swarm_orch.nodes.messages.simulation_wire import write_control
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.nodes.process.rclpy_internals import Wakeup
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
-from robot_swarm_orch.nodes.process.wait_set import WaitSet, Wakeup
+from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.simtime.state import Control
 from robot_swarm_orch.util.precedence import PRECEDENCE
 

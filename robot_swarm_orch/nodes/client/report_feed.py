@@ -4,11 +4,10 @@
 
 from collections import deque
 from math import inf
-from typing import Deque, Dict, Iterable, List, Optional, Tuple
+from typing import Deque, Iterable, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
-from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -76,11 +75,5 @@ class ReportFeed:
 
     def _decode(self, received: Iterable[bytes]) -> List[Report]:
         wire = self._wire
-        newest: Dict[str, bytes] = {}
-        for data in received:
-            try:
-                newest[head(data)[1]] = data
-            except WireError:
-                wire.counters.refuse('RobotReport.bytes')
-        reports = (wire.hear(wire.read_report_bytes, data) for data in newest.values())
-        return [report for report in reports if report is not None]
+        newest = dict(wire.hear_all(lambda data: (head(data)[1], data), received))
+        return list(wire.hear_all(wire.read_report_bytes, newest.values()))

@@ -11,7 +11,7 @@ of its topic.
 
 from struct import error as StructError
 from types import MappingProxyType
-from typing import Mapping
+from typing import Callable, Mapping
 
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
@@ -22,30 +22,22 @@ from robot_swarm_orch.security.message_authentication import Proof, Rule
 from robot_swarm_orch.security.roster import ROLES
 
 
-def _third_text(data: bytes, at: int) -> str:
-    """Return the third of the texts that follow each other in a message, '' if there is none."""
-    try:
-        return string_at(data, aligned(behind_string(data, behind_string(data, at)), 4)).decode()
-    except (StructError, UnicodeDecodeError):
-        return ''
+def _sender(at: int, before: int) -> Callable[[bytes], str]:
+    """Return what finds the text behind so many others from an offset, '' if there is none."""
+    def find(data: bytes) -> str:
+        try:
+            start = at
+            for _ in range(before):
+                start = behind_string(data, start)
+            return string_at(data, aligned(start, 4)).decode()
+        except (StructError, UnicodeDecodeError):
+            return ''
+    return find
 
 
-def _who_reports(data: bytes) -> str:
-    """Return the robot of a message that begins with header, site_id, robot_id."""
-    return _third_text(data, FRAME_AT)
-
-
-def _who_asks(data: bytes) -> str:
-    """Return the robot of a message that begins with header, robot_id."""
-    try:
-        return string_at(data, aligned(behind_string(data, FRAME_AT), 4)).decode()
-    except (StructError, UnicodeDecodeError):
-        return ''
-
-
-def _who_votes(data: bytes) -> str:
-    """Return the sender of a RaftMessage."""
-    return _third_text(data, HEADER_AT)
+_who_reports = _sender(FRAME_AT, 2)  # header, site_id, robot_id
+_who_asks = _sender(FRAME_AT, 1)  # header, robot_id
+_who_votes = _sender(HEADER_AT, 2)  # the sender of a RaftMessage
 
 
 def _ends_no_later_stop(data: bytes) -> bool:

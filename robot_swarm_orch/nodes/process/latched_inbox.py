@@ -14,7 +14,6 @@ from typing import Any, Callable, Deque, List, Tuple, Union
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
-from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionHandle
 from std_msgs.msg import Bool
 
 
@@ -30,29 +29,16 @@ def heard_from_all(inbox: Callable[..., Inbox], node: Node, message: type, name:
 class LatchedInbox:
     """Two subscriptions that are read as one; a word that comes by both is given once."""
 
-    __slots__ = ('_kept', '_live', '_unpaired', '_newest_ns', '_is_doubtful')
+    __slots__ = ('parts', 'handle', 'qos', '_kept', '_live',
+                 '_unpaired', '_newest_ns', '_is_doubtful')
 
     def __init__(self, kept: Inbox, live: Inbox):
         """Take two inboxes on one topic: with history, and without."""
-        self._kept, self._live = kept, live
+        self.parts = self._kept, self._live = kept, live
+        self.handle, self.qos = live.handle, live.qos  # of the one that hears every publisher
         self._unpaired: List[Deque[Tuple[int, int]]] = [
             deque(maxlen=4 * kept.qos.depth) for _ in range(2)]
         self._newest_ns, self._is_doubtful = 0, False
-
-    @property
-    def handle(self) -> SubscriptionHandle:
-        """Return rcl's subscription that hears every publisher."""
-        return self._live.handle
-
-    @property
-    def parts(self) -> Tuple[Inbox, Inbox]:
-        """Return the subscriptions that this consists of."""
-        return self._kept, self._live
-
-    @property
-    def qos(self) -> QoSProfile:
-        """Return what is asked of publishers at least."""
-        return self._live.qos
 
     def _take(self, part: Inbox) -> List[Tuple[bool, int, Any]]:
         """

@@ -8,13 +8,14 @@ exit code 2 (`running.py`). Configure builds, activate lets robots move, deactiv
 them safely, cleanup takes everything down.
 """
 
+from contextlib import ExitStack
 from dataclasses import replace
 import gc
 from math import inf
 import os
 import resource
 import time
-from typing import Sequence
+from typing import Any, Callable, Optional, Sequence
 
 from diagnostic_msgs.msg import DiagnosticArray, DiagnosticStatus, KeyValue
 from rcl_interfaces.msg import SetParametersResult
@@ -27,7 +28,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.params import (
     check_ids, declare, HostParams, LIVE_PARAMETERS, take_own)
 from robot_swarm_orch.nodes.process.bond import bond_of
-from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
+from robot_swarm_orch.nodes.process.clock import FollowerClock, ObserverClock, SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
@@ -58,10 +59,10 @@ class Host(LifecycleNode):
     """
     The one lifecycle node of a process.
 
-    A subclass gives `build` (make endpoints, and a timer or a `pulse`), `dismantle` (take them
-    down). It may give `stop_safely` (called by deactivate and error) and what is to be said of it:
-    `health`, `troubles`, `samples`, `robot_statuses`, `words`. The flag `active` says whether the
-    robots may move.
+    A subclass gives `build`, which makes endpoints and a `pulse` or timer, and enters into
+    `resources` whatever else must be closed. It may give `stop_safely` (called by deactivate and
+    error) and its status: `health`, `troubles`, `samples`, `robot_statuses`, `words`. The flag
+    `active` says whether the robots may move.
     """
 
     def __init__(self, name: str, map_frame: str = 'map'):
@@ -89,7 +90,9 @@ class Host(LifecycleNode):
         self.steady = Clock(clock_type=ClockType.STEADY_TIME)
         self.clock = SteadyClock(self._ros_clock_ns)
         self.run = 0  # resets of the simulation that `build` has seen
-        self.pulse = self._clock_node = None
+        self.pulse: Any = None
+        self._clock_node = None
+        self.resources = ExitStack()  # closed in reverse order by a cleanup
         self._troubles = Troubles(self.wire)
         self.event_log = EventLog(self.get_fully_qualified_name().lstrip('/'),
                                   self.shared.log_format)
@@ -105,6 +108,9 @@ class Host(LifecycleNode):
     signs = True
     """Whether it says or decides anything that is signed in a fleet with keys."""
 
+    only_observes = False
+    """Whether it follows a simulator's clock without being waited for, and ticks in real time."""
+
     uses_frames = False
     """Whether it receives and flushes `endpoints.frames` in a simulated fleet that has frames."""
 
@@ -117,7 +123,10 @@ class Host(LifecycleNode):
         raise NotImplementedError
 
     def dismantle(self) -> None:
-        """Take down what `build` made, beyond the endpoints."""
+        """Take down what `build` made."""
+        self.resources.close()
+        self.endpoints.close()
+        self.pulse = None
 
     def stop_safely(self) -> None:
         """Bring everything that moves to rest."""
@@ -133,6 +142,8 @@ class Host(LifecycleNode):
 
     def make_clock(self, node, endpoints: Endpoints) -> SteadyClock:
         """Return the clock of this process; its endpoints outlive a cleanup."""
+        if self.only_observes:
+            return ObserverClock(node, endpoints, self.wire, self.clock.ros_ns)
         if not self.shared.simulation_time:
             return self.clock
         return FollowerClock(node, endpoints, self.wire, self.get_fully_qualified_name())
@@ -190,7 +201,7 @@ class Host(LifecycleNode):
     def restart(self) -> None:
         """Start from empty state, because the simulation was reset."""
         self.get_logger().info('the simulation was reset: starting from empty state')
-        self._take_down()
+        self.dismantle()
         for counted in (self.metrics.counters, self.metrics.histograms,
                         self.wire.counters.refused):
             counted.clear()
@@ -220,10 +231,11 @@ class Host(LifecycleNode):
             if not self.shared.autostart:
                 self.get_logger().fatal(f'cannot configure: {error}')
             self.clock.acknowledge(inf)
-            self._take_down()
+            self.dismantle()
             return TransitionCallbackReturn.FAILURE
         if self._health is None:
-            self._health = self.endpoints_of_host().outlet(self, topics.DIAGNOSTICS)
+            self._health = Endpoints(self, self.site_id, self.traffic).outlet(
+                self, topics.DIAGNOSTICS)
             self.create_timer(HEALTH_PERIOD_S, self.tell_health, clock=self.steady)
         self.traffic.settled = True
         # Collections that search everything take longer than a control or consensus tick.
@@ -257,21 +269,26 @@ class Host(LifecycleNode):
         But the events executor empties all subscriptions of its nodes, so then it is another one,
         remapped as the process's `arguments` say.
         """
-        if self.shared.executor != 'events':
-            return self
+        if self.shared.executor == 'events':
+            return self.open_node(f'_{self.get_name()}_io', self.get_namespace(),
+                                  remappings(arguments))
+        self.resources.callback(self.endpoints.close)
+        return self
+
+    def open_node(self, name: str, namespace: str, arguments: Optional[Sequence[str]] = None):
+        """Return a `quiet_node`, which a cleanup destroys after all endpoints."""
+        node = quiet_node(self, name, namespace, arguments)
         self.traffic.opened()
-        return quiet_node(self, f'_{self.get_name()}_io', self.get_namespace(),
-                          remappings(arguments))
+        self.resources.callback(self.traffic.opened, -1)
+        self.resources.callback(node.destroy_node)
+        self.resources.callback(self.endpoints.close)
+        return node
 
-    def close_io(self, node) -> None:
-        """Take down what `open_io` returned, once its endpoints are closed."""
-        if node is not self:
-            node.destroy_node()
-            self.traffic.opened(-1)
-
-    def endpoints_of_host(self) -> Endpoints:
-        """Return the maker of endpoints that outlive a cleanup."""
-        return Endpoints(self, self.site_id, self.traffic)
+    def open_timer(self, period_s: float, callback: Callable[[], None]):
+        """Return a timer on the steady clock, which a cleanup destroys."""
+        timer = self.create_timer(period_s, callback, clock=self.steady)
+        self.resources.callback(self.destroy_timer, timer)
+        return timer
 
     def on_activate(self, state) -> TransitionCallbackReturn:
         """Let robots move."""
@@ -293,7 +310,7 @@ class Host(LifecycleNode):
         self._end_bond()
         self.stop_safely()
         self.clock.acknowledge(inf)
-        self._take_down()
+        self.dismantle()
         return SUCCESS
 
     def change_site(self, site) -> None:
@@ -316,11 +333,6 @@ class Host(LifecycleNode):
     def on_error(self, state) -> TransitionCallbackReturn:
         """Stop safely; the node may be configured again."""
         return self.on_cleanup(state)
-
-    def _take_down(self):
-        self.dismantle()
-        self.endpoints.close()
-        self.pulse = None
 
     # -- health ---------------------------------------------------------------------------------
 

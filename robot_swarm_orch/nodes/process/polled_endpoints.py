@@ -78,7 +78,7 @@ class Traffic:
 class Outlet:
     """A counted publisher."""
 
-    __slots__ = ('_publisher', '_publish', '_publish_raw', '_handle', '_traffic', '_size',
+    __slots__ = ('name', '_publisher', '_publish', '_publish_raw', '_handle', '_traffic', '_size',
                  '_count')
 
     def __init__(self, node: Node, message: type, name: str, qos: QoSProfile,
@@ -88,6 +88,7 @@ class Outlet:
             message, name, qos, callback_group=POLLED,
             event_callbacks=PublisherEventCallbacks(use_default_callbacks=False))
         self._handle = PublisherHandle(self._publisher)
+        self.name = self._handle.topic_name()  # the full one
         self._publish, self._publish_raw = self._handle.publish, self._handle.publish_raw
         self._traffic = traffic
         self._size = self._count = 0
@@ -108,11 +109,6 @@ class Outlet:
         self._publish(msg)
 
     @property
-    def name(self) -> str:
-        """Return the full name of the topic."""
-        return self._handle.topic_name()
-
-    @property
     def listeners(self) -> int:
         """Return how many subscriptions there are to this publisher."""
         return self._publisher.get_subscription_count()
@@ -131,8 +127,8 @@ def _nobody(_: object) -> None:
 class Inbox:
     """A counted subscription, read when the caller has time."""
 
-    __slots__ = ('message', 'has_news', '_subscription', '_take', '_handle', '_traffic', '_size',
-                 '_count', '_limit')
+    __slots__ = ('message', 'has_news', 'handle', 'name', 'qos', '_subscription', '_take',
+                 '_traffic', '_size', '_count', '_limit')
 
     def __init__(self, node: Node, message: type, name: str, qos: QoSProfile,
                  traffic: Traffic):
@@ -142,8 +138,9 @@ class Inbox:
         self._subscription = node.create_subscription(
             message, name, _nobody, qos, callback_group=POLLED,
             event_callbacks=SubscriptionEventCallbacks(use_default_callbacks=False))
-        self._handle = SubscriptionHandle(self._subscription)
-        self._take = self._take_grown if message.__name__ in GROWN else self._handle.take
+        self.handle = SubscriptionHandle(self._subscription)
+        self.name, self.qos = self.handle.topic_name(), self._subscription.qos_profile
+        self._take = self._take_grown if message.__name__ in GROWN else self.handle.take
         self._traffic = traffic
         self._size = self._count = 0
         # A flood must not hold a tick up: no more than the queue held when reading began, twice.
@@ -152,23 +149,13 @@ class Inbox:
 
     def _take_grown(self, message: type, raw: bool) -> Optional[Tuple[Any, Any]]:
         """Take a message as rcl does, also one of an earlier release."""
-        taken = self._handle.take(message, True)
+        taken = self.handle.take(message, True)
         if raw or taken is None:
             return taken
         try:
             return message_of(taken[0], message), taken[1]
         except RuntimeError:
             return None
-
-    @property
-    def handle(self) -> SubscriptionHandle:
-        """Return rcl's subscription, to wait for."""
-        return self._handle
-
-    @property
-    def name(self) -> str:
-        """Return the full name of the topic."""
-        return self._handle.topic_name()
 
     def verified(self, data: bytes) -> Optional[bytes]:
         """Return a message that came by another path, None if this subscription rejects it."""
@@ -179,77 +166,38 @@ class Inbox:
         """Return the subscriptions that this consists of."""
         return (self,)
 
-    @property
-    def qos(self) -> QoSProfile:
-        """Return what is asked of publishers."""
-        return self._subscription.qos_profile
-
     def newest(self) -> Any:
         """Return the newest message, None when nothing new was heard."""
-        if not self.has_news:
-            return None
-        result, message, take = None, self.message, self._take
-        for _ in range(self._limit):
-            taken = take(message, False)
-            if taken is None:
-                break
-            result = taken[0]
-            self._note(result)
-        return result
+        found = self.has_news and self.all_told()
+        return found[-1][0] if found else None
 
     def newest_bytes(self) -> Optional[bytes]:
         """Return the newest message as it was serialized, None when nothing new was heard."""
-        if not self.has_news:
-            return None
-        result, message, take, traffic = None, self.message, self._take, self._traffic
-        for _ in range(self._limit):
-            taken = take(message, True)
-            if taken is None:
-                break
-            result = taken[0]
-            traffic.heard += 1
-            traffic.bytes_heard += len(result)
-        return result
+        found = self.has_news and self.all_raw()
+        return found[-1] if found else None
 
     def all(self, most: int = 0) -> List[Any]:
         """Return all new messages, oldest first; no more than `most`, if given."""
-        if not self.has_news:
-            return []
-        result, message, take = [], self.message, self._take
-        for _ in range(most or self._limit):
-            taken = take(message, False)
-            if taken is None:
-                break
-            result.append(taken[0])
-        if result:
-            self._note(result[0], len(result))
-        return result
+        return [msg for msg, _ in self.all_told(most)] if self.has_news else []
 
-    def all_told(self) -> List[Tuple[Any, Any]]:
+    def all_told(self, most: int = 0) -> List[Tuple[Any, Any]]:
         """Return (message, what the middleware tells of it) of all new ones, oldest first."""
-        if not self.has_news:
-            return []
         result: List[Tuple[Any, Any]] = []
-        taken = self._take(self.message, False)
-        while taken is not None and len(result) < self._limit:
-            self._note(taken[0])
+        left = self.has_news and (most or self._limit)
+        while len(result) < left and (taken := self._take(self.message, False)) is not None:
             result.append(taken)
-            taken = self._take(self.message, False)
+        if result:
+            self._note(result[0][0], len(result))
         return result
 
     def all_raw(self, most: int = 0) -> List[bytes]:
         """Return all new messages as serialized bytes, oldest first; `most` as in `all`."""
-        if not self.has_news:
-            return []
         result: List[bytes] = []
-        message, take = self.message, self._take
-        for _ in range(most or self._limit):
-            taken = take(message, True)
-            if taken is None:
-                break
+        left, traffic = self.has_news and (most or self._limit), self._traffic
+        while len(result) < left and (taken := self._take(self.message, True)) is not None:
             result.append(taken[0])
-        self._traffic.heard += len(result)
-        self._traffic.bytes_heard += sum(map(len, result))
+            traffic.heard += 1
+            traffic.bytes_heard += len(taken[0])
         return result
 
     def discard(self) -> int:
@@ -261,7 +209,7 @@ class Inbox:
         self._traffic.bytes_heard += count * self._size
         return count
 
-    def _note(self, msg: Any, count: int = 1) -> None:
+    def _note(self, msg: Any, count: int) -> None:
         """Count messages heard; one in 64 is measured."""
         if not self._count or (self._count & SAMPLE_MASK) + count > SAMPLE_MASK:
             self._size = len(serialize_message(msg))
@@ -271,6 +219,6 @@ class Inbox:
 
     def close(self, node: Node) -> None:
         """Destroy the subscription."""
-        self._handle.release()
+        self.handle.release()
         node.destroy_subscription(self._subscription)
         self._traffic.opened(-1)

@@ -51,22 +51,17 @@ def overridden_qos(host: Node, topic: Topic, direction: str, site: str,
 
 def _set_policy(host: Node, result: QoSProfile, policy: str, parameter: str) -> None:
     """Set one policy of a profile to the value of its parameter."""
-    value = _policy(host, parameter, getattr(result, policy))
+    if not host.has_parameter(parameter):
+        default = getattr(result, policy)
+        try:
+            host.declare_parameter(
+                parameter, default.name.lower() if policy in _ENUMS else default,
+                ParameterDescriptor(read_only=True, description='QoS policy of this topic; see '
+                                    'docs/reference/topics.md'))
+        except ParameterException as error:
+            raise ConfigError(str(error)) from error
+    value = host.get_parameter(parameter).value
     try:
         setattr(result, policy, _ENUMS[policy][value.upper()] if policy in _ENUMS else value)
     except (KeyError, ValueError) as error:
         raise ConfigError(f'parameter {parameter} is {value!r}: {error}') from error
-
-
-def _policy(host: Node, parameter: str, default: Any) -> Any:
-    """Declare one policy as a parameter, unless it is, and return its value."""
-    if not host.has_parameter(parameter):
-        plain = default if isinstance(default, int) and not hasattr(default, 'name') \
-            else default.name.lower()
-        try:
-            host.declare_parameter(parameter, plain, ParameterDescriptor(
-                description='QoS policy of this topic; see docs/reference/topics.md',
-                read_only=True))
-        except ParameterException as error:
-            raise ConfigError(str(error)) from error
-    return host.get_parameter(parameter).value

@@ -98,13 +98,13 @@ class ClientHandle(PinnedHandle):
         self.take: Callable[[type], Tuple[Any, Any]] = self._rcl.take_response
 
 
-class GuardCondition:
-    """Wakes a `Poller` from another thread."""
+class Wakeup:
+    """`ring()` wakes a `Poller` from another thread, now or as soon as it waits again."""
 
     def __init__(self, context: Context):
         """Create one in a context."""
         self._rcl = _rclpy.GuardCondition(context.handle)
-        self.trigger: Callable[[], None] = self._rcl.trigger_guard_condition
+        self.ring: Callable[[], None] = self._rcl.trigger_guard_condition
 
 
 class Poller:
@@ -112,7 +112,7 @@ class Poller:
 
     def __init__(self, context: Context, subscriptions: Iterable[Handle],
                  services: Iterable[Handle] = (), clients: Iterable[Handle] = (),
-                 guards: Iterable[GuardCondition] = ()):
+                 guards: Iterable[Wakeup] = ()):
         """Create the wait set, with room for one more subscription."""
         heard, served, called, woken = (
             [one._rcl for one in kind] for kind in (subscriptions, services, clients, guards))

@@ -14,7 +14,7 @@ from robot_swarm_orch.nodes.process.rclpy_internals import ClientHandle, Service
 class CallInbox:
     """A service that is read when the caller has time, and answered when the answer is known."""
 
-    __slots__ = ('is_quiet', '_service', '_handle', '_type', '_traffic')
+    __slots__ = ('is_quiet', '_service', 'handle', '_type', '_traffic')
 
     def __init__(self, node: Node, service_type: Any, name: str, qos: QoSProfile,
                  traffic: Traffic):
@@ -23,14 +23,9 @@ class CallInbox:
         self.is_quiet = False  # whoever waited for calls has seen none: spares the next look
         self._service = node.create_service(service_type, name, _no_answer, qos_profile=qos,
                                             callback_group=POLLED)
-        self._handle = ServiceHandle(self._service)
+        self.handle = ServiceHandle(self._service)
         self._traffic = traffic
         traffic.opened(2)
-
-    @property
-    def handle(self) -> ServiceHandle:
-        """Return rcl's service, to wait for."""
-        return self._handle
 
     def requests(self, most: float = inf) -> List[Tuple[object, Any]]:
         """Return (ticket, request) of all new calls, oldest first; no more than `most`."""
@@ -38,7 +33,7 @@ class CallInbox:
             self.is_quiet = False
             return []
         result: List[Tuple[object, Any]] = []
-        take = self._handle.take
+        take = self.handle.take
         while len(result) < most:
             request, ticket = take(self._type.Request)
             if request is None:
@@ -54,7 +49,7 @@ class CallInbox:
 
     def close(self, node: Node) -> None:
         """Destroy the service."""
-        self._handle.release()
+        self.handle.release()
         node.destroy_service(self._service)
         self._traffic.opened(-2)
 
@@ -62,7 +57,7 @@ class CallInbox:
 class Caller:
     """A service of others, called without waiting; answers are read when the caller has time."""
 
-    __slots__ = ('_client', '_handle', '_type', '_traffic')
+    __slots__ = ('_client', 'handle', '_type', '_traffic')
 
     def __init__(self, node: Node, service_type: Any, name: str, qos: QoSProfile,
                  traffic: Traffic):
@@ -70,14 +65,9 @@ class Caller:
         self._type = service_type
         self._client = node.create_client(service_type, name, qos_profile=qos,
                                           callback_group=POLLED)
-        self._handle = ClientHandle(self._client)
+        self.handle = ClientHandle(self._client)
         self._traffic = traffic
         traffic.opened(2)
-
-    @property
-    def handle(self) -> ClientHandle:
-        """Return rcl's client, to wait for."""
-        return self._handle
 
     @property
     def is_met(self) -> bool:
@@ -87,12 +77,12 @@ class Caller:
     def call(self, request: Any) -> int:
         """Send a request to all who serve it; return the number that its answers have."""
         self._traffic.sent += 1
-        return self._handle.send(request)
+        return self.handle.send(request)
 
     def answers(self) -> List[Tuple[int, Any]]:
         """Return (number, answer) of all that have come, oldest first."""
         result: List[Tuple[int, Any]] = []
-        take = self._handle.take
+        take = self.handle.take
         while True:
             header, answer = take(self._type.Response)
             if header is None:
@@ -102,7 +92,7 @@ class Caller:
 
     def close(self, node: Node) -> None:
         """Destroy the client."""
-        self._handle.release()
+        self.handle.release()
         node.destroy_client(self._client)
         self._traffic.opened(-2)
 

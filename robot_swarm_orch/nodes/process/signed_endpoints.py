@@ -19,7 +19,7 @@ import os
 import secrets
 import time
 from types import MappingProxyType
-from typing import Any, Callable, Iterator, List, Mapping, Optional, Sequence, Tuple
+from typing import Any, Callable, List, Mapping, Optional, Sequence, Tuple
 
 from rcl_interfaces.msg import SetParametersResult
 from rclpy.node import Node
@@ -50,6 +50,8 @@ ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim
 
 NO_KEYS = ('this fleet accepts only signed calls: set SWARM_KEYS or the parameter `fleet_keys` to '
            'your key (docs/how_to/authentication.md)')
+
+_CHANGING = ('ChangeState', 'SetParameters', 'SetParametersAtomically')
 
 _Parts = Mapping[str, str]
 
@@ -159,7 +161,7 @@ class SignedInbox(Inbox):
         super().__init__(node, message, name, QoSProfile(
             history=qos.history, depth=max(DEPTH, qos.depth), reliability=qos.reliability,
             durability=qos.durability), traffic)
-        self._open, self._take_raw = open_, self._handle.take
+        self._open, self._take_raw = open_, self.handle.take
         self._take = self._take_sealed
 
     def verified(self, data: bytes) -> Optional[bytes]:
@@ -281,30 +283,24 @@ def guarded(node: Node, place: str, wire: Wire, kind: str, names: Sequence[str])
     Calls by which anybody may change a node of ROS have no seal, so none of them counts.
     """
     guard = Guard(KeyFiles(place, wire.site_id, names, kind, ROLES.get(kind, 'robot')), wire)
-    for service in _changing(node):
-        service.callback = _refuse
+    for service in node.services:
+        if service.srv_type.__name__ in _CHANGING:
+            service.callback = _refuse
     return guard
 
 
 def guard_of_user(wire: Wire) -> Optional[Guard]:
     """Return the guard of a program that a person runs, None without `SWARM_KEYS`; ConfigError."""
     place = os.environ.get(KEYS, '')
-    return Guard(KeyFiles(place, wire.site_id, usual=_user()), wire) if place else None
+    return Guard(KeyFiles(place, wire.site_id, usual=user_name()), wire) if place else None
 
 
-def _user() -> str:
+def user_name() -> str:
+    """Return the name of who runs this process, '' if it is unknown."""
     try:
         return getpass.getuser()
     except (ImportError, KeyError, OSError):
         return ''
-
-
-def _changing(node: Node) -> Iterator[Any]:
-    """Yield the services of ROS by which anybody may change a node."""
-    for service in node.services:
-        if service.srv_type.__name__ in ('ChangeState', 'SetParameters',
-                                         'SetParametersAtomically'):
-            yield service
 
 
 def _refuse(request: Any, response: Any) -> Any:

@@ -44,8 +44,7 @@ class SiteWatch:
         if now_s < self._due_s:
             return None
         self._due_s = now_s + _PERIOD_S
-        msg = self._inbox.newest()
-        word = None if msg is None else self._wire.hear(self._wire.read_site, msg)
+        word = self._wire.hear_newest(self._wire.read_site, self._inbox)
         self.word = word or self.word
         if word is not None and word.hash not in (self._hash, self._coming):
             self._coming = word.hash

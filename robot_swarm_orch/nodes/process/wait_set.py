@@ -6,20 +6,8 @@ from typing import Iterable, Optional, Sequence
 
 from rclpy.context import Context
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
-from robot_swarm_orch.nodes.process.rclpy_internals import GuardCondition, Poller
+from robot_swarm_orch.nodes.process.rclpy_internals import Poller, Wakeup
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
-
-
-class Wakeup:
-    """Wakes ears from another thread."""
-
-    def __init__(self, context: Context):
-        """Make one for the ears of a context."""
-        self.handle = GuardCondition(context)
-
-    def ring(self) -> None:
-        """Let the ears wake up, now or as soon as they wait again."""
-        self.handle.trigger()
 
 
 class WaitSet:
@@ -34,7 +22,7 @@ class WaitSet:
         self.is_called = False  # whether the last wait found a call
         self._poller = Poller(
             context, (inbox.handle for inbox in inboxes), (desk.handle for desk in self._desks),
-            (caller.handle for caller in self._callers), () if bell is None else (bell.handle,))
+            (caller.handle for caller in self._callers), () if bell is None else (bell,))
 
     def wait(self, for_s: float, also: Optional[Inbox] = None) -> bool:
         """Wait up to `for_s`; return whether there is a message. One in `also` only wakes."""

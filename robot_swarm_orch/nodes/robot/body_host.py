@@ -8,6 +8,7 @@ so.
 """
 
 from collections import Counter
+from contextlib import closing, ExitStack
 from dataclasses import replace
 import os
 from typing import Any, Dict, Generic, Iterable, List, Mapping, Optional, Tuple, TypeVar
@@ -22,7 +23,6 @@ from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJourn
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
@@ -50,7 +50,6 @@ class BodyHost(Host, Generic[Robot]):
     _config: RobotConfig  # missing until the parameters are declared
     _robots: Tuple[str, ...] = ()
     _data_dir = ''
-    pulse: Any
     follows_simulation = False
     """Whether this kind of node can host robots on simulation time."""
 
@@ -65,13 +64,8 @@ class BodyHost(Host, Generic[Robot]):
         check(self.follows_simulation or not self.shared.simulation_time, REAL_ROBOTS)
         self._arguments = list(arguments)
         self._hosted: List[Robot] = []
-        self._nodes: List[Node] = []
-        self._journals: List[SharedJournal] = []
         self._memories: Dict[str, Journal] = {}  # without `_data_dir`: outlive a cleanup
         self._timer: Optional[Timer] = None
-        self._keeper: Optional[LatchKeeper] = None
-        self._io: Optional[Node] = None
-        self._glance: Any = None
         self._statuses = RobotStatuses(self.limits)
 
     # -- what subclasses give -------------------------------------------------------------------
@@ -108,12 +102,15 @@ class BodyHost(Host, Generic[Robot]):
 
     def build(self) -> None:
         """Make the robots with all their endpoints, and start to tick."""
-        self._keeper = LatchKeeper()
+        self.resources.callback(setattr, self, '_hosted', [])
+        # The journals close after the keeper has written the last stops into them.
+        self._journal_files = self.resources.enter_context(ExitStack())
+        keeper = self.resources.enter_context(closing(LatchKeeper()))
         self._io = self.open_io(self._arguments)
         self._open(self._io)
         for robot in self._robots:
             hosted = self._host(robot)
-            hosted.keeping = self._keeper.keep(hosted.agent.latch, self._journals[-1])
+            hosted.keeping = keeper.keep(hosted.agent.latch, self._last_journal)
             self._hosted.append(hosted)
         self.metrics.set('robots', len(self._robots))
         self._glance = ReadySubscriptions(self.context, [
@@ -122,7 +119,7 @@ class BodyHost(Host, Generic[Robot]):
         if phase_s is None:
             self._await_phase()
             self._pace = Pace(period_s, self.metrics)
-            self._timer = self.create_timer(period_s, self._tick, clock=self.steady)
+            self._timer = self.open_timer(period_s, self._tick)
         else:
             pulse = self.pulse = Pulse(period_s, self._tick, clock=self.clock,
                                        slack_s=SLACK * period_s, phase_s=phase_s)
@@ -133,43 +130,17 @@ class BodyHost(Host, Generic[Robot]):
         self._memories.clear()
         super().restart()
 
-    def _node(self, robot: str) -> Node:
-        """Return a node in the namespace of one robot of several."""
-        node = quiet_node(self, '_edge', f'/{robot}')
-        self._nodes.append(node)
-        self.traffic.opened()
-        return node
-
     def _journal(self, robot: str) -> SharedJournal:
         """Return a robot's journal, as it was left."""
-        self._journals.append(SharedJournal(
+        self._last_journal = SharedJournal(
             FileJournal(run_folder(self._data_dir, self.run) / f'{robot}.journal')
-            if self._data_dir else self._memories.setdefault(robot, MemoryJournal())))
-        return self._journals[-1]
+            if self._data_dir else self._memories.setdefault(robot, MemoryJournal()))
+        return self._journal_files.enter_context(closing(self._last_journal))
 
     def _limit(self, agent: Any) -> None:
         """Let a robot's limiter go by what is in force now."""
         agent.limiter.config = replace(
             agent.config, **{name: getattr(self._limits_now, name) for name in STRICTER})
-
-    def dismantle(self) -> None:
-        """Take the robots down."""
-        if self._timer is not None:
-            self.destroy_timer(self._timer)
-            self._timer = None
-        self.endpoints.close()
-        for node in self._nodes:
-            node.destroy_node()
-            self.traffic.opened(-1)
-        if self._io is not None:
-            self.close_io(self._io)
-            self._io = None
-        if self._keeper is not None:
-            self._keeper.close()
-            self._keeper = None
-        for journal in self._journals:
-            journal.close()
-        self._hosted, self._nodes, self._journals, self._glance = [], [], [], None
 
     def change(self, values: Mapping[str, Json]) -> None:
         """Let the safety limiters of all robots be more careful, or as careful as at the start."""

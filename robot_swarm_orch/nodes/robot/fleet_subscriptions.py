@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Subscriptions to fleet-wide topics, shared by all robots of a process."""
 
+from dataclasses import dataclass
 from typing import Dict, Iterable, Mapping, Optional, Tuple
 
 from rclpy.node import Node
@@ -19,20 +20,15 @@ from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.types import EmergencyStop, FleetView, Lease
 
 
+@dataclass(slots=True)
 class Shared:
-    """What all robots of a process heard since the last tick."""
+    """What all robots of a process heard since the last tick; `leases` are by robot."""
 
-    __slots__ = ('active', 'leases', 'stops', 'view', 'call')
-
-    def __init__(self, active: bool, leases: Mapping[str, Tuple[Lease, ...]],
-                 stops: Tuple[EmergencyStop, ...], view: Optional[FleetView],
-                 call: Optional[CallForBids] = None):
-        """Keep it; `leases` maps a robot to its new leases."""
-        self.active = active
-        self.leases = leases
-        self.stops = stops
-        self.view = view
-        self.call = call
+    active: bool
+    leases: Mapping[str, Tuple[Lease, ...]]
+    stops: Tuple[EmergencyStop, ...]
+    view: Optional[FleetView]
+    call: Optional[CallForBids] = None
 
 
 class FleetSubscriptions:
@@ -60,8 +56,7 @@ class FleetSubscriptions:
 
     def charts(self) -> VersionCache:
         """Return which site the fleet has, and which one it goes over to."""
-        msg = self._site_in.newest()
-        word = None if msg is None else self._wire.hear(self._wire.read_site, msg)
+        word = self._wire.hear_newest(self._wire.read_site, self._site_in)
         if word is not None:
             self._atlas.hear(word)
         return self._atlas.look()
@@ -78,18 +73,15 @@ class FleetSubscriptions:
                     self._company.hear(peer)
         peers.forget(now_s)
         stops = self.stop_link.receive()
-        msg = self._view_in.newest()
-        view = None if msg is None else hear(wire.read_view, msg)
+        view = wire.hear_newest(wire.read_view, self._view_in)
         if view is not None and view.term < self._newest_lease.get(view.group_id, (0, 0))[0]:
             view = None  # the latched word of a former leader
-        msg = self._calls_in.newest()
-        call = None if msg is None else hear(wire.read_call, msg)
+        call = wire.hear_newest(wire.read_call, self._calls_in)
         return Shared(active, self._leases(now_s), stops, view, call)
 
     def hear_news(self, now_s: float, board: ObstacleBoard) -> bool:
         """Note what lies on the floor; return whether a robot has come that wants to know it."""
-        said = [self._wire.hear(self._wire.read_floor_news, msg) for msg in self._news_in.all()]
-        news = [one for one in said if one is not None]
+        news = self._wire.hear_all(self._wire.read_floor_news, self._news_in.all())
         for one in news:
             board.hear(now_s, one)
         return any(one.asks and one.robot not in self._of_us for one in news)

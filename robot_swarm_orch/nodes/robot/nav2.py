@@ -21,11 +21,12 @@ from rclpy.node import Node
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.controller_path import ControllerPath, Path
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
-from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion
 from robot_swarm_orch.nodes.robot.nav2_rules import (
     abort_message, goal_ids, PLUGIN_IDS, published_limit_mps)
 from robot_swarm_orch.types import Motion, Odometry, STANDSTILL
+from robot_swarm_orch.util.missing_packages import importing
 
 _WARN_EVERY_S = 5.0
 
@@ -35,12 +36,10 @@ class Nav2Driver:
 
     def __init__(self, robot: str, config: RobotConfig, node: Node):
         """Open its topics in the robot's namespace; raises ConfigError without nav2_msgs."""
-        try:
+        with importing('the driver nav2 needs the package nav2_msgs: apt install '
+                       'ros-$ROS_DISTRO-nav2-msgs'):
             self._action = import_module('nav2_msgs.action').FollowPath
             self._limit = import_module('nav2_msgs.msg').SpeedLimit
-        except ImportError as error:
-            raise ConfigError('the driver nav2 needs the package nav2_msgs: apt install '
-                              f'ros-$ROS_DISTRO-nav2-msgs ({error})') from error
         of_robot = '' if node.get_namespace() == f'/{robot}' else f'/{robot}/'
         self._node, self._config, self._guide = node, config, ControllerPath()
         self._frame = node.get_parameter('map_frame').value

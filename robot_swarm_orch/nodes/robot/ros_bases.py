@@ -49,7 +49,8 @@ class RosBases(BodyHost[Any]):
             self, self._io, {robot.robot: robot.camera for robot in self._hosted},
             self._lane_model, self._eye, self._config,
             Path(self._data_dir) / f'{self._robots[0]}.models')
-        self._models_timer = self.create_timer(PERIOD_S, self._models.step, clock=self.steady)
+        self.resources.callback(setattr, self, '_models', None)
+        self.open_timer(PERIOD_S, self._models.step)
 
     def _body(self, agent: Any, node: Node, fleet: SimpleNamespace,
               stops_in: Inbox) -> HostedRobot:
@@ -61,6 +62,7 @@ class RosBases(BodyHost[Any]):
         message: type = TwistStamped if self._options.cmd_vel_stamped else Twist
         hosted.rivals = CompetingPublishers(node, message if agent.uses_cmd_vel else None,
                                             self._options.other_drivers, len(self._robots))
+        self.resources.callback(hosted.rivals.close)
         if len(self._robots) == 1 and agent.uses_cmd_vel:
             self._cmd_vel = node.resolve_topic_name(CMD_VEL.template)
         if self._config.camera:
@@ -99,15 +101,6 @@ class RosBases(BodyHost[Any]):
         if self._transforms is None:
             self._transforms = transform_lookup(self)
         return self._transforms
-
-    def dismantle(self) -> None:
-        """Take the robots down."""
-        if self._models is not None:
-            self.destroy_timer(self._models_timer)
-            self._models = None
-        for robot in self._hosted:
-            robot.rivals.close()
-        super().dismantle()
 
     def troubles(self) -> list:
         """Return what the robots find wrong, and what their topics lack."""

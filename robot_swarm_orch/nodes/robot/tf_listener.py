@@ -14,11 +14,11 @@ from typing import Any, List, Optional, Tuple
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile
 from robot_swarm_orch.domain.transforms import LatestTransforms, Transform, yaw_of
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.frames import Mounting
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.util.missing_packages import importing
 
 STALE_S = 2.0
 """A transform that is older is not used [s]; static ones never age."""
@@ -32,11 +32,9 @@ class TfListener:
 
     def __init__(self, node: Node):
         """Subscribe on a node; raises ConfigError if tf2_msgs is not installed."""
-        try:
+        with importing('reading TF needs tf2_msgs: apt install ros-$ROS_DISTRO-tf2-msgs, or use '
+                       'pose_source pose'):
             message = topics.TF.message
-        except ImportError as error:
-            raise ConfigError('reading TF needs tf2_msgs: apt install ros-$ROS_DISTRO-tf2-msgs, '
-                              f'or use pose_source pose ({error})') from error
         self._clock = node.get_clock()
         self._own, self._shared = LatestTransforms(), LatestTransforms()
         static = QoSProfile(depth=_DEPTH, durability=DurabilityPolicy.TRANSIENT_LOCAL)

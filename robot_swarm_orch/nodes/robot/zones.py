@@ -79,10 +79,6 @@ class ZoneTopics:
             self._near_s.setdefault(zone, self._due_s)
         outlet.send(msg)
 
-    def heard(self) -> list:
-        """Return all new robot states."""
-        return [msg for inbox in self._inboxes.values() for msg in inbox.all()]
-
     def received_bytes(self) -> list:
         """Return all new robot states, serialized."""
         return [data for inbox in self._inboxes.values() for data in inbox.all_raw()]

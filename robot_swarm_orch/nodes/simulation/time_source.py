@@ -4,7 +4,7 @@
 
 from math import inf
 import time
-from typing import Any, Callable, List, Optional
+from typing import Callable, List, Optional
 
 import psutil
 from rclpy.node import Node
@@ -76,11 +76,10 @@ class TimeSource(SteadyClock):
         """Take in acknowledgements and commands, and publish the clock if it has changed."""
         if self._until_s == -inf:
             return  # nobody shall start before the world exists
-        pacer, hear, steady_s = self._pacer, self._wire.hear, time.monotonic()
-        for ack in filter(None, [hear(read_ack, data) for data in self._acks.all_raw()]):
+        pacer, hear_all, steady_s = self._pacer, self._wire.hear_all, time.monotonic()
+        for ack in hear_all(read_ack, self._acks.all_raw()):
             pacer.acknowledge(steady_s, ack)
-        received: List[Any] = [hear(read_control, msg) for msg in self._commands.all()]
-        controls = [*filter(None, received), *self.controls()]
+        controls = [*hear_all(read_control, self._commands.all()), *self.controls()]
         for control in controls:
             pacer.control(control)
         self.run, before, steady_s = pacer.run, pacer.state, time.monotonic()

@@ -20,6 +20,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import config_of
 from robot_swarm_orch.vda5050.roster import Entry, read_roster
@@ -44,10 +45,8 @@ class VirtualFleet:
         actions: what they can do besides picking, dropping and charging, by the names of orders.
         quirks: those of `virtual.QUIRKS` that they have.
         """
-        try:
+        with importing(HOW_TO_GET):
             from robot_swarm_orch.devices.mqtt_client import MqttClient
-        except ImportError as error:
-            raise ConfigError(f'{HOW_TO_GET} ({error})') from error
         self._config = RobotConfig(tools=tuple(actions))
         self._now_s = 0.0  # of the bodies: it slows down where there is too little to run on
         self._by_topic: Dict[str, VirtualVehicle] = {}
