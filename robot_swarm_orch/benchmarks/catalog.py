@@ -21,6 +21,7 @@ Seeds = Annotated[Tuple[int, ...], 'seeds']
 Domains = Annotated[Sequence[int], 'domain']
 
 _MAP = 'site file, or any map that `swarm map import` reads'
+_ENGINES = ('kinematic', 'mujoco', 'gazebo')
 _Class = TypeVar('_Class', bound=type)
 
 
@@ -55,8 +56,34 @@ def _robots(default: int = 100) -> Any:
     return option('--robots', default, 'number of robots')
 
 
+def _seeds(*default: int) -> Any:
+    return option('--seeds', default, 'random seeds, one for each run')
+
+
+def _against(what: str) -> Any:
+    return option('--against', (), f'set-up checkouts whose {what} alternate with those of this '
+                  'version', 'CHECKOUT', nargs='+')
+
+
 def _seed(of: str) -> Any:
     return option('--seed', 1, f'random seed for {of}')
+
+
+@benchmark('page', 'page')
+@dataclass(frozen=True)
+class PageOptions:
+    """
+    Measure the performance page again, and rewrite its figures.
+
+    Run the commands in docs/generate/performance.yaml and rewrite each section of
+    docs/reference/performance.md as soon as it is measured. Run it in the root of a checkout, on
+    an idle machine. It takes about ten minutes on two cores.
+    """
+
+    sections: Sequence[str] = option('sections', (), 'sections to measure (default: all but the '
+                                     'long ones)', 'SECTION', nargs='*')
+    folder: str = option('--out', 'swarm-bench-page', 'folder for reports and logs', 'DIR')
+    reuse: bool = option('--reuse', False, 'use the reports that are already in that folder')
 
 
 @benchmark('perception', 'fleet.perception')
@@ -159,7 +186,7 @@ class TrafficBenchOptions:
     physics: str = option(
         '--physics', 'kinematic', 'physics engine: kinematic follows commands exactly; mujoco and '
         'gazebo simulate wheel slip, mass and contacts and must be installed',
-        choices=('kinematic', 'mujoco', 'gazebo'))
+        choices=_ENGINES)
 
 
 @benchmark('contacts', 'driving.contacts')
@@ -373,3 +400,175 @@ class AuthenticationOptions:
 
     robots: Count = _robots()
     rounds: Count = option('--rounds', 5000, 'number of messages of each kind')
+
+
+@benchmark('leader', 'fleet.large_fleet', 'swarm-bench-leader')
+@dataclass(frozen=True)
+class LeaderOptions:
+    """The leader's CPU load and failover time with a large fleet."""
+
+    robots: Count = _robots(1000)
+    kills: Whole = option('--kills', 0, 'kill this many leaders instead of measuring the load')
+    duration_s: Seconds = option('--duration', 0.0, 'length of the recording that is replayed '
+                                 '(default: 40; 10 with --kills)')
+
+
+@benchmark('stop', 'fleet.emergency_stop', 'swarm-bench-stop')
+@dataclass(frozen=True)
+class StopOptions:
+    """Emergency stop latency after a single message, with one process per robot."""
+
+    robots: Count = option('--robots', 20, 'number of robots', choices=range(2, 41), metavar='N')
+    trials: Count = option('--trials', 20, 'number of stops with and without coordinators, each')
+    busy: Whole = option('--busy', 2, 'number of busy loops that run alongside')
+    nice: Whole = option('--nice', 0, 'niceness of edge nodes; a real-time simulation uses 5')
+
+
+@benchmark('gateway-stop', 'fleet.stop_under_load', 'swarm-bench-gateway-stop')
+@dataclass(frozen=True)
+class GatewayStopOptions:
+    """Emergency stop latency over HTTP while the gateway processes its costliest inputs."""
+
+    phases: Sequence[str] = option(
+        '--phases', (), 'kinds of input (default: all)', nargs='+',
+        choices=('idle', 'sites', 'trials', 'batches', 'json', 'flood', 'everything'))
+    flood: Count = option('--flood', 24, 'number of clients that upload 1 MB at the same moment')
+    robots_per_process: int = option('--robots-per-process', 2, '1 runs edge nodes as on robots',
+                                     choices=(1, 2))
+
+
+@benchmark('start', 'services.edge_start', 'swarm-bench-start')
+@dataclass(frozen=True)
+class StartOptions:
+    """Start time and memory of an edge node without a camera."""
+
+    runs: Count = option('--runs', 9, 'number of starts for each median')
+    against: Sequence[str] = _against('starts')
+
+
+@benchmark('demo-cpu', 'services.demo_cpu')
+@dataclass(frozen=True)
+class DemoCpuOptions:
+    """CPU time per simulated second of `swarm demo`."""
+
+    rounds: Count = option('--rounds', 3, 'number of demos for each median')
+    duration_s: Seconds = option('--duration', 40.0, 'duration of a demo')
+    against: Sequence[str] = _against('demos')
+    arguments: str = option('--with', '', 'options of the demo, as in --with="--robots 60"',
+                            'OPTIONS')
+
+
+@benchmark('monitoring', 'fleet.observability', 'swarm-bench-monitoring')
+@dataclass(frozen=True)
+class MonitoringOptions:
+    """CPU cost of diagnostics, JSON logs and Prometheus scrapes."""
+
+    robots: Count = _robots(20)
+    windows: Count = option('--windows', 8, 'number of 10 s windows with and without, each')
+
+
+@benchmark('order-table', 'fleet.order_table', 'swarm-bench-order-table')
+@dataclass(frozen=True)
+class OrderTableOptions:
+    """Filtering and sorting of the web UI's order table, in headless Chromium."""
+
+    orders: Count = option('--orders', 10_000, 'number of open orders')
+    url: str = option('--url', '', 'web UI of a running simulated fleet, where the orders will '
+                      'stay (default: start a fleet)', 'URL')
+
+
+@benchmark('dispatch', 'driving.dispatch')
+@dataclass(frozen=True)
+class DispatchOptions:
+    """Order time, empty travel and throughput, compared with a baseline, in virtual time."""
+
+    against: str = option('--against', '', 'checkout of the baseline (default: this version '
+                          'without look-ahead)', 'CHECKOUT')
+    sites: Sequence[str] = option('--sites', ('demo', 'hall', 'small'), 'sites to run', nargs='+',
+                                  choices=('demo', 'hall', 'small', 'demo100'))
+    seeds: Seeds = _seeds(1, 2, 3, 4, 5)
+    loads: Annotated[Sequence[float], 'share'] = option(
+        '--loads', (0.9, 0.6), "order rates, as fractions of the baseline's maximum", nargs='*')
+    inbound: Share = option('--inbound', 0.5, 'fraction of orders from a station to storage',
+                            choices=(0.0, 0.5))
+    workers: Count = option('--workers', 2, 'number of worker processes')
+
+
+@benchmark('batch', 'driving.batch_gap')
+@dataclass(frozen=True)
+class BatchOptions:
+    """Allocation of 200 orders, compared with PyVRP's offline plan."""
+
+    seed: int = _seed('orders')
+
+
+@benchmark('charging', 'driving.charging_day')
+@dataclass(frozen=True)
+class ChargingOptions:
+    """Orders in the peaks of a day, with and without opportunity charging."""
+
+    seed: int = _seed('orders')
+    compression: Positive = option('--compression', 4.0, 'divide the day and battery times by N')
+
+
+@benchmark('parking', 'driving.parking')
+@dataclass(frozen=True)
+class ParkingOptions:
+    """Time to the pick when idle robots park near the expected demand."""
+
+    seeds: Seeds = _seeds(1)
+
+
+@benchmark('sizes', 'driving.robot_sizes')
+@dataclass(frozen=True)
+class SizesOptions:
+    """Throughput of 80 small robots, alone and beside 20 large ones."""
+
+    seeds: Seeds = _seeds(1)
+
+
+@benchmark('obstacle', 'driving.blocked_aisle')
+@dataclass(frozen=True)
+class ObstacleOptions:
+    """Throughput with a box in the busiest aisle, with and without obstacle reports."""
+
+    seeds: Seeds = _seeds(1)
+    street: bool = option('--street', False, 'put the box on the busiest lane of all instead')
+
+
+@benchmark('physics', 'driving.physics')
+@dataclass(frozen=True)
+class PhysicsOptions:
+    """CPU time of the physics engines."""
+
+    robots: Annotated[Sequence[int], 'count'] = option(
+        '--robots', (10, 50, 100), 'numbers of robots', nargs='+')
+    engines: Sequence[str] = option('--physics', _ENGINES, 'engines, which must be installed',
+                                    nargs='+', choices=_ENGINES)
+    against: str = option('--against', '', "instead, compare Gazebo's real-time factor for 100 "
+                          "robots with that checkout's", 'CHECKOUT')
+    rounds: Count = option('--rounds', 5, 'number of such comparisons')
+    watched: bool = option('--watched', False, 'in them, move as many loads as a window can show')
+
+
+@benchmark('camera', 'fleet.camera_scene')
+@dataclass(frozen=True)
+class CameraOptions:
+    """Distance to a person who steps into an aisle, and detection latency."""
+
+    scenario: str = option('--scenario', 'examples/scenarios/person_in_aisle.yaml',
+                           'scenario with one person and three robots', 'FILE')
+    seeds: Seeds = _seeds(*range(1, 21))
+    duration_s: Seconds = option('--duration', 120.0, 'virtual time per seed')
+
+
+@benchmark('sizing', 'fleet.sizing_check', 'swarm-bench-sizing')
+@dataclass(frozen=True)
+class SizingOptions:
+    """The newest prediction of `swarm size`, compared with a more detailed run."""
+
+    check: str = option('check', MISSING, 'run ROS processes, or robots with small batteries',
+                        choices=('dds', 'charging'))
+    file: str = option('file', MISSING, 'site file that was sized', 'SITE')
+    duration_s: Seconds = option('--duration', 2400.0, 'simulated time')
+    battery_h: Positive = option('--battery-h', 1.0, 'battery life for `charging`', 'HOURS')

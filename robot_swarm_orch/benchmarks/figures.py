@@ -72,3 +72,8 @@ def below(what: str, value: float, least: float, unit: str = '') -> List[str]:
     """Return a line for a report's `broken` if a value is too small, else none."""
     text = f'{what}: {value:.4g}{unit}, must be at least {least:g}{unit}'
     return [text] if value < least else []
+
+
+def medians(runs: Sequence[Sequence[float]], *names: str) -> Dict[str, float]:
+    """Return the median of each column of some runs, by its name."""
+    return dict(zip(names, map(median, zip(*runs))))

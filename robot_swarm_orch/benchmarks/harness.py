@@ -85,6 +85,19 @@ def resident_mib(pid: Optional[int] = None) -> float:
     return psutil.Process(pid).memory_info().rss / MIB
 
 
+def family_cpu_s(pid: Optional[int] = None) -> float:
+    """Return the CPU time of a process, by default this one, and of all its descendants."""
+    import psutil
+    process = psutil.Process(pid)
+    return sum(sum(one.cpu_times()[:2]) for one in (process, *process.children(recursive=True)))
+
+
+def require_no_violation(fleet: Any) -> None:
+    """Raise BenchFailed if a `Cluster` has violated an invariant."""
+    if violations := fleet.judges.violations():
+        raise BenchFailed(f'the fleet violated invariants: {violations[:5]}')
+
+
 def free_ports(count: int) -> List[int]:
     """Return ports of this machine that are not in use."""
     with ExitStack() as stack:

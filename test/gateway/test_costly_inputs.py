@@ -6,9 +6,9 @@ import asyncio
 import json
 import threading
 
-import costly_inputs as costly
 from gateway_rig import GatewayRig, problem_of
 import pytest
+from robot_swarm_orch.benchmarks.services import costly_inputs as costly
 from robot_swarm_orch.bringup.site_worker_protocol import plan_question, why_not_change
 from robot_swarm_orch.coordinator.site_changes import proposal
 from robot_swarm_orch.domain.operator_commands import SiteChange

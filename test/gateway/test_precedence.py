@@ -5,10 +5,10 @@
 import asyncio
 import json
 
-import costly_inputs as costly
 from gateway_rig import GatewayRig
 from pydantic import TypeAdapter
 import pytest
+from robot_swarm_orch.benchmarks.services import costly_inputs as costly
 from robot_swarm_orch.bringup.site_worker_protocol import line_of
 from robot_swarm_orch.gateway.middleware.large_bodies import validated
 from robot_swarm_orch.gateway.middleware.strict_json import parse

@@ -16,7 +16,7 @@ from itertools import islice
 from pathlib import Path
 import sqlite3
 import time
-from typing import Dict, Iterator, List, Tuple
+from typing import Dict, Iterator, List
 
 from robot_swarm_orch.benchmarks.harness import MIB, resident_mib, timed
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
@@ -24,6 +24,7 @@ from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportWrit
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.records import Change, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.orders import OrderSpec
 from robot_swarm_orch.domain.report_fields import bounds, GROUPS, HOUR_S, SUMS
 from robot_swarm_orch.types import OrderKind, OrderState
 
@@ -92,25 +93,18 @@ def entries(options: YearBenchOptions) -> Iterator[Applied]:
                 robot = f'r{number % options.robots:03}' if step else ''
                 changes.append(Change(step, f'order-{number:030}', state, robot, ''))
                 if state == OrderState.ACCEPTED:
-                    placed[step] = _placed(number, options)
+                    placed[step] = events.OrderPlaced(_spec(number, options))
                 elif state == OrderState.DONE:
-                    ended[changes[-1].order_id] = _record(number, options)
+                    ended[changes[-1].order_id] = OrderRecord(_spec(
+                        number, options, START_S + 1.4 * number), 0, state=State.DONE)
         index += 1
         yield Applied(index, (beat + 1) * every_ms, start_ms + beat * every_ms, placed,
                       tuple(changes), ended)
 
 
-def _placed(number: int, options: YearBenchOptions) -> events.OrderPlaced:
-    return events.OrderPlaced(f'order-{number:030}', 't', *_what(number, options), 100, 0.0)
-
-
-def _record(number: int, options: YearBenchOptions) -> OrderRecord:
-    return OrderRecord(f'order-{number:030}', 't', *_what(number, options), 100,
-                       START_S + 1.4 * number, 0, State.DONE)
-
-
-def _what(number: int, options: YearBenchOptions) -> Tuple[int, str, str, str]:
-    return int(OrderKind.MOVE), 'storage', f'station_{number % options.stations:02}', ''
+def _spec(number: int, options: YearBenchOptions, deadline_s: float = 0.0) -> OrderSpec:
+    return OrderSpec(f'order-{number:030}', 't', OrderKind.MOVE, 'storage',
+                     f'station_{number % options.stations:02}', deadline_s=deadline_s)
 
 
 def _size_mib(folder: Path) -> float:

@@ -3,28 +3,31 @@
 """
 Checks the newest result of `swarm size` against runs that do not share its simplifications.
 
-    swarm size my_site.yaml --rate 220
-    python test/sim/sizing_bench.py dds my_site.yaml --domain 61
-    python test/sim/sizing_bench.py charging my_site.yaml
-
 dds: the recommended fleet as ROS processes with lidars and three coordinators, on simulation time.
 Its batteries outlast the run, so it is compared with the throughput while no robot charges.
 charging: that fleet in virtual time, with batteries so small that each robot charges several
 times, compared with what the energy balance predicts for them.
 
-Both keep a backlog of orders from another seed than the sizing. Exit status 1: off by over 5 %.
+Both keep a backlog of orders from another seed than the sizing.
 """
 
-import argparse
 from collections import defaultdict
 from dataclasses import replace
-import gc
+from math import inf
+import os
 from pathlib import Path
-import sys
-import tempfile
+from typing import Any, List, Tuple
 
 import numpy as np
-from robot_swarm_orch.cli.arguments import stay_on_this_machine
+from robot_swarm_orch.benchmarks.catalog import SizingOptions
+from robot_swarm_orch.benchmarks.figures import above
+from robot_swarm_orch.benchmarks.harness import quiet_collector, tell
+from robot_swarm_orch.benchmarks.subjects import BenchFailed
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.options import DemoOptions
+from robot_swarm_orch.evaluation.demo.orders import OrderDesk
+from robot_swarm_orch.evaluation.demo.run import Demo
+from robot_swarm_orch.evaluation.trials.demo_client import DemoClient
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import read_site
@@ -33,7 +36,8 @@ from robot_swarm_orch.sizing.measurement import (
     COARSE, FINE, make_fleet, measure, Run, throughput_of)
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.sizing.study import make_study
-from robot_swarm_orch.types import Order, OrderKind
+from robot_swarm_orch.types import Order, OrderKind, OrderStatus
+from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
 
 TOLERANCE = 0.05
@@ -42,57 +46,53 @@ TOLERANCE = 0.05
 class Backlog:
     """A study's trips as an `OrderStream`."""
 
-    def __init__(self, study, robots):
+    def __init__(self, study: Any, robots: int):
         """Deal them from a seed of its own."""
         self._trips = enumerate(study.demand.trips(study.settings.seed + 1))
         self._backlog = max(10, robots // 4)
 
-    def refill(self, waiting):
+    def refill(self, waiting: int) -> List[Order]:
         """Return the orders that fill the backlog."""
         trips = [next(self._trips) for _ in range(self._backlog - waiting)]
         return [Order(f'o{number}', f'o{number}', OrderKind.MOVE, *trip) for number, trip in trips]
 
 
-def over_dds(options, study, result):
+def over_dds(options: SizingOptions, study: Any, result: Document, folder: Path
+             ) -> Tuple[float, float]:
     """Return predicted and measured orders per hour."""
     settings, usual, robots = study.settings, SizingSettings(), result['robots']
     if study.robot_type or (settings.pick_s, settings.speed_mps, settings.acceleration_mps2) != (
             settings.drop_s, usual.speed_mps, usual.acceleration_mps2):
-        sys.exit('the DDS fleet has the default robot, and equal times for pick and drop')
-    stay_on_this_machine(options.domain)
-    from robot_swarm_orch.evaluation.demo.main import reserved_domain
-    from robot_swarm_orch.evaluation.demo.options import DemoOptions
-    from robot_swarm_orch.evaluation.demo.orders import OrderDesk
-    from robot_swarm_orch.evaluation.demo.run import Demo
-    from robot_swarm_orch.evaluation.trials.demo_client import DemoClient
+        raise ConfigError('the DDS fleet has the default robot, and equal times for pick and drop')
     completions = defaultdict(list)
 
     class Desk(OrderDesk):
-        def refill(self, now_s, ros_s=0.0):
+        def refill(self, now_s: float, ros_s: float = 0.0) -> None:
             super().refill(now_s)  # without deadlines
 
-        def hear(self, now_s, status):
+        def hear(self, now_s: float, status: OrderStatus) -> None:
             before = len(self.done_s)
             super().hear(now_s, status)
             if len(self.done_s) > before:
                 completions[status.robot].append(now_s)
 
-    with reserved_domain(options.domain), tempfile.TemporaryDirectory() as folder:
-        demo = Demo(DemoOptions(
-            robots=robots, duration_s=options.duration, faults='none', out=folder,
-            site_file=str(options.file), domain=options.domain, start_timeout_s=600.0,
-            handling_s=settings.pick_s, simulation_time=True, speed=float('inf')), DemoClient)
-        demo.evidence.desk = Desk(Backlog(study, robots))
-        evidence = demo.run()
+    demo: Any = Demo(DemoOptions(
+        robots=robots, duration_s=options.duration_s, faults='none', out=str(folder),
+        site_file=options.file, domain=int(os.environ['ROS_DOMAIN_ID']), start_timeout_s=600.0,
+        handling_s=settings.pick_s, simulation_time=True, speed=inf), DemoClient)
+    backlog: Any = Backlog(study, robots)
+    demo.evidence.desk = Desk(backlog)
+    evidence = demo.run()
     done_s = sorted(evidence.desk.done_s.values())
     if evidence.trouble or len(done_s) <= 2 * robots + 4:
-        sys.exit('; '.join(evidence.trouble) or f'only {len(done_s)} orders: raise --duration')
+        raise BenchFailed('; '.join(evidence.trouble)
+                          or f'only {len(done_s)} orders: raise --duration')
     rate, error = throughput_of(list(completions.values()), done_s[robots + 3], evidence.end_s)
-    print(f'{len(done_s)} orders, standard error {error:.1%}, {evidence.cpu_s:.0f} s of CPU')
+    tell(f'{len(done_s)} orders, standard error {error:.1%}, {evidence.cpu_s:.0f} s of CPU')
     return result['peak_per_hour'], rate
 
 
-def with_charging(options, study, result):
+def with_charging(options: SizingOptions, study: Any, result: Document) -> Tuple[float, float]:
     """Return predicted and measured orders per hour."""
     robots, scale = result['robots'], options.battery_h / study.settings.battery_h
     settings = replace(study.settings, battery_h=options.battery_h,
@@ -102,40 +102,28 @@ def with_charging(options, study, result):
         replace(sample, run=Run(FINE, row['robots']), per_hour=row['peak_per_hour'])
         for row in result['rows'] if row['peak_per_hour']], settings)
     site = load_site(study.drawing)
-    fleet = make_fleet(site, settings, robots, drains=True)
+    fleet: Any = make_fleet(site, settings, robots, drains=True)
     fleet.world.battery[:] = np.linspace(0.32, 0.6, robots)  # as in the long run
     fleet.client = Client(site, 0, robots, stream=Backlog(study, robots))
     fleet.run(300.0)
-    fleet.run(options.duration)
+    fleet.run(options.duration_s)
     done = fleet.client.done_between(300.0, fleet.now_s)
-    print(f'{done} orders; {curve.working(robots):.1f} of {robots} robots predicted at work; '
-          f'{curve.chargers(robots)} chargers needed, {study.chargers} there')
-    return curve.sustained(robots), 3600.0 * done / options.duration
+    tell(f'{done} orders; {curve.working(robots):.1f} of {robots} robots predicted at work; '
+         f'{curve.chargers(robots)} chargers needed, {study.chargers} there')
+    return curve.sustained(robots), 3600.0 * done / options.duration_s
 
 
-def main():
-    """Run one check and print the deviation."""
-    parser = argparse.ArgumentParser(description=__doc__,
-                                     formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument('check', choices=('dds', 'charging'))
-    parser.add_argument('file', type=Path, metavar='SITE.yaml')
-    parser.add_argument('--duration', type=float, default=2400.0, help='simulated seconds')
-    parser.add_argument('--domain', type=int, default=61, help='ROS domain')
-    parser.add_argument('--battery-h', type=float, default=1.0, help='for the charging check')
-    options = parser.parse_args()
-    result = next((one for one in EditorFiles.beside(options.file).results()
+def build_report(options: SizingOptions, folder: Path) -> Document:
+    """Run one check."""
+    result = next((one for one in EditorFiles.beside(Path(options.file)).results()
                    if one['kind'] == 'sizing' and one['robots'] and not one['orders_file']), None)
     if result is None:
-        sys.exit(f'no fleet is recommended yet: run `swarm size {options.file} --rate N`')
+        raise ConfigError(f'no fleet is recommended yet: run `swarm size {options.file} --rate N`')
     study = make_study(read_site(options.file), SizingSettings(**result['settings']))
-    gc.set_threshold(50_000, 50, 100)
-    check = over_dds if options.check == 'dds' else with_charging
-    predicted, measured = check(options, study, result)
+    quiet_collector()
+    predicted, measured = (over_dds(options, study, result, folder) if options.check == 'dds'
+                           else with_charging(options, study, result))
     deviation = measured / predicted - 1.0
-    print(f'{result["robots"]} robots: predicted {predicted:.1f} orders/h, measured '
-          f'{measured:.1f} ({deviation:+.1%})')
-    return int(abs(deviation) > TOLERANCE)
-
-
-if __name__ == '__main__':
-    sys.exit(main())
+    return {'robots': result['robots'], 'predicted_per_hour': predicted,
+            'measured_per_hour': measured, 'deviation': deviation,
+            'broken': above('deviation', abs(deviation), TOLERANCE)}

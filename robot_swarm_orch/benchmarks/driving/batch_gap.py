@@ -3,32 +3,31 @@
 """
 How far the allocator's sequences for a batch of 200 orders are from an offline solution.
 
-    pip install pyvrp
-    python test/coordinator/batch_gap_bench.py [SEED]
-
 Eight robots do transports between stations and storage in virtual time. Their sequences and
 PyVRP's are then priced alike: route times without traffic, and 10 s per order for the stops.
 PyVRP minimizes empty travel, and no robot may take over 2 % longer than the fleet's mean did.
 """
 
 from collections import defaultdict
-import sys
+from typing import Any, Dict, List, Tuple
 
-from dispatch_bench import make_fleet
-from pyvrp import Model
-from pyvrp.stop import MaxIterations
+from robot_swarm_orch.benchmarks.catalog import BatchOptions
+from robot_swarm_orch.benchmarks.driving.dispatch import make_fleet
+from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.documents import Document
 
 SITE, ROBOTS, ORDERS = {'warehouse': {'columns': 26, 'blocks': 2}}, 8, 200
 STOPS_S = 10.0
 
 
-def simulated(seed):
+def simulated(seed: int) -> Tuple[Any, Dict[str, List[Tuple[int, int]]]]:
     """Return the fleet, and the (pick, drop) nodes of each robot's orders in turn."""
-    fleet, stream = make_fleet(SITE, ROBOTS, seed, 0.5, lambda _: 0.0, {}, step_s=0.05)
+    fleet, stream = make_fleet(SITE, ROBOTS, seed, lambda _: 0.0, {}, step_s=0.05)
     slots = iter(fleet.site.storage[:ORDERS])  # each once, so that no order waits for another
     batch = [stream.draw(next(slots)) for _ in range(ORDERS)]
-    stream.refill = lambda _: [batch.pop() for _ in range(len(batch))]
+    setattr(stream, 'refill', lambda _: [batch.pop() for _ in range(len(batch))])
     client, places = fleet.client, fleet.site.places
     fleet.run(1e4, until=lambda: len(client.done_s) == ORDERS)
     sequences = defaultdict(list)
@@ -39,8 +38,14 @@ def simulated(seed):
     return fleet, sequences
 
 
-def main(seed=1):
-    fleet, sequences = simulated(int(seed))
+def build_report(options: BatchOptions) -> Document:
+    """Run the batch, solve it offline, and compare."""
+    try:
+        from pyvrp import Model
+        from pyvrp.stop import MaxIterations
+    except ImportError as error:
+        raise ConfigError('this benchmark needs PyVRP: pip install pyvrp') from error
+    fleet, sequences = simulated(options.seed)
     routes, starts = RouteCosts(fleet.planner), dict(fleet.placement)
     trips = [trip for sequence in sequences.values() for trip in sequence]
     tables = {node: routes.to(node) for node in {node for trip in trips for node in trip}}
@@ -62,11 +67,8 @@ def main(seed=1):
             if location is not start:
                 model.add_edge(start, location, *[round(10 * tables[pick][node])] * 2)
     result = model.solve(MaxIterations(10_000), seed=1, display=False)
-    assert result.is_feasible()
+    if not result.is_feasible():
+        raise BenchFailed('PyVRP found no feasible plan')
     best_s = result.cost() / 10
-    print(f'empty travel {empty_s:.0f} s, offline {best_s:.0f} s ({empty_s / best_s - 1:+.1%}); '
-          f'robot time in all {(empty_s + sum(work_s)) / (best_s + sum(work_s)) - 1:+.1%}')
-
-
-if __name__ == '__main__':
-    main(*sys.argv[1:])
+    return {'empty_travel_s': empty_s, 'offline_s': best_s, 'more_empty': empty_s / best_s - 1.0,
+            'more_robot_time': (empty_s - best_s) / (best_s + sum(work_s))}

@@ -3,19 +3,19 @@
 """
 What small robots lose to large ones in one hall, beside a fleet of small ones alone.
 
-    python test/sim/sizes_bench.py [SEED ...]
-
 Both fleets drive on the streets of the demo, in virtual time. That of the small ones alone has a
 site file for robots of their size, so that nothing is left for larger ones.
 """
 
-from concurrent.futures import ProcessPoolExecutor
-import sys
+from typing import Any
 
+from robot_swarm_orch.benchmarks.catalog import SizesOptions
+from robot_swarm_orch.benchmarks.harness import require_no_violation, side_by_side
 from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.shelves import SMALL_RADIUS_M
 from robot_swarm_orch.site import load_site, read_site, written_out
+from robot_swarm_orch.util.documents import Document
 
 SMALL, LARGE = 80, 20
 SETTLE_S, COUNT_S = 150.0, 600.0
@@ -29,23 +29,16 @@ def orders_of_small_ones(large: int, seed: int) -> int:
         drawing['robots'] = {'small': {'names': names, 'footprint_radius_m': SMALL_RADIUS_M}}
     else:
         drawing['footprint_radius_m'] = SMALL_RADIUS_M
-    fleet = Cluster(load_site(drawing), SMALL + large, seed)
+    fleet: Any = Cluster(load_site(drawing), SMALL + large, seed)
     fleet.run(SETTLE_S + COUNT_S)
-    assert not fleet.judges.violations(), fleet.judges.violations()
+    require_no_violation(fleet)
     return sum(at_s > SETTLE_S and fleet.client.status[name].robot in names
                for name, at_s in fleet.client.done_s.items())
 
 
-def main() -> None:
-    """Print a line for each seed."""
-    seeds = list(map(int, sys.argv[1:])) or [1]
-    with ProcessPoolExecutor(2) as workers:
-        alone, beside = (workers.map(orders_of_small_ones, [large] * len(seeds), seeds)
-                         for large in (0, LARGE))
-        for seed, own, mixed in zip(seeds, alone, beside):
-            print(f'seed {seed}: {SMALL} small robots did {mixed} orders in {COUNT_S:.0f} s '
-                  f'beside {LARGE} large ones, and {own} alone: {mixed / own:.3f}', flush=True)
-
-
-if __name__ == '__main__':
-    main()
+def build_report(options: SizesOptions) -> Document:
+    """Return the orders of the small robots, by seed."""
+    found = {f'seed {seed}': side_by_side(orders_of_small_ones, [(0, seed), (LARGE, seed)])
+             for seed in options.seeds}
+    return {name: {'alone': alone, 'beside_large_ones': mixed, 'ratio': mixed / alone}
+            for name, (alone, mixed) in found.items()}
