@@ -22,6 +22,7 @@ from robot_swarm_orch.benchmarks.services.gateway import GatewayBenchOptions, se
 from robot_swarm_orch.bringup import (
     default_site_file, FleetPlan, gateway_process, processes, simulated_fleet)
 from robot_swarm_orch.bringup.supervisor import Supervisor
+from robot_swarm_orch.evaluation.demo.keys import with_keys
 from robot_swarm_orch.evaluation.demo.observation import Observation
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.evaluation.trials.demo_client import DemoClient
@@ -47,7 +48,7 @@ class Rig(Supervisor, AbstractContextManager):
     """The processes run during a `with` block, with their data and logs in `folder/run`."""
 
     def __init__(self, folder: Path, robots: int = 0, gateways: Sequence[Document] = (),
-                 coordinator: Optional[Document] = None, **options: Any):
+                 coordinator: Optional[Document] = None, signed: bool = False, **options: Any):
         """
         Write parameters and keys for so many simulated robots; options: of the `FleetPlan`.
 
@@ -56,11 +57,14 @@ class Rig(Supervisor, AbstractContextManager):
         self.run = folder / 'run'
         shutil.rmtree(self.run, ignore_errors=True)
         site_file = options.pop('site_file', default_site_file())
-        self.site = load_site(site_file)
+        self.site = load_site(site_file, options.get('site_id', ''))
         options.update(data_dir=str(self.run / 'data'), site_id=self.site.name, cluster_id='bench',
                        coordinator_parameters={'queue_bound': ENOUGH, **(coordinator or {})})
         self.plan = (simulated_fleet(site_file, robots, **options) if robots
                      else FleetPlan(site_file, **options))
+        if signed:
+            self.run.mkdir(parents=True)
+            self.plan = with_keys(self.plan, self.run / 'keys')
         super().__init__(processes(self.plan), self.run, dict(os.environ))
         self.ports = free_ports(len(gateways))
         if gateways:
@@ -91,7 +95,7 @@ class Rig(Supervisor, AbstractContextManager):
         def checked_step() -> None:
             step()
             self.check()
-        wait_until(holds, for_s, failure, checked_step)
+        wait_until(holds, for_s, f'{failure} (logs: {self.run / "logs"})', checked_step)
 
     def token(self, subject: str = 'bench', role: str = 'operator') -> str:
         """Return a token that is good for the whole benchmark: it is checked but once."""

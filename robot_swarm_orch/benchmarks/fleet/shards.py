@@ -19,7 +19,7 @@ from typing import Dict, List
 from robot_swarm_orch.benchmarks.catalog import ShardBenchOptions
 from robot_swarm_orch.benchmarks.figures import above, summary
 from robot_swarm_orch.benchmarks.fleet.swarm_group import Client, SwarmGroup
-from robot_swarm_orch.benchmarks.harness import tell
+from robot_swarm_orch.benchmarks.harness import Child, tell
 from robot_swarm_orch.benchmarks.subjects import BenchFailed, Timers
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
@@ -49,12 +49,9 @@ def _measure(options, quiet, busy) -> Dict[str, dict]:
     """Return the times of commits in the quiet shard, and the busy one's rate, of each kind."""
     spawn = multiprocessing.get_context('spawn')
     rate, accepted = spawn.Value('d', options.rate_per_s), spawn.Value('L', 0)
-    flooder = spawn.Process(target=_flood, args=(rate, accepted, busy.plan, options.seed),
-                            daemon=True)
-    flooder.start()
     found = {kind: {'commit_s': [], 'busy_per_s': []} for kind in ('calm', 'flooded')}
-    client = quiet.client()
-    try:
+    with closing(quiet.client()) as client, Child('flood', _flood, rate, accepted, busy.plan,
+                                                  options.seed) as flooder:
         for number in range(2 * options.windows):
             kind = ('calm', 'flooded')[number % 2]
             rate.value = options.rate_per_s * (FLOOD if kind == 'flooded' else 1)
@@ -64,13 +61,9 @@ def _measure(options, quiet, busy) -> Dict[str, dict]:
                                                options.window_s - _WARM_S)
             found[kind]['busy_per_s'].append(
                 (accepted.value - before) / (time.monotonic() - began_s))
-            if not flooder.is_alive():
+            if flooder.pipe.poll():  # it never sends, so its end is closed
                 raise BenchFailed('the process that floods the other shard has exited')
             tell(f'window {number + 1} of {2 * options.windows}, {kind}')
-    finally:
-        client.close()
-        flooder.terminate()
-        flooder.join()
     return found
 
 
@@ -92,7 +85,7 @@ def _window(options, client: Client, order_of, for_s: float) -> List[float]:
     return times
 
 
-def _flood(rate, accepted, plan, seed) -> None:
+def _flood(_, rate, accepted, plan, seed) -> None:
     """Hand orders in at a rate that changes, and count those that are accepted."""
     site = load_site(plan.site_file)
     client, stream = Client(plan.site_id, site.node_count, plan.domain), OrderStream(

@@ -31,7 +31,7 @@ from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
 from robot_swarm_orch.benchmarks.catalog import GatewayStopOptions
 from robot_swarm_orch.benchmarks.figures import above, summary
-from robot_swarm_orch.benchmarks.fleet.rig import Rig
+from robot_swarm_orch.benchmarks.fleet.rig import Rig, START_S
 from robot_swarm_orch.benchmarks.harness import Child, HOST, tell
 from robot_swarm_orch.benchmarks.services import costly_inputs as costly
 from robot_swarm_orch.msg import EmergencyStop
@@ -107,7 +107,6 @@ def post(port: int, token: str, path: str, body: bytes, within_s: float = 60.0) 
 
 def send_load(pipe: Connection, port: int, tokens: List[str], place: str, flood: int) -> None:
     """Be the process that sends inputs: run each phase that is named, and report statuses."""
-    os.nice(10)  # in a plant, clients have processors of their own
     phases, pool = inputs(place, flood), ThreadPoolExecutor(100 + 2 * flood)
 
     def client(token: str, requests: _Requests, until_s: float, statuses: List[int]) -> None:
@@ -116,6 +115,7 @@ def send_load(pipe: Connection, port: int, tokens: List[str], place: str, flood:
                 return
             statuses.append(post(port, token, path, body, 6.0))
             time.sleep(1.0 if statuses[-1] == 429 else 0.05)
+    os.nice(10)  # in a plant, clients have processors of their own
     pipe.send('ready')
     while True:
         statuses: List[int] = []
@@ -209,7 +209,7 @@ def build_report(options: GatewayStopOptions, folder: Path) -> Document:
                 rig.token(f'client{number}', 'admin') for number in range(4)],
                 rig.site.stations[0], options.flood) as load, \
             client_node('swarm_bench') as node, closing(Probe(rig, node)) as probe:
-        load.receive()
+        load.receive(START_S)
         rig.until(lambda: all(inf not in probe.stop(name) for name in STOPS),
                   'even without load, the robots did not confirm a stop', 60.0)
         phases = {phase: probe.phase(load, phase) for phase in options.phases or PHASES}

@@ -8,23 +8,19 @@ leaves once the order is on disk on a majority. The client is told of the leader
 Both are heard the moment they come (`WaitSet`), with no executor between.
 """
 
-from contextlib import suppress
+from contextlib import closing, ExitStack, suppress
 import os
 from pathlib import Path
-import shutil
 import time
 from typing import Optional, Set
 
-from robot_swarm_orch.benchmarks.fleet.rig import ENOUGH
-from robot_swarm_orch.benchmarks.harness import wait_until
+from robot_swarm_orch.benchmarks.fleet.rig import Rig
 from robot_swarm_orch.benchmarks.subjects import (
     BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
-from robot_swarm_orch.bringup import default_site_file, FleetPlan, processes, simulated_fleet
-from robot_swarm_orch.bringup.supervisor import Supervisor
+from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.retries import Unanswered
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.evaluation.demo.keys import with_keys
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -35,7 +31,6 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderState
 from robot_swarm_orch.util.metrics import Metrics
 
-_START_S = 120.0   # for a fleet of 100 robots to be under way
 RESEND_S = 0.5     # as the command line's client
 _IDS = tuple(f'c{number + 1}' for number in range(MEMBERS))
 
@@ -54,35 +49,27 @@ class SwarmGroup:
         self.name = 'signed' if signed else 'swarm'
         self._folder, self._signed = Path(folder), signed
         self.stays_open = robots > 0
-        site_file = default_site_file()
-        self._site = load_site(site_file, site_id)
-        options = {
-            'coordinators': _IDS, 'data_dir': str(self._folder / 'data'), 'cluster_id': 'bench',
-            'seed': seed, 'site_id': site_id or self._site.name, 'domain': domain,
-            'coordinator_parameters': {
-                'heartbeat_s': timers.heartbeat_s, 'election_min_s': timers.election_s,
-                'election_max_s': 2.0 * timers.election_s, 'queue_bound': ENOUGH}}
-        self.plan = simulated_fleet(site_file, robots, **options) if robots else FleetPlan(
-            site_file=site_file, **options)
+        self._options = {'robots': robots, 'seed': seed, 'site_id': site_id, 'domain': domain,
+                         'signed': signed, 'coordinator': {
+                             'heartbeat_s': timers.heartbeat_s,
+                             'election_min_s': timers.election_s,
+                             'election_max_s': 2.0 * timers.election_s}}
+        self._site = load_site(default_site_file(), site_id)
         self._stream = OrderStream(self._site, seed, robots)
-        self._supervisor = self._client = None
+        self._rig, self._open = None, ExitStack()
         self._killed = ''
 
     # -- processes ------------------------------------------------------------------------------
 
     def open(self) -> None:
         """Start a fresh group, and wait until one leads and all are in step."""
-        if self._supervisor is not None:
+        if self._rig is not None:
             return
-        shutil.rmtree(self._folder, ignore_errors=True)
-        self._folder.mkdir(parents=True)
-        if self._signed:
-            self.plan = with_keys(self.plan, self._folder / 'keys')
-        self._client = self.client()
-        self._supervisor = Supervisor(processes(self.plan), self._folder, dict(os.environ))
-        self._supervisor.start()
-        self._wait_in_step(_IDS, 0)
-        self._await(lambda: self._client.robots >= len(self.plan.robots), _START_S,
+        self._rig = self._open.enter_context(Rig(self._folder, **self._options))
+        self.plan = self._rig.plan
+        self._client = self._open.enter_context(closing(self.client()))
+        self._wait_in_step(0)
+        self._await(lambda: self._client.robots >= len(self.plan.robots),
                     f'not all of {len(self.plan.robots)} robots were enrolled')
 
     def client(self) -> 'Client':
@@ -95,12 +82,8 @@ class SwarmGroup:
 
     def close(self) -> None:
         """Stop the processes and leave ROS."""
-        if self._supervisor is not None:
-            self._supervisor.stop()
-            self._supervisor = None
-        if self._client is not None:
-            self._client.close()
-            self._client = None
+        self._open.close()
+        self._rig = None
         if self._signed:  # the next group's client has none
             os.environ.pop(KEYS, None)
 
@@ -108,24 +91,21 @@ class SwarmGroup:
         """Start the killed coordinator again, and wait until it has committed what others had."""
         client = self._client
         target = max(client.commits.get(self._pid(node), 0) for node in _IDS)
-        self._supervisor.start(f'coordinator_{self._killed}')
-        self._wait_in_step(_IDS, target)
+        self._rig.start(f'coordinator_{self._killed}')
+        self._wait_in_step(target)
 
     def _pid(self, node_id) -> int:
-        return self._supervisor.pid(f'coordinator_{node_id}')
+        return self._rig.pid(f'coordinator_{node_id}')
 
-    def _wait_in_step(self, ids, index):
+    def _wait_in_step(self, index):
         """Wait until one leads and all processes say that they have committed entry `index`."""
         self._await(lambda: self._client.leader and all(
-            self._client.commits.get(self._pid(node), -1) >= index for node in ids),
-            _START_S, 'the coordinators were not in sync')
+            self._client.commits.get(self._pid(node), -1) >= index for node in _IDS),
+            'the coordinators were not in sync')
 
-    def _await(self, holds, for_s, otherwise):
+    def _await(self, holds, otherwise):
         """Hear the group until something holds; raises BenchFailed."""
-        def step():
-            self._client.hear(RETRY_S)
-            self._supervisor.check()
-        wait_until(holds, for_s, f'{otherwise} (logs: {self._folder / "logs"})', step)
+        self._rig.until(holds, otherwise, step=lambda: self._client.hear(RETRY_S))
 
     # -- the client -----------------------------------------------------------------------------
 
@@ -144,14 +124,14 @@ class SwarmGroup:
             client.accepted(RESEND_S)
             if time.monotonic() > end_s:
                 raise BenchFailed(f'{client.unanswered} orders were not accepted; the logs are in '
-                                  f'{self._folder / "logs"}')
+                                  f'{self._rig.run / "logs"}')
 
     def fail_over(self) -> Failover:
         """Kill the leader, and hand one new order in again and again until it is accepted."""
         client, order = self._client, self.order()
         client.hear(0.0)
         self._killed, term = client.leader, client.term
-        killed_s = self._supervisor.kill(f'coordinator_{self._killed}')
+        killed_s = self._rig.kill(f'coordinator_{self._killed}')
         write_s = lead_s = None
         words: Unanswered = Unanswered(RETRY_S)
         words.add(order.order_id, order)
@@ -159,7 +139,7 @@ class SwarmGroup:
             now_s = time.monotonic()
             if now_s - killed_s > PATIENCE_S:
                 raise BenchFailed(f'no new leader accepted an order within {PATIENCE_S:g} s; the '
-                                  f'logs are in {self._folder / "logs"}')
+                                  f'logs are in {self._rig.run / "logs"}')
             for word in words.due(now_s):
                 client.send(word)
             if order.order_id in client.accepted(RETRY_S):

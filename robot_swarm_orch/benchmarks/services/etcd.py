@@ -23,7 +23,7 @@ import socket
 import time
 from typing import Dict, List, Optional
 
-from robot_swarm_orch.benchmarks.harness import free_ports, HOST
+from robot_swarm_orch.benchmarks.harness import free_ports, HOST, wait_until
 from robot_swarm_orch.benchmarks.subjects import (
     BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
 from robot_swarm_orch.bringup import ProcessSpec
@@ -31,7 +31,6 @@ from robot_swarm_orch.bringup.supervisor import Supervisor
 from robot_swarm_orch.config import check
 
 PUT, STATUS = '/v3/kv/put', '/v3/maintenance/status'
-_LOOK_S = 0.02
 _VALUE = base64.b64encode(b'x' * 100).decode()
 
 
@@ -81,10 +80,9 @@ class Line:
     def call(self, path: str, body: dict) -> tuple:
         """Send a request and wait for its answer."""
         self.send(path, body)
-        while True:
-            answer = self.receive()
-            if answer is not None:
-                return answer
+        while (answer := self.receive()) is None:
+            pass
+        return answer
 
     def close(self) -> None:
         """Hang up."""
@@ -92,7 +90,7 @@ class Line:
 
 
 class EtcdGroup:
-    """The group of three etcds; see `group.Group`."""
+    """The group of three etcds; see `subjects.Group`."""
 
     name = 'etcd'
 
@@ -148,38 +146,29 @@ class EtcdGroup:
 
     def restore(self) -> None:
         """Start the killed member again, and wait until it has applied what the leader had."""
-        _, status = self._status(self._leader)
+        _, status = self._call(self._leader, STATUS, {})
         self._supervisor.start(self._killed)
         self._wait_in_step(list(self._ports), int(status['raftIndex']))
 
     def _wait_in_step(self, names, index):
         """Wait until all members follow one leader and have applied entry `index`."""
-        end_s = time.monotonic() + PATIENCE_S
-        while time.monotonic() < end_s:
+        def is_in_step():
             self._supervisor.check()
             with suppress(OSError, KeyError, ValueError):
-                answers = {name: self._status(name)[1] for name in names}
-                leaders = {answer['leader'] for answer in answers.values()}
-                if len(leaders) == 1 and all(
-                        int(answer['raftAppliedIndex']) >= index for answer in answers.values()):
-                    self._leader_id, = leaders
-                    self._leader, = (
-                        name for name, answer in answers.items()
-                        if answer['header']['member_id'] == self._leader_id)
-                    return
-            time.sleep(_LOOK_S)
-        raise BenchFailed(f'etcd was not in sync within {PATIENCE_S:g} s; its logs are in '
-                          f'{self._folder / "logs"}')
+                answers = {name: self._call(name, STATUS, {})[1] for name in names}
+                self._leader_id, = {answer['leader'] for answer in answers.values()}
+                self._leader, = (name for name, answer in answers.items()
+                                 if answer['header']['member_id'] == self._leader_id)
+                return all(int(answer['raftAppliedIndex']) >= index for answer in answers.values())
+        wait_until(is_in_step, PATIENCE_S, f'etcd was not in sync (logs: {self._folder / "logs"})')
 
     # -- the client -----------------------------------------------------------------------------
 
     def write(self) -> None:
         """Put one key at the leader, and wait for the answer."""
-        line = self._line(self._ports[self._leader])
-        status, answer = line.call(PUT, self._put())
+        status, answer = self._call(self._leader, PUT, self._put())
         if status != 200:
             raise BenchFailed(f'etcd rejected a write: {answer}')
-        self._lines[line.port].append(line)
 
     def write_many(self, count: int, at_once: int) -> None:
         """Put `count` keys over `at_once` connections."""
@@ -262,11 +251,11 @@ class EtcdGroup:
         return {'key': base64.b64encode(f'o{self._number:08d}'.encode()).decode(),
                 'value': _VALUE}
 
-    def _status(self, name) -> tuple:
-        """Return a member's word on itself; raises OSError while it is not there."""
+    def _call(self, name, path, body) -> tuple:
+        """Return a member's answer to a request; raises OSError while it is not there."""
         line = self._line(self._ports[name])
         try:
-            answer = line.call(STATUS, {})
+            answer = line.call(path, body)
         except OSError:
             line.close()
             raise

@@ -8,7 +8,6 @@ Gazebo's modules for messages it reports nothing.
 """
 
 from datetime import timedelta
-from importlib import import_module
 from math import inf
 from queue import Empty, SimpleQueue
 from typing import Any, List, Optional
@@ -42,27 +41,23 @@ _PHYSICS_COMMAND_BYTES = _varint(_PHYSICS_COMMAND)
 class Monitor:
     """Subscriptions to the server in this process."""
 
-    def __init__(self, transport: str, messages: str):
-        """Subscribe, given the names of Gazebo's modules."""
-        self._messages = messages
+    def __init__(self, transport: Any):
+        """Subscribe, given a `server.Transport`."""
+        self._node, self._kind, self._call = transport.node, transport.kind, transport.call
         self._stats: SimpleQueue = SimpleQueue()
         self._physics: SimpleQueue = SimpleQueue()
         self._watching = False
         self._factors: List[float] = []  # set by the user, while own calls are under way
         self._camera: List[float] = []
         self._reported_camera = self._camera
-        self._node: Any = None
-        try:
-            module = import_module(transport)
-            self._state = self._kind('serialized_map', 'SerializedStepMap')
-        except ImportError:
+        if self._node is None:
             return
-        self._node = module.Node()
+        self._state = self._kind('SerializedStepMap', 'serialized_map')
         self._node.subscribe_raw(f'{_WORLD}/state', self._on_state,
-                                 self._state.DESCRIPTOR.full_name, module.SubscribeOptions())
-        seldom = module.SubscribeOptions()
+                                 self._state.DESCRIPTOR.full_name, transport.options())
+        seldom = transport.options()
         seldom.msgs_per_sec = _CAMERA_HZ
-        self._node.subscribe(self._kind('pose', 'Pose'), _CAMERA, self._on_camera, seldom)
+        self._node.subscribe(self._kind('Pose'), _CAMERA, self._on_camera, seldom)
 
     def forget(self) -> None:
         """Drop what is known of a world that has been replaced."""
@@ -73,7 +68,7 @@ class Monitor:
         if self._node is None:
             return
         if watch and not self._watching:
-            self._node.subscribe(self._kind('world_stats', 'WorldStatistics'), _STATS,
+            self._node.subscribe(self._kind('WorldStatistics', 'world_stats'), _STATS,
                                  self._on_stats)
         elif self._watching and not watch:
             self._node.unsubscribe(_STATS)
@@ -127,12 +122,8 @@ class Monitor:
 
     def request_reset(self) -> bool:
         """Ask Gazebo to reset the world; return whether that was possible."""
-        if self._node is None:
-            return False
-        request = self._kind('world_control', 'WorldControl')()
-        request.reset.all = True
-        self._call('control', request)
-        return True
+        self._call('control', 'WorldControl', reset={'all': True})
+        return self._node is not None
 
     def _on_camera(self, pose: Any) -> None:
         """Keep the camera's position, and its x axis, along which it looks."""
@@ -153,18 +144,8 @@ class Monitor:
             components = {part.type: part for part in entity.components.values()}
             command = components.get(_PHYSICS_COMMAND)
             if command is not None and command.remove and _PHYSICS in components:
-                self._physics.put(
-                    self._kind('physics', 'Physics').FromString(components[_PHYSICS].component))
+                self._physics.put(self._kind('Physics').FromString(components[_PHYSICS].component))
 
     def _set_physics(self, **fields: float) -> None:
         """Set physics parameters; Gazebo keeps those that are left out."""
-        self._call('set_physics', self._kind('physics', 'Physics')(**fields))
-
-    def _call(self, service: str, request: Any) -> None:
-        """Call a service of the server in this process, which only queues the request."""
-        self._node.request(f'{_WORLD}/{service}', request, type(request),
-                           self._kind('boolean', 'Boolean'), int(1000 * _TIMEOUT_S))
-
-    def _kind(self, file: str, name: str) -> Any:
-        """Return a message class."""
-        return getattr(import_module(f'{self._messages}.{file}_pb2'), name)
+        self._call('set_physics', 'Physics', **fields)

@@ -37,10 +37,12 @@ not used: Harmonic goes on with zero after the last one, for ever.
 from array import array
 from contextlib import suppress
 from importlib import import_module
+from itertools import islice
 import json
 from math import nan
 import os
 from pathlib import Path
+import re
 import select
 import signal
 import struct
@@ -90,49 +92,39 @@ def find() -> Tuple[Generation, Any, Any]:
     raise ImportError('; '.join(dict.fromkeys(reasons)))
 
 
-class Wishes:
-    """What a server does for messages alone: it changes colours, and adds and removes models."""
+class Transport:
+    """A node that talks to the server in this process; `node` is None without Gazebo's modules."""
 
     def __init__(self, generation: Generation):
-        """Open the topics, if Gazebo's modules for messages are here."""
+        """Open the node, if Gazebo's modules for messages are here."""
         self._messages = generation.messages
-        self._node: Any = None
+        self.node: Any = None
         try:
-            self._node = import_module(generation.transport).Node()
-            self._color = self._kind('material_color', 'MaterialColor')
-            self._colors = self._node.advertise(f'{_WORLD}/material_color', self._color)
+            module, colors = import_module(generation.transport), self.kind('MaterialColor')
         except ImportError as error:
             print('Gazebo will show all robots in one color, and no obstacles: '
                   f'{error}', file=sys.stderr)
+            return
+        self.node, self.options = module.Node(), module.SubscribeOptions
+        self._colors = self.node.advertise(f'{_WORLD}/material_color', colors)
 
-    def _kind(self, file: str, name: str) -> Any:
-        """Return a class of messages."""
+    def kind(self, name: str, file: str = '') -> Any:
+        """Return a message class; by default its file has its name in snake case."""
+        file = file or re.sub('(?<=.)(?=[A-Z])', '_', name).lower()
         return getattr(import_module(f'{self._messages}.{file}_pb2'), name)
+
+    def call(self, service: str, name: str, /, **fields: Any) -> None:
+        """Call a service with a message of that name; the server only queues the request."""
+        if self.node is not None:
+            self.node.request(f'{_WORLD}/{service}', self.kind(name)(**fields), self.kind(name),
+                              self.kind('Boolean'), _ANSWER_MS)
 
     def paint(self, visual: str, color: Sequence[float]) -> None:
         """Give a visual, named as model::link::visual, a colour."""
-        if self._node is not None:
-            message = self._color()
-            message.entity.name = visual
-            for light in (message.ambient, message.diffuse):
-                light.r, light.g, light.b, light.a = color
-            self._colors.publish(message)
-
-    def bring(self, sdf: str) -> None:
-        """Add a model."""
-        if self._node is not None:
-            self._call('create', self._kind('entity_factory', 'EntityFactory')(sdf=sdf))
-
-    def take(self, name: str) -> None:
-        """Remove a model."""
-        if self._node is not None:
-            kind = self._kind('entity', 'Entity')
-            self._call('remove', kind(name=name, type=kind.MODEL))
-
-    def _call(self, service: str, message: Any) -> None:
-        """Call a service of the server in this process, which answers at once."""
-        self._node.request(f'{_WORLD}/{service}', message, type(message),
-                           self._kind('boolean', 'Boolean'), _ANSWER_MS)
+        if self.node is not None:
+            rgba = dict(zip('rgba', color))
+            self._colors.publish(
+                self.kind('MaterialColor')(entity={'name': visual}, ambient=rgba, diffuse=rgba))
 
 
 class Floor:
@@ -140,6 +132,7 @@ class Floor:
 
     WIDTH = 3  # values of a robot in a request and in its reply
     PART = ROBOTS + '::{}::{}'  # the name of a visual, by those of its robot and part
+    _own = 0  # how many of the first robots are a user's models, which drive themselves
 
     def __init__(self, sim: Any, math: Any, names: List[str]):
         """Prepare to move the robots with these names."""
@@ -150,6 +143,7 @@ class Floor:
     def forget(self) -> None:
         """Drop what is known of a world that is being replaced."""
         self._links: List[Any] = []
+        self.puts: Dict[int, Sequence[float]] = {}  # x, y, yaw of robots on wheels to set down
         self.placements: Dict[str, Sequence[float]] = {}  # of models that were brought
         self.wrenches = array('d', bytes(8 * self.WIDTH * len(self._names)))  # for the next step
         self.poses = array('d', self.wrenches)  # after the last step
@@ -170,21 +164,24 @@ class Floor:
 
     def push(self, ecm: Any) -> None:
         """Hand everything to the physics, before each step."""
-        if not self._links:
-            self._find_links(ecm)
-        force, torque, given = self._force, self._torque, iter(self.wrenches)
-        for link, x, y, turn in zip(self._links, given, given, given):
+        if not self._links and self._names:
+            self._find_links(ecm, self._sim.World(self._sim.world_entity(ecm)))
+        force, torque = self._force, self._torque
+        pushed = zip(self._links, *(self.wrenches[at::self.WIDTH] for at in range(3)))
+        for link, x, y, turn in islice(pushed, self._own, None):
             if x or y or turn:
                 force.set(x, y, 0.0)
                 torque.set(0.0, 0.0, turn)
                 link.add_world_wrench(ecm, force, torque)
 
-    def _find_links(self, ecm: Any) -> None:
-        """Look the robots up, by name."""
+    def _find_links(self, ecm: Any, world: Any) -> None:
+        """Look the robots up, by name: a user's are models, the others links of one model."""
         sim = self._sim
-        if self._names:
-            robots = sim.Model(sim.World(sim.world_entity(ecm)).model_by_name(ecm, ROBOTS))
-            self._links = [sim.Link(robots.link_by_name(ecm, name)) for name in self._names]
+        parts = [(name, AXLE) if world.model_by_name(ecm, name) else (ROBOTS, name)
+                 for name in self._names]
+        self._own = sum(link == AXLE for _, link in parts)
+        self._links = [sim.Link(sim.Model(world.model_by_name(ecm, model)).link_by_name(ecm, link))
+                       for model, link in parts]
 
     def look(self, ecm: Any) -> None:
         """Take over where everybody is, after each step."""
@@ -201,37 +198,20 @@ class RollingFloor(Floor):
     WIDTH = 5
     PART = '{}::base::{}'
     _wheels: List[Any] = []
-    _puts: List[Tuple[int, Any]] = []
-
-    def forget(self) -> None:
-        """Drop what is known of a world that is being replaced."""
-        super().forget()
-        self._puts = []
-
-    def put(self, number: int, x: float, y: float, yaw: float) -> None:
-        """Set a robot down elsewhere when the next step begins."""
-        self._puts = [*self._puts, (number, (x, y, yaw))]
 
     def push(self, ecm: Any) -> None:
         """Hand everything to the physics, before each step."""
-        if not self._links:
-            self._find_links(ecm)
-        for number, (x, y, yaw) in self._puts:
+        super().push(ecm)
+        for number, (x, y, yaw) in self.puts.items():
             self._models[number].set_world_pose_cmd(ecm, self._pose(x, y, 0.0, 0.0, 0.0, yaw))
-        self._puts = []
-        force, torque, given = self._force, self._torque, iter(self.wrenches)
-        for link, wheels, x, y, turn, *motors in zip(self._links, self._wheels, *[given] * 5):
-            if x or y or turn:
-                force.set(x, y, 0.0)
-                torque.set(0.0, 0.0, turn)
-                link.add_world_wrench(ecm, force, torque)
+        self.puts.clear()
+        for wheels, *motors in zip(self._wheels, self.wrenches[3::5], self.wrenches[4::5]):
             for wheel, motor in zip(wheels, motors):
                 wheel.set_force(ecm, [motor])
 
-    def _find_links(self, ecm: Any) -> None:
+    def _find_links(self, ecm: Any, world: Any) -> None:
         """Look the robots and their wheels up, by name."""
         sim = self._sim
-        world = sim.World(sim.world_entity(ecm))
         self._models = [sim.Model(world.model_by_name(ecm, name)) for name in self._names]
         self._links = [sim.Link(model.link_by_name(ecm, 'base')) for model in self._models]
         self._wheels = [[sim.Joint(model.joint_by_name(ecm, side)) for side in ('left', 'right')]
@@ -249,31 +229,7 @@ class RollingFloor(Floor):
         self.poses = seen
 
 
-class ModelFloor(Floor):
-    """The same where the first robots are a user's models, which drive themselves."""
-
-    _own = 0  # how many they are
-
-    def push(self, ecm: Any) -> None:
-        """Hand the forces of the other robots to the physics, before each step."""
-        if not self._links:
-            self._find_links(ecm)
-        self.wrenches[:3 * self._own] = array('d', bytes(24 * self._own))
-        super().push(ecm)
-
-    def _find_links(self, ecm: Any) -> None:
-        """Look the robots up, by name."""
-        sim = self._sim
-        world = sim.World(sim.world_entity(ecm))
-        models = [model for name in self._names if (model := world.model_by_name(ecm, name))]
-        self._own = len(models)
-        self._links = [sim.Link(sim.Model(model).link_by_name(ecm, AXLE)) for model in models]
-        for name in self._names[self._own:]:
-            self._links.append(
-                sim.Link(sim.Model(world.model_by_name(ecm, ROBOTS)).link_by_name(ecm, name)))
-
-
-FLOORS = {'forces': Floor, 'wheels': RollingFloor, 'models': ModelFloor}
+FLOORS = {'forces': Floor, 'wheels': RollingFloor, 'models': Floor}
 
 
 class Service:
@@ -284,11 +240,12 @@ class Service:
         generation, self._sim, math = find()
         self._names, self._replies = names, replies
         self._floor = FLOORS[drive](self._sim, math, names)
-        self._wishes = Wishes(generation)
+        self._transport = transport = Transport(generation)
         # This file runs as a script, where its package may not be importable.
-        self._monitor = import_module('monitor').Monitor(generation.transport, generation.messages)
-        self._relay: Any = (import_module('relay').Relay(generation.transport, generation.messages)
-                            if drive == 'models' else None)
+        self._monitor = import_module('monitor').Monitor(transport)
+        self._relay = import_module('relay').Relay(transport)
+        if drive == 'models' and transport.node is None:
+            raise ImportError(f'models need {generation.transport} and {generation.messages}')
         self._events = int(os.environ.get(EVENTS_FD, 2))
         self._received = bytearray()
         self._initial = {'world': Path(world).read_text(encoding='utf-8'), 'time_s': 0.0}
@@ -304,8 +261,7 @@ class Service:
                 self._report(reset=True)
             self._loop.close()
             self._monitor.forget()
-            if self._relay is not None:
-                self._relay.forget()
+            self._relay.forget()
             self._loop = self._load(self._wanted, self._loop.paused)
             if self._wanted is not self._initial:
                 self._was_reset, self._wanted = False, self._initial
@@ -364,19 +320,19 @@ class Service:
     def _change_scene(self, letter: bytes, data: bytes) -> None:
         """Execute a request that has no reply."""
         if letter == b'b':
-            self._wishes.bring(data.decode())
+            self._transport.call('create', 'EntityFactory', sdf=data.decode())
         elif letter == b't':
-            self._wishes.take(data.decode())
+            self._transport.call('remove', 'Entity', name=data.decode(), type='MODEL')
             self._floor.placements.pop(data.decode(), None)
         elif letter == b'm':
             self._floor.placements.update(json.loads(data))
         elif letter == b'c':
             robot, part, *color = array('d', data)
-            self._wishes.paint(
+            self._transport.paint(
                 self._floor.PART.format(self._names[int(robot)], PARTS[int(part)]), color)
-        elif letter == b'p' and isinstance(self._floor, RollingFloor):
+        elif letter == b'p':
             robot, *pose = array('d', data)
-            self._floor.put(int(robot), *pose)
+            self._floor.puts[int(robot)] = pose
 
     def _next_request(self, deadline: float) -> Optional[Tuple[bytes, bytes]]:
         """Return the letter and data of the next request, or None at the deadline."""
