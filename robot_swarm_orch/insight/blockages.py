@@ -41,10 +41,10 @@ def cutting_off(picture: Picture, node: int) -> Tuple[Set[int], Set[Edge]]:
         return nodes, edges
     lanes = [(a, b) for a in range(site.real_count) for b in site.successors[a]]
     regions = []
-    for step in (-1, 1):  # on one-way lanes, the entry or the exit may be blocked
-        steps = [(*lane[::step], lane) for lane in lanes]
-        region = set(breadth_first([node], adjacency(
-            (a, b) for a, b, lane in steps if b not in nodes and lane not in edges).__getitem__))
+    for is_back in (True, False):  # on one-way lanes, the entry or the exit may be blocked
+        steps = [(b, a, (a, b)) if is_back else (a, b, (a, b)) for a, b in lanes]
+        ahead = adjacency((a, b) for a, b, lane in steps if b not in nodes and lane not in edges)
+        region = set(breadth_first([node], ahead.__getitem__))
         regions.append((len(region), [(b, lane) for a, b, lane in steps
                                       if a in region and b not in region]))
     border = min(regions)[1]
