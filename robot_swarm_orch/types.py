@@ -455,7 +455,7 @@ class Sight:
 
 
 BARS = ' blocks the lane from '
-"""So a coordinator tells people where something lies; `swarm doctor` finds it by these words."""
+"""Part of the sentence of `domain.robot_reasons.Diagnosis.OBSTACLE`."""
 
 
 @dataclass(frozen=True)
@@ -551,7 +551,8 @@ class FleetView:
     cause of the alarm that sends all robots to refuges; '' if there is none. in_escape_routes:
     robots that are still in an escape route. street_loads: occupancy of each lane from 0 to
     FULL_STREET, sent only occasionally. ways: the planned route of each of `robots`; empty if the
-    leader publishes none.
+    leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`; empty from
+    an earlier release. no_escape_routes: there is an alarm, and the site defines no escape routes.
     """
 
     term: int
@@ -577,6 +578,8 @@ class FleetView:
     in_escape_routes: Tuple[str, ...] = ()
     street_loads: bytes = b''
     ways: Ways = Ways()
+    alarms: Tuple[Tuple[str, str], ...] = ()
+    no_escape_routes: bool = False
 
 
 @dataclass

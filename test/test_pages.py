@@ -13,6 +13,7 @@ import re
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.insight.cause_table import Why
 from robot_swarm_orch.insight.doctor import CHECKS
 from robot_swarm_orch.sizing.settings import SizingSettings
 
@@ -195,8 +196,7 @@ def test_ci_runs_the_test_command_of_the_readme():
 def test_every_cause_and_check_is_explained(capsys):
     """What `swarm why` and `swarm doctor` tell programs can be looked up."""
     page = (DOCS / 'how_to' / 'troubleshoot.md').read_text('utf-8')
-    kinds = {kind for path in (PACKAGE / 'insight').glob('*.py')
-             for kind in re.findall(r"Cause\(\s*'(\w+)'", path.read_text('utf-8'))}
+    kinds = {row.kind for row in Why.codes()} - {'own_state', 'under_way'}  # these get other kinds
     assert len(kinds) > 40 and not [kind for kind in kinds if f'`{kind}`' not in page]
     with pytest.raises(SystemExit):
         main(['doctor', '--help'])

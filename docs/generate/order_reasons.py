@@ -3,15 +3,22 @@
 """The page with the reasons of orders and rejections, from their table."""
 
 import re
-from typing import Iterator
+from typing import Iterator, Type
 
 from docs.generate.markdown import table
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.reasons import ReasonTable
 
 
-def _shown(template: str) -> str:
+def shown(template: str) -> str:
     """Return a template with its arguments by name only."""
     return '`' + re.sub(r'(\{\w+):[^{}]*\}', r'\1}', template).replace('`', "'") + '`'
+
+
+def codes_of(reasons: Type[ReasonTable]) -> str:
+    """Return the rows of a table of reasons."""
+    return table(('Code', 'Severity', 'Sentence'), (
+        (f'`{code.name}`', code.severity.value, shown(code.text)) for code in reasons.codes()))
 
 
 def blocks() -> Iterator[str]:
@@ -25,6 +32,4 @@ def blocks() -> Iterator[str]:
         ('ROS', '`OrderNews.reason_codes`; a rejection ends with its [error code](errors.md)')))
     yield ('An argument that is a reason itself, such as `why`, is an object with `code` and\n'
            '`arguments`, or null if it is absent.')
-    yield table(('Code', 'Severity', 'Sentence'), (
-        (f'`{code.name}`', code.severity.value, _shown(code.text))
-        for code in OrderReason.codes()))
+    yield codes_of(OrderReason)

@@ -52,6 +52,9 @@ def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
         tuple(sorted(keeper.shut_edges)), in_zones(keeper, site), state.pauses.told(),
         tuple(sorted(state.pauses.drained)), queue_bound, last_places(state, reports, site),
         alarm=describe_alarm(state.alarms.in_words(leader.ros_time()), bool(site.escape)),
+        alarms=tuple((one.text + f' ({one.why})' * bool(one.why), one.source or 'unknown')
+                     for one in state.alarms.standing.values()),
+        no_escape_routes=bool(state.alarms) and not site.escape,
         in_escape_routes=in_escape_routes(state, site),
         ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 

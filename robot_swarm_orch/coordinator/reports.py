@@ -16,14 +16,15 @@ from math import inf
 
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
 from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.robot_reasons import JoinRefusal
 from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Reason
 
 _ANSWER_PERIOD_S = 0.5
 _STRANGERS = 1000
 _FIT_WITHIN_S = 1.0
 _SPEED_MAX_MPS = 5.0  # the most that a robot can be configured to
-_TWO_ALIVE = ('another boot of it is running, so two robots or processes have this name: '
-              'rename or stop one of them')
+_TWO_ALIVE = ('is running, so two robots or processes have this name: rename or stop one of '
+              'them')
 # Not IN_DOUBT: the log says whether a doubt is open, and a command ends one that was settled.
 _UNFIT = frozenset((Reason.EMERGENCY, Reason.POSE, Reason.FENCED))
 _OF_MODE = {Mode.MANUAL: Bar.MANUAL, Mode.JOINING: Bar.JOINING}
@@ -106,7 +107,7 @@ class ReportBook:
                 report.site_hash not in self._state.versions.hashes(keeper)):
             self.has_stranger = True
             self._answer(now_s, report, GrantStatus.REFUSED,
-                         f'it uses roadmap {report.site_hash}, not {keeper.site_hash}')
+                         JoinRefusal.OTHER_ROADMAP(theirs=report.site_hash, ours=keeper.site_hash))
             return None
         joining = report.mode == Mode.JOINING
         if report.boot_id != keeper.boots[number]:
@@ -138,21 +139,21 @@ class ReportBook:
         """Let a boot join that fits the site, unless another one may still be moving."""
         room_m = self._site.footprint_of(report.robot) + self._site.pose_error_m
         if report.footprint_radius_m > room_m + 1e-3:
-            self._answer(now_s, report, GrantStatus.REFUSED,
-                         'it is larger than the site allows: its footprint_radius_m is '
-                         f'{report.footprint_radius_m:.2f}, and the lanes are designed for '
-                         f'{room_m:.2f} m')
+            self._answer(now_s, report, GrantStatus.REFUSED, JoinRefusal.TOO_LARGE(
+                sizes=f'its footprint_radius_m is {report.footprint_radius_m:.2f}, and the lanes '
+                f'are designed for {room_m:.2f} m'))
             return
         registered = self._keeper.boots[number]
         ago_s = now_s - heard.heard_s
         if registered != NOBODY and ago_s < self.quiet_s:
             heard.refused_s = now_s
-            self._answer(now_s, report, GrantStatus.REFUSED, _TWO_ALIVE
-                         if now_s - heard.double_s < self.quiet_s else
-                         f'another boot of it reported {ago_s:.1f} s ago')
+            self._answer(now_s, report, GrantStatus.REFUSED, JoinRefusal.OTHER_BOOT(
+                does=_TWO_ALIVE if now_s - heard.double_s < self.quiet_s
+                else f'reported {ago_s:.1f} s ago'))
         elif heard.joining not in (NOBODY, report.boot_id) and (
                 now_s - heard.joining_s < self.quiet_s):
-            self._answer(now_s, report, GrantStatus.REFUSED, 'another boot of it is joining')
+            self._answer(now_s, report, GrantStatus.REFUSED,
+                         JoinRefusal.OTHER_BOOT(does='is joining'))
         else:
             heard.joining, heard.joining_s = report.boot_id, now_s
             self.boots[report.robot] = report.boot_id

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field, note, notes } from './dom.js';
+import { ask, el, field, note } from './dom.js';
 import { Refused } from './link.js';
 import { shortId, submitOrder } from './order_ids.js';
 import { byScope, describe, releaseQuestion } from './stops.js';
@@ -14,9 +14,10 @@ import { byScope, describe, releaseQuestion } from './stops.js';
  */
 
 export class Acts {
-  /** @param {Link} link */
-  constructor(link) {
+  /** @param {Link} link @param {import('./floor.js').Floor} floor */
+  constructor(link, floor) {
     this.link = link;
+    this.floor = floor;
     /** @type {'viewer' | 'operator' | 'admin'} */
     this.role = 'viewer';
   }
@@ -171,7 +172,7 @@ export class Acts {
       facts = error.problem;
     }
     const { heard_ago_s: ago, orders, last_place: last } = facts.facts;
-    const where = last && ` Last position: ${notes.reword(last.place ?? last.node)}.`;
+    const where = last && ` Last position: ${last.place ?? this.floor.describe(this.floor.find(last.node))}.`;
     const given = await ask(`Remove ${robot} from the fleet?`, [
       el('p', {}, 'Other robots will drive where it was. '
         + `${ago === null ? 'It has sent no report' : `It last reported ${Math.round(ago)} s ago`}`

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, el, field } from './dom.js';
-import { plain, sentence } from './wording.js';
+import { sentence } from './wording.js';
 
 /**
  * The active alerts, which the gateway pushes, and what an operator can do with one.
@@ -43,12 +43,12 @@ export class Alerts {
   /** Why it was raised; '' if nobody said. People's own words stay as they are. @param {Alert} alert */
   why({ kind, cause, reason, reason_by: by, source }) {
     const added = reason && (by === source ? reason : `${reason} (${by})`);
-    return kind === 'stall' ? sentence(plain(cause, this.desk)) : [cause, added].filter(Boolean).join('; ');
+    return kind === 'stall' ? sentence(cause) : [cause, added].filter(Boolean).join('; ');
   }
 
   /** @param {Alert} alert */
   action({ action }) {
-    return sentence(plain(action, this.desk));
+    return sentence(action);
   }
 
   /** @param {Alert[]} alerts */

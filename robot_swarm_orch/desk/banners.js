@@ -16,7 +16,6 @@ import { clockTime } from './wording.js';
  */
 
 const LINES_MAX = 3;
-const NO_ESCAPE_ROUTES = 'the site defines no escape routes';
 
 /** @param {string} kind @param {'bad' | 'warn'} state @param {string} title @param {Part[]} lines
  * @param {string} action @param {Part[]} [buttons] */
@@ -53,7 +52,7 @@ function alarm(desk) {
   const text = view.alarm;
   const raised = alerts.of('alarm');
   const inside = view.in_escape_routes;
-  const routes = text.endsWith(NO_ESCAPE_ROUTES) ? 'This site has no escape routes defined: robots may block exits.'
+  const routes = view.no_escape_routes ? 'This site has no escape routes defined: robots may block exits.'
     : inside.length ? `Still in escape routes: ${inside.slice(0, 8).join(', ')}${inside.length > 8
       ? ` and ${inside.length - 8} more` : ''}.` : 'No robot is in an escape route.';
   return banner('alarm', 'bad', 'Alarm: robots clear the escape routes',

@@ -9,14 +9,15 @@ import { KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/orde
 import { isOutOfService, returnToService, takeOutOfService } from './pages/out_of_service.js';
 import { severityOf, stateOf } from './pages/robot_state.js';
 import { areaCard, loadCard, missingCard, placeCard } from './place_cards.js';
-import { clockTime, plain } from './wording.js';
+import { clockTime } from './wording.js';
 
 /**
  * The card of what is chosen: what it does, why, and what the viewer may do about it.
  *
  * @typedef {import('./desk.js').Desk} Desk
  * @typedef {import('./fleet.js').Robot} Robot
- * @typedef {import('./wording.js').Cause} Cause
+ * @typedef {{kind: string, who: string, operator_text: string, operator_remedy: string, node: number,
+ *   holder: string}} Cause
  * @typedef {{subject: string, text: string, person_needed: boolean, causes: Cause[]}} Why
  */
 
@@ -99,7 +100,7 @@ function orderCard(desk, id, page, why) {
   return [
     head(desk, id),
     ...isOpen && why ? whyView(desk, why) : [el('p', { className: 'why' },
-      stateLabel(status) + (status.reason ? `: ${plain(status.reason, desk)}` : ''))],
+      stateLabel(status) + (status.reason ? `: ${status.operator_reason}` : ''))],
     facts([
       ['Task', KINDS[order?.kind ?? status.kind]], ['State', stateLabel(status)],
       ['Robot', linkTo(desk, status.robot ?? order?.robot, 'robot')],

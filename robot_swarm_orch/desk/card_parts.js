@@ -3,7 +3,7 @@
 
 import { button, el } from './dom.js';
 import { mending } from './mending.js';
-import { remedyOf, textOf } from './wording.js';
+import { sentence } from './wording.js';
 
 /**
  * What the cards beside the map are made of.
@@ -45,14 +45,17 @@ export function commands(desk, ...buttons) {
 export function whyView(desk, why) {
   const [first, ...others] = why.causes;
   if (!first) return [];
-  const remedies = [...new Set(why.causes.map((cause) => remedyOf(cause, desk)).filter(Boolean))];
+  const remedies = [...new Set(why.causes.map((cause) => sentence(cause.operator_remedy)).filter(Boolean))];
+  // The chain ends at a robot that it has passed before.
+  const isDeadlock = why.causes.some(
+    ({ holder }, index) => why.causes.slice(0, index).some(({ who }) => who === holder));
   const buttons = mending(desk, why.causes);
   return [
     el('div', { className: `why${why.person_needed ? ' alarm' : ''}` },
-      el('p', {}, `${first.who.replace(/^order /, 'Order ')} ${textOf(first, desk)}.`),
+      el('p', {}, `${first.who.replace(/^order /, 'Order ')} ${first.operator_text}.`),
       others.length > 0 && el('ol', {}, ...others.map((cause) => el('li', {},
-        button(cause.who, () => desk.chooseByName(cause.who), { className: 'link' }), ` ${textOf(cause, desk)}`))),
-      why.text.includes('; this is a deadlock of ') && el('p', {},
+        button(cause.who, () => desk.chooseByName(cause.who), { className: 'link' }), ` ${cause.operator_text}`))),
+      isDeadlock && el('p', {},
         'These robots block each other. They reroute within seconds; if not, drive one out manually.'),
       remedies.length > 0 && el('p', { className: 'remedy' }, remedies.join(' '))),
     buttons.length > 0 && commands(desk, ...buttons),

@@ -7,7 +7,7 @@ import { showBanners } from './banners.js';
 import { Camera } from './camera.js';
 import { cardOf } from './card.js';
 import { Closures } from './closures.js';
-import { byId, lasting, note, notes, refill } from './dom.js';
+import { byId, lasting, note, refill } from './dom.js';
 import { Fleet } from './fleet.js';
 import { showHead } from './head.js';
 import { showLegend } from './legend.js';
@@ -23,7 +23,6 @@ import { Search } from './search.js';
 import { Simulation } from './simulation.js';
 import { Stock } from './stock.js';
 import { applyTheme, chooseOtherTheme, SYSTEM_DARK } from './theme.js';
-import { plain, textOf } from './wording.js';
 
 /**
  * The desk: what is known of the fleet, what the viewer has chosen, and who shows it.
@@ -39,7 +38,7 @@ import { plain, textOf } from './wording.js';
  * @typedef {{leader: string, term: number, coordinators: string[], robots: Record<string, string>,
  *   paused: string[], drained: string[], blocked_nodes: string[], blocked_streets: [string, string][],
  *   orders_waiting: number, orders_open: number, orders_done: number, queue_bound: number,
- *   emergency_stop: boolean, alarm: string | null, in_escape_routes: string[]}} View
+ *   emergency_stop: boolean, alarm: string | null, in_escape_routes: string[], no_escape_routes: boolean}} View
  */
 
 const TEXT_PERIOD_S = 0.4;
@@ -52,7 +51,7 @@ export class Desk {
   constructor(link, floor) {
     this.link = link;
     this.floor = floor;
-    this.acts = new Acts(link);
+    this.acts = new Acts(link, floor);
     this.orders = new Orders(() => this.fleetTime);
     this.simulation = new Simulation(link);
     this.present = new Fleet();
@@ -100,7 +99,6 @@ export class Desk {
       [this.why, this.page, this.whyAt] = [null, null, 0];  // they are of another time
       this.refresh();
     });
-    notes.reword = (text) => plain(text, this);
     link.addEventListener('shut', () => { this.lostAt = Date.now(); });
     link.addEventListener('word', (event) => this.hear(/** @type {CustomEvent} */ (event).detail));
     link.addEventListener('open', () => this.orders.read(link).catch(() => {}));
@@ -430,6 +428,6 @@ export class Desk {
     const key = this.why ? this.why.causes.map((cause) => `${cause.kind} ${cause.who}`).join() : '';
     if (said.dataset.key === key) return;
     said.dataset.key = key;
-    said.textContent = this.why?.causes.map((cause) => `${cause.who} ${textOf(cause, this)}`).join('; ') ?? '';
+    said.textContent = this.why?.causes.map((cause) => `${cause.who} ${cause.operator_text}`).join('; ') ?? '';
   }
 }

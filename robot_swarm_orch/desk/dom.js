@@ -36,13 +36,10 @@ export function button(text, act, set = {}) {
 
 let timer = 0;
 
-/** Rewords every note; the console sets it, the site editor does not. */
-export const notes = { reword: (/** @type {string} */ text) => text };
-
 /** Say something for a few seconds. @param {string} text @param {boolean} [isBad] */
 export function note(text, isBad = false) {
   const line = byId('note', HTMLParagraphElement);
-  line.textContent = notes.reword(text);
+  line.textContent = text;
   line.dataset.state = isBad ? 'bad' : '';
   line.hidden = false;
   clearTimeout(timer);

@@ -26,7 +26,7 @@ const EXPIRED = 4001;
 export class Refused extends Error {
   /** @param {Problem} problem */
   constructor(problem) {
-    super(problem.detail || problem.title);
+    super(problem.operator_detail || problem.detail || problem.title);
     this.problem = problem;
   }
 
@@ -39,7 +39,7 @@ export class Refused extends Error {
 function unreachable() {
   return new Refused({
     type: '#unreachable', title: 'No response', status: 0,
-    detail: 'The gateway is not responding. If you sent a command, check whether it took effect.',
+    detail: 'The server is not responding. If you sent a command, check whether it took effect.',
   });
 }
 

@@ -6,7 +6,6 @@ import { button, el, lasting } from './dom.js';
 import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
 import { severityOf, stateOf } from './pages/robot_state.js';
 import { PLACE_KINDS } from './place_cards.js';
-import { plain } from './wording.js';
 
 /**
  * The lists beside the map: the same robots, orders and places as tables, for who cannot see the
@@ -53,7 +52,7 @@ function ofFleet(desk) {
     }, 2, `Queue full: ${waiting} waiting, new orders are rejected`)] : [],
     ...active.filter(({ kind }) => kind === 'stall').map((alert) => row(
       alert.robot ?? '', () => desk.chooseByName(alert.robot), 2,
-      `Stuck because ${plain(alert.cause, desk)}. ${alerts.action(alert)}`))];
+      `Stuck because ${alert.cause}. ${alerts.action(alert)}`))];
 }
 
 /** @param {Desk} desk */
@@ -79,7 +78,8 @@ function ofOrders(desk) {
   const pick = (/** @type {string} */ order) => () => desk.choose({ order });
   return [
     ...live.filter((order) => order.wait).map((order) => row(
-      order.order_id, pick(order.order_id), 1, `${order.robot} ${order.reason} `, confirmButton(desk, order))),
+      order.order_id, pick(order.order_id), 1, `${order.robot} is ${order.operator_reason} `,
+      confirmButton(desk, order))),
     ...late.length > 5 ? [row('Late orders', () => desk.router.go('orders', '~late'), 1, `${late.length} are late`)]
       : late.map((order) => row(
         order.order_id, pick(order.order_id), 1, `${lasting(lateness(order, desk.fleetTime))} late`))];

@@ -3,7 +3,7 @@
 """The description of an alarm, which states if the site defines no escape routes."""
 
 NO_ESCAPE_ROUTES = 'the site defines no escape routes'
-"""Ends the alarm text of `FleetView` on such a site; the web UI looks for it too."""
+"""Ends the alarm text of `FleetView` on such a site."""
 
 # Leaves room for that remark in a text field of 256 characters.
 _TEXT_MAX = 200
@@ -18,5 +18,5 @@ def describe_alarm(text: str, has_escape_routes: bool) -> str:
 
 
 def lacks_escape_routes(description: str) -> bool:
-    """Return whether `describe_alarm` wrote this for a site without escape routes."""
+    """Return `no_escape_routes` for a leader of an earlier release, which sends only this."""
     return description.endswith(NO_ESCAPE_ROUTES)

@@ -246,3 +246,9 @@ class OrderReason(Bar):
 
 STRANDED = OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED, OrderReason.LOAD_LEFT
 """The codes of an order whose load a person took off its robot."""
+
+
+def for_operator(text: str) -> str:
+    """Return a rejection in an operator's words; a prefix such as `queue full:` stays."""
+    reason = OrderReason.read(text)
+    return text if 'field' in reason.args else reason.operator_text

@@ -6,6 +6,9 @@ from dataclasses import asdict, dataclass
 import json
 from typing import Optional, Sequence, Tuple
 
+from robot_swarm_orch.domain.reasons import Reason
+from robot_swarm_orch.domain.robot_reasons import StallCause
+
 WAIT_KIND = 'stall'
 """The kind of a row of the leader's waits that carries a stall."""
 
@@ -14,21 +17,8 @@ NO_PROGRESS = 'no progress for '
 
 _NAMED_MAX = 6
 
-CAUSES = {
-    'device': ('{} is out of order', 'check {} and its controller'),
-    'failed_robot': ('{} has failed or is offline, and is in the way',
-                     'repair {}, or remove and clear it'),
-    'stopped_robot': ('{} was paused or stopped by an operator, and is in the way',
-                      'let {} continue, or move it aside'),
-    'fault': ('{} cannot drive', 'check {}'),
-    'closed': ('the route to {} is closed or paused', 'reopen the route when it is safe'),
-    'obstacle': ('an obstacle is in front of {}', 'remove the obstacle'),
-    'no_room': ('there is no room to pass',
-                'the fleet resolves this itself if `swarm map check FILE --robots N` accepts the '
-                'site; otherwise drive one robot aside manually, and add a passing bay'),
-    'unknown': ('the cause is unknown', 'check the robots on site'),
-}
-"""Cause -> (explanation, remedy), with `{}` for the culprit. The most specific come first."""
+CAUSES = {code.name: code for code in StallCause.codes()}
+"""The causes by name. The most specific come first."""
 
 
 @dataclass(frozen=True)
@@ -48,14 +38,14 @@ class Stall:
     culprit: str = ''
 
     @property
-    def explanation(self) -> str:
-        """Return the cause as text."""
-        return CAUSES.get(self.cause, CAUSES['unknown'])[0].format(self.culprit)
+    def explanation(self) -> Reason:
+        """Return the cause with its culprit."""
+        return CAUSES.get(self.cause, StallCause.UNKNOWN)(culprit=self.culprit)
 
     @property
     def remedy(self) -> str:
         """Return what an operator can do."""
-        return CAUSES.get(self.cause, CAUSES['unknown'])[1].format(self.culprit)
+        return self.explanation.remedy()
 
     @property
     def text(self) -> str:

@@ -45,7 +45,7 @@ import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.domain.safety_text import CAMERA_BLIND, LIDAR_BLIND as BLIND, SHORT_RANGE
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.monitors.laser_faults import blind_sectors, hidden_ahead_m, unscanned
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.types import (
@@ -135,7 +135,7 @@ def camera_fault(sight: Optional[Sight], control_s: float, config: RobotConfig) 
     if sight is None:
         return 'no image yet'
     if sight.trouble or sight.frozen:
-        return sight.trouble or 'frozen: always the same image'
+        return sight.trouble or SafetyDetail.FROZEN(symptom='always the same image')
     if not is_fresh(control_s - sight.taken_s, config.camera_stale_s):
         return 'no image within camera_stale_s'
     return ''
@@ -248,7 +248,7 @@ class Limiter:
             nearest = float(np.fmin.reduce(ranges, initial=_BEYOND_ANY_SCAN_M))
         radius = config.footprint_radius_m
         if nearest < radius + _BREADTH_M:
-            return 0.0, Reason.SCAN, f'{nearest:.2f} m', True
+            return 0.0, Reason.SCAN, SafetyDetail.SCAN_OBSTACLE(distance_m=nearest), True
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         speed, age = body.motion.speed_mps, max(0.0, s.control_s - scan.taken_s)
@@ -259,14 +259,15 @@ class Limiter:
         if min(nearest, hidden) > room_needed + radius + config.scan_margin_m + speed * age:
             return config.speed_mps, Reason.SCAN, '', False
         if s.base.corner is not None and s.base.turns_soon(body.pose):
-            ahead, word = self._round_m(s, ranges, turn + self._way(s)), ''
+            ahead = self._round_m(s, ranges, turn + self._way(s))
         else:
-            ahead, word = self._ahead_m(scan, ranges, turn, radius), ''
+            ahead = self._ahead_m(scan, ranges, turn, radius)
+        detail = SafetyDetail.SCAN_OBSTACLE
         if hidden < ahead:
-            ahead, word = hidden, BLIND
+            ahead, detail = hidden, SafetyDetail.SCAN_BLIND
         room = ahead - speed * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
-                f'{word}{ahead:.2f} m', False)
+                detail(distance_m=ahead), False)
 
     def _range(self, s):
         """Return (speed, reason, detail, stand) by how far the laser sees."""
@@ -278,8 +279,8 @@ class Limiter:
         allowed = (stoppable_speed_mps(min(room, _BEYOND_ANY_SCAN_M), self.react_s,
                                        config.brake_mps2) if room > 0.0 else 0.0)
         return (allowed, Reason.SCAN,
-                f'{SHORT_RANGE}{scan.range_max_m:.2f} m' if allowed < config.speed_mps else '',
-                False)
+                SafetyDetail.SCAN_SHORT_RANGE(range_m=scan.range_max_m)
+                if allowed < config.speed_mps else '', False)
 
     def _blind(self, scan, ranges):
         """Return the sectors without a measurement; none, if scans are not required."""
@@ -339,9 +340,9 @@ class Limiter:
                                  and (sight.blocked or config.camera_required)):
             return config.speed_mps, Reason.DETECTION, '', False
         room = self._seen_clear_m(s, sight) - config.camera_margin_m
-        word = (f'{sight.what or "lane"} {"ahead" if sight.what else "blocked"} '
-                f'({sight.sure:.2f})' if sight.blocked
-                else 'lane not yet confirmed clear')
+        word = ('lane not yet confirmed clear' if not sight.blocked
+                else SafetyDetail.OBJECT_AHEAD(what=sight.what, confidence=sight.sure)
+                if sight.what else f'lane blocked ({sight.sure:.2f})')
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
                 word, False)
 
@@ -351,7 +352,8 @@ class Limiter:
         fault = self._camera_leads(s) and camera_fault(s.sight, s.control_s, config)
         if not fault:
             return config.speed_mps, Reason.DETECTION, '', False
-        return config.camera_blind_mps, Reason.DETECTION, CAMERA_BLIND + fault, False
+        return (config.camera_blind_mps, Reason.DETECTION, SafetyDetail.CAMERA_BLIND(fault=fault),
+                False)
 
     def _camera_leads(self, s):
         """Return whether the robot wants to drive the way that the camera is responsible for."""

@@ -9,6 +9,7 @@ changes, which is when they are published.
 
 from dataclasses import replace
 
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.stops.stop_set import stopped_by  # noqa: F401
 from robot_swarm_orch.types import Mode, Reason, Safety
 from robot_swarm_orch.util.clock_skew import ahead_words, SIMULATED_S
@@ -38,10 +39,10 @@ def errors_of(no_way, outside, in_doubt, journal) -> tuple:
 
 def _pose(situation, config, clock, runner):
     if situation.mode == Mode.LOST:
-        return (f'pose error {situation.body.pose_error_m:.3f} m > '
-                f'{config.position_error_m:.3f} m')
+        return SafetyDetail.POSE_ERROR(error_m=situation.body.pose_error_m,
+                                       allowed_m=config.position_error_m)
     pose = situation.body.pose
-    return f'at ({pose.x_m:.2f}, {pose.y_m:.2f})'
+    return SafetyDetail.POSE_OUTSIDE(x_m=pose.x_m, y_m=pose.y_m)
 
 
 def _rival(situation, config, clock, runner):
@@ -50,23 +51,23 @@ def _rival(situation, config, clock, runner):
 
 def _odometry(situation, config, clock, runner):
     if situation.body is None:
-        return 'none yet'
+        return SafetyDetail.NONE_YET()
     return _age(situation.odometry_age_s, config.odometry_stale_s)
 
 
 def _scan(situation, config, clock, runner):
     if situation.scan is None:
-        return 'none yet'
+        return SafetyDetail.NONE_YET()
     if situation.scan.frozen:
-        return 'frozen: always the same scan'
+        return SafetyDetail.FROZEN(symptom='always the same scan')
     return _age(situation.control_s - situation.scan.taken_s, config.scan_stale_s)
 
 
 def _camera(situation, config, clock, runner):
     if situation.sight is None:
-        return 'none yet'
+        return SafetyDetail.NONE_YET()
     if situation.sight.frozen:
-        return 'frozen: always the same image'
+        return SafetyDetail.FROZEN(symptom='always the same image')
     if situation.sight.trouble:
         return situation.sight.trouble
     return _age(situation.control_s - situation.sight.taken_s, config.camera_stale_s)
@@ -75,11 +76,12 @@ def _camera(situation, config, clock, runner):
 def _age(age_s, allowed_s):
     if not 0.0 <= age_s <= SIMULATED_S:
         return f'stamped {ahead_words(-age_s)}'
-    return f'{age_s:.1f} s old, {allowed_s:g} s allowed'
+    return SafetyDetail.TOO_OLD(age_s=age_s, allowed_s=allowed_s)
 
 
 def _lease(situation, config, clock, runner):
-    return f'last leader {clock.leader_id}, term {clock.term}' if clock.leader_id else 'none yet'
+    return (SafetyDetail.LAST_LEADER(leader=clock.leader_id, term=clock.term) if clock.leader_id
+            else SafetyDetail.NONE_YET())
 
 
 def _action(situation, config, clock, runner):

@@ -13,7 +13,7 @@ from typing import Callable, Dict, Optional, Tuple
 
 from fastapi.responses import Response
 from robot_swarm_orch.domain.error_codes import code_of, faults_of, Refusal, words_of
-from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.order_reasons import for_operator, OrderReason
 from starlette.exceptions import HTTPException
 
 MEDIA_TYPE = 'application/problem+json'
@@ -80,7 +80,7 @@ class Problem(HTTPException):
         reason = OrderReason.read(detail)
         if reason.code is not OrderReason.OTHER:
             self.document['reason_code'] = reason.code.name
-        if reason.operator_text != detail:
+        if for_operator(detail) != detail:
             self.document['operator_detail'] = reason.operator_text
 
     def response(self) -> Response:

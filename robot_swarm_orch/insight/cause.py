@@ -1,16 +1,14 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""One cause in an explanation of `swarm why`, and helpers for its text."""
+"""One cause in an explanation of `swarm why`, and the row of a table from which it is made."""
 
 from dataclasses import dataclass
-from typing import Optional, Sequence
+from string import Formatter
+from typing import Any, NamedTuple, Optional
 
-from robot_swarm_orch.config import STILL_MPS
-from robot_swarm_orch.insight.picture import Picture, some, Wait
-from robot_swarm_orch.site.node_names import node_label
-from robot_swarm_orch.types import Report, Safety
-
-CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'
+from robot_swarm_orch.domain.reasons import Code, Reason, ReasonTable, Severity
+from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.util.documents import Document
 
 
 @dataclass(frozen=True)
@@ -18,67 +16,84 @@ class Cause:
     """
     One link of the chain.
 
-    `who` is the robot (or order) that it is about and `text` is said behind its name; `link` is
-    said behind `which` when another waits for it. `holder` is whom the chain goes on to.
-    `remedy` is what a person must do, '' when nothing.
+    `who` is the robot (or order) that it is about. `text` follows its name; `link` does if another
+    waits for it. `holder` is the next robot of the chain. `remedy` is what a person must do, ''
+    for nothing.
     """
 
     kind: str
     who: str
-    text: str
+    text: Reason
     link: str = ''
     remedy: str = ''
     node: int = -1
     holder: str = ''
+    operator_remedy: str = ''
+
+    def to_plain(self) -> Document:
+        """Return the cause as values for JSON."""
+        text = self.text
+        return {'kind': self.kind, 'who': self.who, 'text': str(text), 'remedy': self.remedy,
+                'node': self.node, 'holder': self.holder, 'code': text.code.name,
+                'arguments': text.arguments, 'operator_text': text.operator_text,
+                'operator_remedy': self.operator_remedy}
 
 
-def is_stopped(report: Report) -> bool:
-    """Return whether a robot is at a standstill."""
-    return abs(report.speed_mps) < STILL_MPS
+class CauseCode(Code):
+    """
+    A row of `cause_table.Why`. link: its sentence further down a chain, if that differs.
+
+    In a remedy, `{swarm:clear {who}}` is a command line for the fleet in question.
+    """
+
+    def __init__(self, severity: Severity, text: str, operator: str = '', remedy: str = '',
+                 operator_remedy: str = '', *, link: str = '') -> None:
+        super().__init__(severity, text, operator, remedy, operator_remedy)
+        self.link, self._base = link, self
+        self._given = operator, remedy, operator_remedy
+        self.needs = {part[1] for part in Formatter().parse(text + operator + link) if part[1]}
+
+    @property
+    def kind(self) -> str:
+        """Return the code that this row has in common with its variants."""
+        return self._base.name
+
+    def variant(self, text: str, operator: str = '', remedy: Optional[str] = None,
+                operator_remedy: str = '', *, link: str = '') -> 'CauseCode':
+        """Return another row of this kind, which inherits the sentences that are left out."""
+        given = self._given
+        row = CauseCode(self.severity, text, operator or given[0],
+                        given[1] if remedy is None else remedy, operator_remedy or given[2],
+                        link=link)
+        row._base = self._base
+        return row
+
+    def of(self, picture: Picture, who: str, node: int = -1, holder: str = '',
+           advice: Optional[str] = None, **args: Any) -> Cause:
+        """
+        Return this cause for a robot or an order.
+
+        advice: a reason whose remedy replaces the row's; '' if nobody has to act.
+        """
+        reason = self(**args, **({'holder': holder} if holder else {}))
+        if advice is None:
+            advice = reason if self.remedy else ''
+        source = ReasonTable.read(advice)
+        remedy = source.remedy(swarm=_Commands(picture), who=who, **args)
+        link = (self.link or self.text).format_map({**reason.args, 'waiting': 'is waiting'})
+        return Cause(self.kind, who, reason, link, remedy, node, holder,
+                     remedy and source.remedy(True, who=who, **args))
 
 
-def gait(report: Report) -> str:
-    """Return `is stopped` or `is driving`."""
-    return 'is stopped' if is_stopped(report) else 'is driving'
+class _Commands(NamedTuple):
+    """What turns `{swarm:why r1}` in a remedy into a command line."""
+
+    picture: Picture
+
+    def __format__(self, words: str) -> str:
+        return self.picture.command(*words.split())
 
 
-def limiter_word(picture: Picture, report: Report) -> Optional[Safety]:
-    """Return the limiter's word if it is about the reason that the report gives, else None."""
-    safety = picture.safeties.get(report.robot)
-    return safety if safety is not None and safety.reason == report.safety else None
-
-
-def detail_of(picture: Picture, report: Report) -> str:
-    """Return what the limiter says besides its reason, '' where that was not heard."""
-    safety = limiter_word(picture, report)
-    return '' if safety is None else safety.detail
-
-
-def in_brackets(safety: Optional[Safety]) -> str:
-    """Return what the limiter says besides its reason, to be said behind something."""
-    return f' ({safety.detail})' if safety is not None and safety.detail else ''
-
-
-def for_how_long(picture: Picture, report: Report) -> str:
-    """Return for how long the limiter has given its reason, '' when that is not known."""
-    if limiter_word(picture, report) is None or report.robot not in picture.safety_ages_s:
-        return ''
-    return f' for {max(0.0, picture.safety_ages_s[report.robot]):.1f} s'
-
-
-def name_of(picture: Picture, node: int) -> str:
-    """Return the name of a node, or of the place there."""
-    return node_label(picture.site, node)
-
-
-def names_of(picture: Picture, nodes: Sequence[int]) -> str:
-    """Return the names of the first few nodes."""
-    return some([name_of(picture, node) for node in nodes])
-
-
-def place_of(picture: Picture, report: Report) -> str:
-    """Return the place, or else the node, where a robot is."""
-    return name_of(picture, report.held[0]) if report.held else ''
-
-
-NO_WAIT = Wait('', -1, '')
+def remedy_for(picture: Picture, reason: Reason, **context: str) -> str:
+    """Return the engineer's remedy of a reason, with command lines for this fleet."""
+    return reason.remedy(swarm=_Commands(picture), **context)

@@ -8,7 +8,8 @@ from typing import Callable, Dict, List, Mapping, Tuple
 
 from robot_swarm_orch.domain.stalls import NO_PROGRESS
 from robot_swarm_orch.insight.blockages import blocked_ways, unblock_command, ways_in_words
-from robot_swarm_orch.insight.cause import Cause, CLEAR_AWAY
+from robot_swarm_orch.insight.cause import Cause
+from robot_swarm_orch.insight.cause_table import CLEAR_AWAY
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
 from robot_swarm_orch.insight.group import (

@@ -8,19 +8,19 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.domain.reasons import Reason
+from robot_swarm_orch.domain.robot_reasons import Diagnosis
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.stops.overview import HeldStop
-from robot_swarm_orch.types import (
-    BARS, FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety)
+from robot_swarm_orch.types import FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety
 
 
 LACKS = 'lacks'
 """Key on /diagnostics under which an edge node says what its robot's topics lack."""
 
 _NAMED_MAX = 6
-_BARS_OF_0_1 = ' bars the way from '
 
 
 @dataclass(frozen=True)
@@ -117,10 +117,15 @@ class Picture:
         return bool(self.reports or self.alive or self.view or self.is_paused)
 
     @property
-    def obstacles(self) -> Tuple[str, ...]:
-        """Return what lies in robots' way, and where, as the leader tells it."""
-        return tuple(word.partition(': ')[0] for process in self.processes.values()
+    def obstacle_reports(self) -> Tuple[Reason, ...]:
+        """Return the leader's reports of what lies in robots' way."""
+        return tuple(Diagnosis.read(word) for process in self.processes.values()
                      for word in process.words if is_obstacle(word))
+
+    @property
+    def obstacles(self) -> Tuple[str, ...]:
+        """Return what lies in robots' way, and where, without the advice to remove it."""
+        return tuple(report.partition(': ')[0] for report in self.obstacle_reports)
 
     def is_known(self, robot: str) -> bool:
         """Return whether a robot is enrolled, or was heard."""
@@ -162,7 +167,7 @@ class Picture:
 
 def is_obstacle(text: str) -> bool:
     """Return whether a part of a diagnostic message reports an obstacle."""
-    return BARS in text or _BARS_OF_0_1 in text
+    return Diagnosis.read(text).code is Diagnosis.OBSTACLE
 
 
 def lacks_to_json(found: Mapping[str, str]) -> str:
@@ -172,9 +177,13 @@ def lacks_to_json(found: Mapping[str, str]) -> str:
 
 def lacks_from_json(text: str) -> Dict[str, str]:
     """Return what a robot's topics lack; {} when the text is none of ours."""
+    return _table_from_json(text, str)
+
+
+def _table_from_json(text, value_type):
     try:
-        return {str(topic): str(word) for topic, word in json.loads(text).items()}
-    except (AttributeError, ValueError):
+        return {str(name): value_type(value) for name, value in json.loads(text).items()}
+    except (AttributeError, TypeError, ValueError):
         return {}
 
 
@@ -200,18 +209,12 @@ def waits_from_json(text: str) -> Dict[str, Wait]:
 
 def silent_from_json(text: str) -> Dict[str, float]:
     """Return for how long [s] a leader has not heard robots; {} when the text is none of ours."""
-    try:
-        return {str(robot): float(age_s) for robot, age_s in json.loads(text).items()}
-    except (AttributeError, TypeError, ValueError):
-        return {}
+    return _table_from_json(text, float)
 
 
 def doors_from_json(text: str) -> Dict[str, str]:
     """Return what doors say, by name; {} when the text is none of ours."""
-    try:
-        return {str(door): str(says) for door, says in json.loads(text).items()}
-    except (AttributeError, TypeError, ValueError):
-        return {}
+    return _table_from_json(text, str)
 
 
 def some(names) -> str:

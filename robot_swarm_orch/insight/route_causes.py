@@ -4,139 +4,81 @@
 
 from typing import Optional
 
-from robot_swarm_orch.insight.cause import Cause, is_stopped, name_of
-from robot_swarm_orch.insight.picture import Picture, Wait
+from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
+from robot_swarm_orch.insight.cause import Cause, CauseCode
+from robot_swarm_orch.insight.cause_table import Part, Why
+from robot_swarm_orch.insight.locations import location
+from robot_swarm_orch.insight.picture import Wait
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.stalls import first_stall
-from robot_swarm_orch.types import Report
+from robot_swarm_orch.insight.subject import Subject
+
+# By the kind of a wait: those for another robot, and those that need no further argument.
+_FOR_ROBOT = {'held': Why.NODE_HELD, 'promised': Why.NODE_PROMISED, 'oncoming': Why.ONCOMING}
+_PLAIN = {'area': Why.AREA_FULL, 'barred': Why.BARRED, 'plan': Why.MAKING_WAY,
+          'junction': Why.JUNCTION, 'ring': Why.NODE_KEPT_FREE}
 
 
-# What keeps a robot from a node, as the leader calls it: the cause, and why, in words.
-_WHY = {
-    'shut': ('way_blocked', 'but an operator blocked it or the lane to it'),
-    'area': ('area_full', 'in an area that is at its robot limit'),
-    'barred': ('barred', 'where robots of its kind are not allowed'),
-    'paused': ('paused', 'but an operator paused the robot or the area'),
-    'plan': ('making_way', 'which it may enter after other robots have moved aside'),
-    'junction': ('junction',
-                 'a junction where waiting is not allowed, and it has requested no node beyond '
-                 'it'),
-}
-
-_NO_STATUS = 'no status received here'
-# How the state of a device that needs attention begins; the second row is that of release 0.1.
-_DEVICE_TROUBLE = ('offline', 'fault', 'never', 'timed out', _NO_STATUS,
-                   'silent', 'was', 'did')
-
-
-def _remedy(picture: Picture, report: Report, wait: Wait) -> str:
-    """Return what a person must do, '' if it passes by itself."""
-    if wait.kind == 'shut':
-        return f'{unblocking(picture, wait.node)} when it is clear'
-    if wait.kind == 'paused':
-        return f'{resuming(picture, report.robot)} when it may continue'
-    return 'if it is in that area, drive it out manually' if wait.kind == 'barred' else ''
-
-
-def authority(picture: Picture, report: Report) -> Cause:
+def authority(subject: Subject) -> Cause:
     """Return which node a robot waits for, and who has it."""
-    wait = picture.waits.get(report.robot) or _wait_seen(picture, report)
+    picture = subject.picture
+    wait = picture.waits.get(subject.robot) or _wait_seen(subject)
     if wait is not None and wait.kind == 'device':
-        return _door(picture, report, wait)
-    if wait is None or wait.node in report.held:
-        if not is_stopped(report):
-            return drive(picture, report, ', slowing toward the end of its reserved route')
-        return Cause('grant', report.robot, 'is waiting for its next node, which is free',
-                     'is waiting for its next node, which is free')
-    node, holder = name_of(picture, wait.node), wait.holder
-    waiting = _waiting(report)
-    if wait.kind == 'held' and holder:
-        return Cause('node_held', report.robot, f'{waiting} for {holder} to clear {node}',
-                     f'is waiting for {holder} to clear {node}', '', wait.node, holder)
-    if wait.kind == 'promised':
-        return Cause('node_promised', report.robot, f'{waiting} for {holder} to pass {node} first',
-                     f'is waiting for {holder} to pass {node} first', '', wait.node, holder)
-    if wait.kind == 'oncoming':
-        what = f'for {holder} to leave the single lane at {node}'
-        return Cause('oncoming', report.robot, f'{waiting} {what}', f'is waiting {what}', '',
-                     wait.node, holder)
-    if wait.kind in _WHY:
-        kind, why = _WHY[wait.kind]
-        part = closed_part(picture, wait.node)
-        if wait.kind == 'shut' and part:
-            why = f'in {part}, which an operator closed'
-        return Cause(kind, report.robot, f'{waiting} for {node}, {why}',
-                     f'is waiting for {node}, {why}',
-                     _remedy(picture, report, wait), wait.node)
-    if wait.kind == 'ring':
-        why = 'free, but entering it would cause a deadlock'
-        return Cause('node_kept_free', report.robot, f'{waiting} for {node} ({why})',
-                     f'is waiting for {node} ({why})', '', wait.node)
-    by = f' by the cleared robot {holder}' if holder else ''
-    return Cause('node_blocked', report.robot, f'{waiting} for {node}, which is blocked{by}',
-                 f'is waiting for {node}, which is blocked{by}',
-                 f'remove {holder or "what blocks it"} and enrol it again, which unblocks the '
-                 'node',
-                 wait.node)
+        devices = () if picture.site is None else picture.site.devices
+        is_lift = any(device.name == wait.holder and device.is_lift for device in devices)
+        return at_device(subject, Why.DOOR_SHUT, 'lift' if is_lift else 'door', wait.holder,
+                         wait.node)
+    if wait is None or wait.node in subject.report.held:
+        return subject.cause(Why.GRANT) if subject.is_stopped else drive(subject, Why.SLOWING)
+    node, holder, target = wait.node, wait.holder, location(picture.site, wait.node)
+    if wait.kind in _FOR_ROBOT and holder:
+        return subject.cause(_FOR_ROBOT[wait.kind], node, holder, target=target)
+    if wait.kind in _PLAIN:
+        return subject.cause(_PLAIN[wait.kind], node, target=target)
+    if wait.kind == 'shut':
+        area = closed_part(picture, node)
+        return subject.cause(Why.AREA_CLOSED if area else Why.WAY_BLOCKED, node, target=target,
+                             area=area, command=unblocking(picture, node))
+    if wait.kind == 'paused':
+        return subject.cause(Why.WAY_PAUSED, node, target=target,
+                             command=resuming(picture, subject.robot))
+    return subject.cause(Why.NODE_BLOCKED, node, target=target, blocker=holder or 'what blocks it',
+                         by=holder and Part.BY_CLEARED(robot=holder))
 
 
-def _waiting(report: Report) -> str:
-    return 'is waiting' if is_stopped(report) else 'is slowing down to wait'
+def at_device(subject: Subject, row: CauseCode, device: str, name: str, node: int) -> Cause:
+    """Return a cause that names a device and its state; device: what kind of device it is."""
+    state = DeviceTrouble.read(subject.picture.doors.get(name, DeviceTrouble.NO_STATUS()))
+    return subject.cause(row, node, device=device, name=name, state=state,
+                         advice=None if state.code in DeviceTrouble.codes() else '')
 
 
-def _door(picture: Picture, report: Report, wait: Wait) -> Cause:
-    """Return which door or lift a robot waits for, and what that says."""
-    devices = () if picture.site is None else picture.site.devices
-    kind = 'lift' if any(device.name == wait.holder and device.is_lift
-                         for device in devices) else 'door'
-    says = picture.doors.get(wait.holder, _NO_STATUS)
-    return Cause('door_shut', report.robot, f'{_waiting(report)} for the {kind} {wait.holder} '
-                 f'({says})', f'is waiting for the {kind} {wait.holder} ({says})',
-                 _look_after(kind, says), wait.node)
-
-
-def _look_after(kind: str, says: str) -> str:
-    return f'check the {kind} and its driver' if says.startswith(_DEVICE_TROUBLE) else ''
-
-
-def ride(picture: Picture, report: Report) -> Optional[Cause]:
+def ride(subject: Subject) -> Optional[Cause]:
     """Return in which lift a robot stands, None if it is in none."""
-    guards = {} if picture.site is None else picture.site.guards
-    device = guards.get(report.held[0]) if report.held else None
+    site = subject.picture.site
+    device = None if site is None else site.guards.get(subject.node)
     if device is None or not device.is_lift:
         return None
-    says = picture.doors.get(device.name, _NO_STATUS)
-    return Cause('riding', report.robot, f'is in the lift {device.name} ({says})',
-                 f'is in the lift {device.name} ({says})', _look_after('lift', says),
-                 report.held[0])
+    return at_device(subject, Why.RIDING, 'lift', device.name, subject.node)
 
 
-def not_ready(picture: Picture, report: Report, wait: Wait) -> Cause:
-    """Return which conveyor or dispenser a robot waits for at its place, and what that says."""
-    says = picture.doors.get(wait.holder, _NO_STATUS)
-    return Cause('not_ready', report.robot, f'is waiting until {wait.holder} is ready '
-                 f'({says})', f'is waiting until {wait.holder} is ready ({says})',
-                 _look_after('device', says), wait.node)
-
-
-def _wait_seen(picture: Picture, report: Report) -> Optional[Wait]:
-    """Return what a robot waits for as the reports tell it, when the leader's word is missing."""
+def _wait_seen(subject: Subject) -> Optional[Wait]:
+    """Return what a robot waits for according to the reports, for lack of the leader's waits."""
+    picture, robot = subject.picture, subject.robot
     holders = {node: other.robot for other in picture.reports.values() for node in other.held
-               if other.robot != report.robot}
+               if other.robot != robot}
     blocked = () if picture.view is None else picture.view.blocked
-    for node in report.wanted:
+    for node in subject.report.wanted:
         if node in holders:
-            return Wait(report.robot, node, 'held', holders[node])
+            return Wait(robot, node, 'held', holders[node])
         if node in blocked:
-            return Wait(report.robot, node, 'blocked')
+            return Wait(robot, node, 'blocked')
     return None
 
 
-def drive(picture: Picture, report: Report, more: str = '') -> Cause:
-    order = f' for order {report.order_id}' if report.order_id else ''
-    goal = name_of(picture, report.goal) if report.goal >= 0 else 'the end of its reserved route'
-    words = f'is driving to {goal}{order} at {abs(report.speed_mps):.1f} m/s'
-    if not more and first_stall(picture.waits, (report.robot,)) is None:
-        more = ', and nothing limits it'
-    return Cause('driving', report.robot, words + more,
-                 f'is driving to {goal}')
+def drive(subject: Subject, row: Optional[CauseCode] = None) -> Cause:
+    """Return where a robot is driving to."""
+    order = subject.report.order_id
+    row = row or (Why.DRIVING if first_stall(subject.picture, [subject.robot]) else Why.UNLIMITED)
+    return subject.cause(row, order=order and f' for order {order}',
+                         speed_mps=abs(subject.report.speed_mps))

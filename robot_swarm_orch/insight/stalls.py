@@ -6,9 +6,9 @@ from typing import Iterable, Mapping, Optional, Tuple
 
 from robot_swarm_orch.domain.stalls import listed, Stall, stall_from_json, WAIT_KIND
 from robot_swarm_orch.insight.cause import Cause
-from robot_swarm_orch.insight.picture import Wait
-
-STALLED = 'stalled'
+from robot_swarm_orch.insight.cause_table import Why
+from robot_swarm_orch.insight.locations import location_named
+from robot_swarm_orch.insight.picture import Picture, Wait
 
 
 def stalls_in(waits: Mapping[str, Wait]) -> Tuple[Stall, ...]:
@@ -17,18 +17,18 @@ def stalls_in(waits: Mapping[str, Wait]) -> Tuple[Stall, ...]:
     return tuple(stall for stall in found if stall is not None)
 
 
-def stall_cause(stall: Stall, robot: str = '') -> Cause:
+def stall_cause(picture: Picture, stall: Stall, robot: str = '') -> Cause:
     """Return a stall as a cause of one of its robots; by default of the first."""
     robot = robot or stall.robots[0]
     others = [other for other in stall.robots if other != robot]
-    together = f', together with {listed(others)},' if others else ''
-    return Cause(STALLED, robot, f'is stalled{together} at {listed(stall.places)}: no progress '
-                 f'for {stall.for_s:.0f} s, because {stall.explanation}', '', stall.remedy,
-                 stall.node)
+    return Why.STALLED.of(
+        picture, robot, stall.node, advice=stall.explanation, why=stall.explanation,
+        together=f', together with {listed(others)},' if others else '',
+        places=location_named(picture.site, *stall.places), for_s=stall.for_s)
 
 
-def first_stall(waits: Mapping[str, Wait], robots: Iterable[str]) -> Optional[Cause]:
+def first_stall(picture: Picture, robots: Iterable[str]) -> Optional[Cause]:
     """Return the stall of the first of some robots that is in one, None if none is."""
-    stalls = stalls_in(waits)
-    return next((stall_cause(stall, robot) for robot in robots for stall in stalls
+    stalls = stalls_in(picture.waits)
+    return next((stall_cause(picture, stall, robot) for robot in robots for stall in stalls
                  if robot in stall.robots), None)

@@ -6,27 +6,15 @@ from dataclasses import dataclass
 from math import isnan
 from typing import List, Tuple
 
-from robot_swarm_orch.domain.alarm_text import lacks_escape_routes, NO_ESCAPE_ROUTES
+from robot_swarm_orch.domain.alarm_text import NO_ESCAPE_ROUTES
+from robot_swarm_orch.insight.cause_table import Why
 from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
 from robot_swarm_orch.types import Mode, Report
 
 # What is told first: what needs a person, then what keeps robots from their work, then the rest.
-_TROUBLE = (
-    'halted', 'rival', 'in_doubt', 'twins', 'silent', 'pose_outside', 'pose_error', 'stale_odom',
-    'scan_frozen', 'scan_blind', 'odom_frozen', 'base_deaf', 'payload_silent', 'stray_load',
-    'stale_scan', 'camera_frozen', 'stale_camera', 'joining_refused', 'unenrolled', 'fenced',
-    'camera_blind', 'key_rejected', 'journal', 'vehicle', 'stalled', 'charger_failed',
-    'no_leader', 'leader_deaf', 'robot_deaf', 'emergency', 'alarm', 'no_way', 'node_blocked',
-    'way_blocked', 'door_shut', 'not_ready', 'inactive', 'manual', 'scan', 'detection', 'joining',
-    'unheard', 'peer',
-    'node_held', 'node_promised', 'area_full', 'barred', 'battery', 'paused', 'drained',
-    'oncoming',
-    'node_kept_free', 'making_way', 'junction', 'grant', 'payload', 'driving', 'riding',
-    'starting', 'between_steps', 'charger_queue', 'charging', 'newcomer', 'idle',
-    'simulation_paused')
-_RANK = {kind: rank for rank, kind in enumerate(_TROUBLE)}
+_RANK = {row.name: rank for rank, row in enumerate(Why.codes())}
 _WORK = _RANK['payload']
 
 
@@ -59,7 +47,7 @@ def rows(picture: Picture) -> List[Row]:
 def _row(picture, robot, stall):
     report, cause = picture.reports.get(robot), cause_of(picture, robot)
     if stall is not None and not cause.remedy:
-        cause = stall_cause(stall, robot)
+        cause = stall_cause(picture, stall, robot)
     wait = picture.waits.get(robot)
     waited_s = wait.waited_s if wait is not None and cause.kind.startswith('node_') else 0.0
     says = _says(cause) + (f' ({waited_s:.0f} s)' if waited_s >= 1.0 else '')
@@ -111,7 +99,7 @@ def headline(picture: Picture) -> str:
         if view.emergency_stop:
             parts.append('EMERGENCY STOP')
         if view.alarm:
-            parts.append(f'ALARM, {NO_ESCAPE_ROUTES}' if lacks_escape_routes(view.alarm) else
+            parts.append(f'ALARM, {NO_ESCAPE_ROUTES}' if view.no_escape_routes else
                          f'ALARM, {len(view.in_escape_routes)} robots in escape routes')
         parts.append(f'orders: {view.orders_waiting} waiting, {view.orders_open} in progress, '
                      f'{view.orders_done} done')

@@ -13,14 +13,14 @@ a person ends with what to do. If the leader reports a stall of one of these rob
 first.
 """
 
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Mapping, Optional, Tuple
 
-from robot_swarm_orch.insight.causes import (
-    Cause, cause_of, has_twin, running_empty, simulation_paused, soon_held_back)
-from robot_swarm_orch.insight.charging_causes import failed_chargers
+from robot_swarm_orch.insight.cause import Cause
+from robot_swarm_orch.insight.cause_table import Why
+from robot_swarm_orch.insight.causes import cause_of, further_causes, has_twin
 from robot_swarm_orch.insight.picture import Picture, Wait
-from robot_swarm_orch.insight.robot_causes import no_lease
+from robot_swarm_orch.insight.robot_causes import leaderless
 from robot_swarm_orch.insight.stalls import first_stall, stall_cause, stalls_in
 
 # Longest chain that is told; a longer one is cut, and says so.
@@ -46,8 +46,7 @@ class Answer:
         return {'subject': self.subject, 'text': self.text,
                 **({'offline_coordinators': offline} if offline else {}),
                 'person_needed': any(cause.remedy for cause in self.causes),
-                'causes': [{key: value for key, value in asdict(cause).items() if key != 'link'}
-                           for cause in self.causes]}
+                'causes': [cause.to_plain() for cause in self.causes]}
 
 
 def explain(picture: Picture, robot: str) -> Answer:
@@ -56,22 +55,17 @@ def explain(picture: Picture, robot: str) -> Answer:
         return explain_pause(picture, robot)
     causes, text = account(picture, robot)
     others = [word for word in picture.lacks.get(robot, {}).values() if word not in text]
-    known = {cause.kind for cause in causes if cause.who == robot}
-    soon = [cause for cause in soon_held_back(picture, robot) if cause.kind not in known]
-    soon += running_empty(picture, robot, causes) + failed_chargers(picture)
-    causes, others = (*causes, *soon), others + [sentence((cause,)) for cause in soon]
+    further = further_causes(picture, robot, causes)
     if len(picture.logs) > 1 or has_twin(picture.leaders):
-        rivals = Cause('two_fleets', picture.site_id, 'is the site id of two fleets, which are '
-                       'both active here', '',
-                       'give one of them another site id or domain')
-        causes, others = (*causes, rivals), [*others, sentence((rivals,))]
+        further += (Why.TWO_FLEETS.of(picture, picture.site_id),)
+    causes, others = (*causes, *further), others + [sentence((cause,)) for cause in further]
     return Answer(robot, '. In addition, '.join([text, *others]), causes, unheard(picture, causes))
 
 
 def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
     """Return the causes of what a robot does and their text, after any stall that it is in."""
     causes, ring = chain(picture, robot)
-    stall = first_stall(picture.waits, [cause.who for cause in causes])
+    stall = first_stall(picture, [cause.who for cause in causes])
     if stall is None:
         return causes, sentence(causes, ring)
     if stall.who != robot:
@@ -84,12 +78,10 @@ def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
 def explain_stalls(waits: Optional[Mapping[str, Wait]],
                    offline_coordinators: Tuple[str, ...] = ()) -> Answer:
     """Return a line for each stall among the leader's waits; None: those were not received."""
+    picture = Picture('', 0.0)  # no remedy of a stall has a command for this fleet
     if waits is None:
-        cause = Cause('no_answer', FLEET, 'cannot be checked for stalls: no diagnostics of a '
-                      'leader were received', '', 'check that there is a leader, and that its '
-                      'parameter `diagnostics` is on')
-        return Answer(FLEET, f'the {sentence((cause,))}', (cause,))
-    causes = tuple(map(stall_cause, stalls_in(waits)))
+        return _about_fleet(Why.NO_DIAGNOSTICS.of(picture, FLEET))
+    causes = tuple(stall_cause(picture, stall) for stall in stalls_in(waits))
     return Answer(FLEET, '\n'.join(sentence((cause,)) for cause in causes)
                   or 'no robot is stalled', causes, (), offline_coordinators)
 
@@ -100,22 +92,21 @@ def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:
         return explain_pause(picture, FLEET)
     view = picture.view
     if view is not None and view.emergency_stop:
-        cause = Cause('emergency', FLEET, 'is under an emergency stop', '',
-                      'when all is safe, release it with ' + picture.command('estop', '--release'))
-    elif picture.lease is None:
-        why, remedy = no_lease(picture)
-        cause = Cause('no_leader', FLEET, f'is stopped: {why}', '', remedy)
-    elif view is not None and '*' in view.paused:
-        cause = Cause('paused', FLEET, 'was paused by an operator', '',
-                      f'run {picture.command("resume")} when it may continue')
-    else:
-        return explain_stalls(picture.waits if has_diagnostics else None)
+        return _about_fleet(Why.FLEET_STOPPED.of(picture, FLEET))
+    if picture.lease is None:
+        return _about_fleet(leaderless(picture, FLEET, Why.FLEET_LEADERLESS))
+    if view is not None and '*' in view.paused:
+        return _about_fleet(Why.FLEET_PAUSED.of(picture, FLEET))
+    return explain_stalls(picture.waits if has_diagnostics else None)
+
+
+def _about_fleet(cause: Cause) -> Answer:
     return Answer(FLEET, f'the {sentence((cause,))}', (cause,))
 
 
 def explain_pause(picture: Picture, subject: str) -> Answer:
     """Return the answer about a robot or an order while the simulation is paused."""
-    causes = (simulation_paused(picture, subject),)
+    causes = (Why.SIMULATION_PAUSED.of(picture, subject),)
     return Answer(subject, sentence(causes), causes)
 
 
@@ -137,7 +128,7 @@ def sentence(causes, ring=()) -> str:
     first = causes[0]
     words = f'{first.who} {first.text}'
     for cause in causes[1:]:
-        words += f'; {cause.who} {cause.link or cause.text}'
+        words += f'; {cause.who} {cause.link}'
     if ring:
         return (f'{words}; this is a deadlock of {len(ring)} robots ({", ".join(ring)}); they '
                 'reroute within seconds, but if it persists, switch one of them to manual mode '

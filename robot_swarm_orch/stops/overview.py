@@ -19,6 +19,9 @@ if TYPE_CHECKING:
 _OLDER_RELEASE_S = 2.0 * PERIOD_S
 _REJECTED_SEQ = 1 << 62
 
+NO_REASON = 'via the gateway', 'from the web UI'
+"""What clients send for a stop without a reason."""
+
 
 @dataclass(frozen=True)
 class HeldStop:
@@ -51,7 +54,7 @@ class HeldStop:
         stop = self.stop
         return (f'stop of {"all robots" if stop.is_fleet else ", ".join(self.robots)} by '
                 f'{stop.source or "an unknown source"}'
-                + (f' ({stop.reason})' if stop.reason else ''))
+                + (f' ({stop.reason})' if stop.reason not in ('', *NO_REASON) else ''))
 
 
 def naming(release: EmergencyStop, held: Iterable[HeldStop], robot: str) -> EmergencyStop:

@@ -16,8 +16,8 @@ class Condition(NamedTuple):
     """
     One finding; level: 1 is a warning, 2 an error. text follows the vehicle's name.
 
-    kind: why the vehicle does not work, a key of `insight.vehicle_causes.REMEDIES`; empty if the
-    finding does not stop it.
+    kind: why the vehicle does not work, a code of `insight.cause_table.VehicleTrouble`; empty if
+    the finding does not stop it.
     """
 
     level: int

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The operator console as a shift leader uses it: emergencies, stock, closures, replay, layout."""
 
-import ast
-from pathlib import Path
+import re
 
 from live_fleet import HALL, LiveFleet, ServedFleet
 from looks import (
@@ -12,7 +11,8 @@ from looks import (
 from playwright.sync_api import expect
 import pytest
 from recorded_fleet import Recorded
-import robot_swarm_orch
+from robot_swarm_orch.domain.robot_reasons import StallCause
+from robot_swarm_orch.insight.cause_table import NoLeader, Part, VehicleTrouble, Why
 from robot_swarm_orch.types import Order, OrderKind
 
 MARKUP = '<b id="injected">x</b>'
@@ -260,30 +260,11 @@ def test_every_page_fits_is_accessible_and_speaks_plainly_during_a_stop(desk):
         assert_nothing_clipped(desk)
 
 
-def rendered(node):
-    """Return the text of an expression, with a stand-in for each command and value."""
-    if isinstance(node, ast.Constant):
-        return str(node.value)
-    if isinstance(node, ast.JoinedStr):
-        return ''.join(map(rendered, node.values))
-    if isinstance(node, ast.BinOp):
-        return rendered(node.left) + rendered(node.right)
-    if isinstance(node, ast.IfExp):
-        return rendered(node.body)
-    return '`swarm do it`' if 'command' in ast.unparse(node) else 'X'
-
-
-def test_no_cause_that_the_fleet_can_give_shows_an_internal_term(desk):
-    causes = [
-        {'kind': call.args[0].value, 'text': rendered(call.args[2]),
-         'remedy': rendered(call.args[4]) if len(call.args) > 4 else ''}
-        for path in (Path(robot_swarm_orch.__file__).parent / 'insight').glob('*.py')
-        for call in ast.walk(ast.parse(path.read_text()))
-        if isinstance(call, ast.Call) and ast.unparse(call.func) == 'Cause'
-        and isinstance(call.args[0], ast.Constant)]
-    assert sum(bool(INTERNAL.search(one['text'] + ' ' + one['remedy'])) for one in causes) > 30
-    shown = desk.evaluate("""async (causes) => {
-      const { remedyOf, textOf } = await import('./wording.js');
-      return causes.map((cause) => `${textOf(cause, desk)} ${remedyOf(cause, desk)}`);
-    }""", causes)
-    assert [text for text in shown if INTERNAL.search(text)] == []
+def test_no_cause_that_the_fleet_can_give_shows_an_internal_term():
+    def is_internal(*templates):
+        return bool(INTERNAL.search(re.sub(r'\{\w+(:[.\w]+)?\}', 'X', ' '.join(templates))))
+    rows = [row for table in (Why, Part, NoLeader, VehicleTrouble, StallCause)
+            for row in table.codes()]
+    assert sum(is_internal(row.text, row.remedy) for row in rows) > 30
+    assert [row for row in rows if is_internal(row.operator, row.operator_remedy)
+            or '{swarm:' in row.operator_remedy or '{command}' in row.operator_remedy] == []

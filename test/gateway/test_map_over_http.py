@@ -15,7 +15,9 @@ from robot_swarm_orch.types import Mode, Pose, Reason, Report
 from virtual_fleet import SITE
 
 DESK = Path(robot_swarm_orch.__file__).parent / 'desk'
-FILES = sorted(str(path.relative_to(DESK)) for path in DESK.rglob('*') if path.is_file())
+# A declaration file stands for a script that the gateway generates.
+FILES = sorted(str(path.relative_to(DESK)).replace('.d.ts', '.js') for path in DESK.rglob('*')
+               if path.is_file())
 
 
 @pytest.fixture

@@ -58,15 +58,6 @@ def test_the_page_fits_the_terminal_whatever_its_size():
     assert len(top.page(crowd, 80)) == 104
 
 
-def test_every_kind_of_cause_has_its_rank():
-    from pathlib import Path
-    import re
-    kinds = {kind for path in Path(top.__file__).parent.glob('*cause*.py')
-             for kind in re.findall(r"Cause\(\s*'(\w+)'", path.read_text())}
-    assert len(kinds) > 20
-    assert kinds - {'unknown'} <= set(top._RANK)
-
-
 def test_the_table_is_values_for_programs_too():
     plain = top.to_plain(busy_fleet())
     assert plain['leader'] == 'c1' and len(plain['robots']) == 6

@@ -3,6 +3,8 @@
 """One sentence for each cause, and for each chain of causes: right, and with what to do."""
 
 from dataclasses import replace
+import json
+import re
 
 from insight_values import picture, RAMP, report, safety, waits
 import pytest
@@ -15,7 +17,10 @@ from robot_swarm_orch.types import BARS, FleetView, Grant, GrantStatus, LastPlac
 
 def said(*reports, robot='r1', **fields):
     """Return the sentence about a robot."""
-    return explain(picture(*reports, **fields), robot).text
+    answer = explain(picture(*reports, **fields), robot)
+    for cause in json.loads(json.dumps(answer.to_plain()))['causes']:
+        assert not re.search(r'`|\bn\d\b', cause['operator_text'] + cause['operator_remedy'])
+    return answer.text
 
 
 def kinds(*reports, robot='r1', **fields):
@@ -407,3 +412,11 @@ def test_why_a_scan_is_rejected_is_told_although_the_limiter_knew_no_more_when_i
     answer = explain(picture(report('r1', Reason.STALE_SCAN), lacks={'r1': {'scan': rejected}}),
                      'r1')
     assert f'r1 is stopped: {rejected}; fix its lidar driver, its TF' in answer.text
+
+
+def test_a_cause_has_a_code_its_arguments_and_the_sentences_for_an_operator():
+    seen = picture(report('r1', Reason.AUTHORITY), waits=[waits('r1', 4, kind='shut')])
+    cause, = explain(seen, 'r1').to_plain()['causes']
+    assert (cause['code'], cause['arguments']['target']) == ('way_blocked', 'n4')
+    assert cause['operator_text'].startswith('is waiting for the lane near desk, but an operator')
+    assert cause['operator_remedy'] == 'reopen the lane when it is clear'

@@ -7,7 +7,7 @@ import json
 
 from edge_rig import line_site
 import pytest
-from robot_swarm_orch.insight.vehicle_causes import REMEDIES
+from robot_swarm_orch.insight.cause_table import VehicleTrouble
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Mode, Outcome
 from robot_swarm_orch.vda5050.conditions import by_key
@@ -35,7 +35,7 @@ def finishes(rig, outcome=Outcome.DONE, within_s=60.0):
 def cause(rig):
     """Return the kind of condition that `swarm why` would name."""
     found = by_key(rig.vehicle.conditions())
-    return next((kind for kind in REMEDIES if f'vda5050 {kind}' in found), '')
+    return next((row.name for row in VehicleTrouble.codes() if f'vda5050 {row.name}' in found), '')
 
 
 def last_state(rig):

@@ -8,7 +8,6 @@ import json
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401: released name
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.client.simulation import PAUSED
-from robot_swarm_orch.domain.alarm_text import lacks_escape_routes
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
@@ -44,7 +43,7 @@ def show_alarm(client: FleetClient, options) -> int:
     _print(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
         'no alarm is active' if not view.alarm else f'ALARM: {view.alarm}' + (
             f'; still in escape routes: {", ".join(inside)}' if inside
-            else '' if lacks_escape_routes(view.alarm) else '; escape routes are clear')])
+            else '' if view.no_escape_routes else '; escape routes are clear')])
     return 0
 
 

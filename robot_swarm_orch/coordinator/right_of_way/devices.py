@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.right_of_way.lifts import (
     entry_of, level_for_comers, level_for_rider, owner_of)
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.units import Units
+from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.model import Device
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, Report, SHUT
@@ -126,11 +127,11 @@ class Devices:
     def _in_words(self, now_s: float, name: str) -> str:
         door = self._doors[name]
         if door.state is None:
-            return 'never connected'
+            return DeviceTrouble.NEVER_CONNECTED()
         if not self._is_fresh(now_s, door):
-            return f'offline for {now_s - door.heard_s:.0f} s'
+            return DeviceTrouble.OFFLINE(for_s=now_s - door.heard_s)
         if door.state.fault:
-            return f'fault: {door.state.fault}'
+            return DeviceTrouble.FAULT(fault=door.state.fault)
         is_lift, is_at = self._devices[name].is_lift, _opening(door.state)
         if is_at and is_at == door.asked or is_at == OPEN:
             return f'open at {is_at}' if is_lift else 'open'

@@ -22,6 +22,7 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT
 
@@ -171,14 +172,14 @@ class Handovers:
 
     def _in_words(self, now_s: float, device: _Device) -> str:
         if device.state is None:
-            return 'never connected'
+            return DeviceTrouble.NEVER_CONNECTED()
         if now_s - device.heard_s > self._config.device_silent_s:
-            return f'offline for {now_s - device.heard_s:.0f} s'
+            return DeviceTrouble.OFFLINE(for_s=now_s - device.heard_s)
         if device.state.fault:
-            return f'fault: {device.state.fault}'
+            return DeviceTrouble.FAULT(fault=device.state.fault)
         if self._is_ready(now_s, device):
             return 'ready'
         if now_s - device.late_s < _AGAIN_S:
-            return 'timed out getting ready'
+            return DeviceTrouble.TIMED_OUT()
         return 'not ready' + ('' if device.act is None else
                               f', requested for {now_s - device.asked_s:.0f} s')

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, el, field, refill } from '../dom.js';
-import { actionOf, dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll, select } from './records.js';
+import { dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll, select } from './records.js';
 
 /**
  * The audit trail (`#/audit`, or `#/audit/ROBOT`): who did what, when and why. The gateway filters it,
@@ -94,7 +94,7 @@ export function mount(root, desk) {
       el('tbody', {}, ...records.map((record) => el(
         'tr', { 'data-state': URGENT.includes(record.action) ? 'bad' : null },
         ...[dateTime(record.time), record.who || (record.action === 'release' ? 'Not recorded' : 'System'),
-          actionOf(desk, record), record.reason || reasonButton(record),
+          record.text, record.reason || reasonButton(record),
         ].map((cell, at) => el('td', { 'data-title': titles[at] }, cell))))));
   }
 

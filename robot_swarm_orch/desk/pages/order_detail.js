@@ -5,7 +5,6 @@ import { whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
-import { plain } from '../wording.js';
 import { cancelOrders, changeDeadline, changePriority } from './order_actions.js';
 import { parametersText } from './order_fields.js';
 import { openOrderForm } from './order_form.js';
@@ -17,8 +16,8 @@ import {
  * The page of one order: what it asks for, why it waits, and its timeline.
  *
  * @typedef {import('./order_labels.js').Body} Body
- * @typedef {{time: string | null, state: string, robot: string | null, reason: string, who: string,
- *   kind: string}} Happening
+ * @typedef {{time: string | null, state: string, robot: string | null, reason_code: string,
+ *   operator_reason: string, who: string, kind: string}} Happening
  */
 
 const PERIOD_MS = 2000;
@@ -28,9 +27,8 @@ const EVENTS = {
   TaskAssigned: 'Assigned', WaitConfirmed: 'Confirmed', WaitTimedOut: 'Nobody confirmed in time',
   OrderRedirected: 'Sent to another destination', PlaceChosen: 'Place chosen', OrderRepeated: 'Due by its schedule',
   TaskPreempted: 'Robot taken by a more urgent order', OrderCancelled: 'Cancellation requested' };
-const WAIT = /^waits for confirmation \d+ /;
-/** The reason of an order whose load was removed; a copy would move that load a second time. */
-const STRANDED = /^its load was left at .+?(?:; order (\S+) goes on from there)?$/s;
+/** The reasons of an order whose load was removed; a copy would move that load a second time. */
+const STRANDED = ['load_left', 'load_arrived', 'load_rescued'];
 const SECONDS = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
 /** An order as the form takes it, without what applies only once. @param {Body} order */
@@ -44,11 +42,12 @@ function milestones(history) {
   return history.flatMap((one, index) => {
     const before = history[index - 1];
     const event = one.kind.split(', ').map((kind) => EVENTS[kind]).find(Boolean);
-    const reason = one.reason === before?.reason ? '' : one.reason;
+    const reason = one.operator_reason === before?.operator_reason ? '' : one.operator_reason;
     if (!event && !reason && one.state === before?.state && one.robot === before.robot) return [];
     const state = index ? STATES[one.state] ?? one.state : 'Submitted';
-    const title = ENDED.has(one.state) ? state : event ?? (WAIT.test(reason) ? 'Waiting for confirmation' : state);
-    return [{ ...one, reason: reason.replace(WAIT, ''), title, isNewState: one.state !== before?.state }];
+    const isWait = reason && one.reason_code === 'waits_for_confirmation';
+    const title = ENDED.has(one.state) ? state : event ?? (isWait ? 'Waiting for confirmation' : state);
+    return [{ ...one, reason, title, isNewState: one.state !== before?.state }];
   });
 }
 
@@ -104,14 +103,14 @@ export class OrderDetail {
     const { desk } = this;
     const isOpen = !ENDED.has(status.state);
     const late = lateness(status, desk.fleetTime);
-    const [isStranded, rescue] = STRANDED.exec(status.reason) ?? [];
+    const [isStranded, { rescue }] = [STRANDED.includes(status.reason_code), status.reason_arguments];
     const operate = (/** @type {string} */ text, /** @type {() => unknown} */ act, className = '') => button(
       text, async () => {
         await act();
         this.read();
       }, { className, 'data-needs': 'operator' });
     const explanation = why?.causes.length && !status.wait ? whyView(desk, why)
-      : [sentence(plain(status.reason.replace(WAIT, 'waiting '), desk))];
+      : [sentence(status.operator_reason)];
     refill(this.element, [
       this.head(
         Boolean(status.wait) && operate('Confirm', () => desk.acts.confirm(status), 'main'),
@@ -123,7 +122,7 @@ export class OrderDetail {
       el('div', { className: 'sheet summary' }, statePill(status),
         late > 0 && el('b', { className: 'late' }, `${duration(late)} late`),
         el('div', {}, ...explanation),
-        Boolean(rescue) && el('div', {}, 'Follow the load in ', orderLink(rescue ?? ''))),
+        Boolean(rescue) && el('div', {}, 'Follow the load in ', orderLink(rescue))),
       el('div', { className: 'columns' },
         el('section', { className: 'sheet' }, el('h3', {}, 'Details'), this.facts(order ?? {}, status)),
         el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline(history, status)))]);
@@ -171,7 +170,7 @@ export class OrderDetail {
         el('div', {}, el('b', {}, title), el('span', { className: 'faint' },
           [robot !== entries[index - 1]?.robot && robot, who && `by ${who}`, took >= 1 && `for ${duration(took)}`]
             .filter(Boolean).map((part) => ` · ${part}`).join('')),
-        reason && el('p', {}, sentence(plain(reason, this.desk)))));
+        reason && el('p', {}, sentence(reason))));
     }));
   }
 }

@@ -3,7 +3,6 @@
 
 import { el, lasting } from '../dom.js';
 import { ENDED } from '../orders.js';
-import { plain } from '../wording.js';
 
 /**
  * What the pages call the kinds, states, priorities and times of orders.
@@ -116,7 +115,7 @@ export function ruleLabel(rule) {
 
 /** A sentence of the gateway, with a capital letter. @param {unknown} error */
 export function sentence(error) {
-  const text = (error instanceof Error ? plain(error.message) : String(error)).replace(/^(body|query)\/\S*: /, '');
+  const text = (error instanceof Error ? error.message : String(error)).replace(/^(body|query)\/\S*: /, '');
   return text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 }
 

@@ -3,7 +3,6 @@
 
 import { download, el, note, useStyle } from '../dom.js';
 import { Refused } from '../link.js';
-import { plain } from '../wording.js';
 
 /**
  * What the pages of robots, audit trail and reports share.
@@ -20,12 +19,6 @@ const DATE_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', time
 /** @param {string | number | Date} time */
 export function dateTime(time) {
   return DATE_TIME.format(new Date(time));
-}
-
-/** What a record says; some quote the fleet's own sentences.
- * @param {import('../desk.js').Desk} desk @param {AuditRecord} record */
-export function actionOf(desk, { action, text }) {
-  return ['rejected', 'failure'].includes(action) ? plain(text, desk) : text;
 }
 
 /** The midnight some days after a time's own. @param {Date} time @param {number} [days] */

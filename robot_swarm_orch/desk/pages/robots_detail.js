@@ -6,7 +6,7 @@ import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
-import { actionOf, dateTime, Poll } from './records.js';
+import { dateTime, Poll } from './records.js';
 import { pauseOf, stateOf } from './robot_state.js';
 
 /**
@@ -173,7 +173,7 @@ export class RobotPage {
     const { ended, records } = this.known;
     const items = [
       ...(records ?? []).map((record) => ({ time: record.time, content: [
-        actionOf(this.desk, record), el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
+        record.text, el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
       ...(ended ?? []).map((order) => ({ time: order.ended_at ?? '', content: [
         `${stateLabel(order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
     ].filter(({ time }) => time).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, HISTORY_MAX);

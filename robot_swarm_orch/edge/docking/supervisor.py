@@ -14,6 +14,7 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.docking.sequence import CLEAR_M, DockingSequence
 from robot_swarm_orch.edge.journal import DockState, Journal
 from robot_swarm_orch.edge.ports import DockingServerState, Inputs, Outputs
@@ -87,9 +88,10 @@ class DockingSupervisor:
         if sequence.dock is None or not self.is_busy:
             return ''
         if sequence.stuck:
-            return f'cannot undock at {sequence.dock.place}: {sequence.stuck}'[:200]
+            return SafetyDetail.CANNOT_UNDOCK(place=sequence.dock.place,
+                                              fault=sequence.stuck)[:200]
         verb = 'dock' if sequence.state == DockState.DOCKING else 'undock'
-        return f'{verb} at {sequence.dock.place}'
+        return SafetyDetail.ACTION(action=verb, place=sequence.dock.place)
 
     def see(self, inputs: Inputs, mode: Mode) -> Inputs:
         """Follow the device and the true pose; return the inputs for the rest of the agent."""

@@ -12,7 +12,7 @@ from collections import deque
 from typing import Callable, Collection, FrozenSet, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.safety_text import CAMERA_BLIND, LIDAR_BLIND
+from robot_swarm_orch.domain.robot_reasons import BLIND, SafetyDetail
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.track.roadmap import Edge, Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
@@ -61,12 +61,12 @@ class Obstacles:
         way = (nodes[0], nodes[1]) if len(nodes) > 1 else _NOWHERE
         bars = (safety.reason in _SEES and way != _NOWHERE and site.is_street(*way)
                 and abs(body.motion.speed_mps) < STILL_MPS
-                and not safety.detail.startswith((LIDAR_BLIND, CAMERA_BLIND)))
+                and SafetyDetail.read(safety.detail).code not in BLIND)
         if not bars or way != self._before:
             self._before, self._before_s = way if bars else _NOWHERE, now_s
         elif now_s - self._before_s >= _SURE_S and not self._is_a_robot(now_s, body, track):
-            self._notes.note(now_s, way[1], safety.detail.partition(' ahead')[0]
-                             if ' ahead' in safety.detail else _SOMETHING, way[0])
+            what = SafetyDetail.read(safety.detail).args.get('what', _SOMETHING)
+            self._notes.note(now_s, way[1], what, way[0])
         if nodes[0] != self._at:
             if self._left != (nodes[0], self._at):
                 self.see_clear(now_s, (self._at, nodes[0]))

@@ -23,7 +23,8 @@ class Condition:
 
     identity: tells it from others of its kind, and is the same at every gateway. delay_s: it
     raises an alert after lasting this long, and ends it after being gone this long. since_s: when
-    it began, 0 if unknown. stop_id: the id of a stop, or of its oldest repeat.
+    it began, 0 if unknown. stop_id: the id of a stop, or of its oldest repeat. reason_code: which
+    fault of a robot, or which cause of a stall.
     """
 
     kind: str
@@ -37,6 +38,7 @@ class Condition:
     since_s: float = 0.0
     delay_s: float = 0.0
     stop_id: str = ''
+    reason_code: str = ''
 
     @property
     def key(self) -> str:

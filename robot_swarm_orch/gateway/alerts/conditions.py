@@ -2,13 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """What raises an alert, and what the operator is told to do about it."""
 
-import re
 from typing import Iterable, Iterator, Optional
 
-from robot_swarm_orch.domain.alarm_text import NO_ESCAPE_ROUTES
 from robot_swarm_orch.domain.robot_states import OF_REASON
+from robot_swarm_orch.domain.stalls import CAUSES
 from robot_swarm_orch.gateway.alerts.book import Condition
-from robot_swarm_orch.stops.overview import HeldStop
+from robot_swarm_orch.stops.overview import HeldStop, NO_REASON
 from robot_swarm_orch.types import FleetView, Mode, Report
 from robot_swarm_orch.util.documents import Document
 
@@ -21,9 +20,6 @@ KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
 _BATTERY_LOW = 0.1
-# What clients send for a stop without a reason.
-_NO_REASON = ('via the gateway', 'from the web UI')
-_RAISED = re.compile(r'(.*?), raised by (.*?)(?: (\d+) min ago)?(?:; |$)')
 
 QUORUM_LOST = Condition(
     NO_QUORUM, '', CRITICAL, 'Fleet control is down',
@@ -44,14 +40,13 @@ def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:
                 yield Condition(
                     STOP, identity, CRITICAL, f'Emergency stop of {robot or "all robots"}',
                     'Check on site that it is safe, then release the stop.',
-                    '' if stop.reason in _NO_REASON else stop.reason, robot,
+                    '' if stop.reason in NO_REASON else stop.reason, robot,
                     stop.source, 1e-9 * stop.sent_ns, stop_id=held.stop_id)
 
 
 def of_view(view: FleetView) -> Iterator[Condition]:
     """Yield the alarms, offline robots and a full queue."""
-    alarm = view.alarm.removesuffix(f'; {NO_ESCAPE_ROUTES}')
-    for cause, source, _ in _RAISED.findall(alarm) or [(alarm, '', '')] * bool(alarm):
+    for cause, source in view.alarms or [(view.alarm, '')] * bool(view.alarm):
         yield Condition(ALARM, source, CRITICAL, 'Alarm',
                         'Follow the emergency plan of the site. End the alarm when all is safe.',
                         cause, source=source)
@@ -68,21 +63,24 @@ def of_view(view: FleetView) -> Iterator[Condition]:
 def of_report(report: Report) -> Optional[Condition]:
     """Return the fault of a robot, None if it has none."""
     state = None if report.mode == Mode.MANUAL else OF_REASON.get(report.safety)
-    fault = state.alert if state else None
+    fault, code = state.alert if state else None, report.safety.name.lower()
     if fault is None and report.battery < _BATTERY_LOW:
         fault = 'has a low battery', 'Check that a charger is free and reachable.'
+        code = 'battery'
     return fault and Condition(
         ROBOT_FAULT, f'{report.robot} {fault[0]}', WARNING, f'{report.robot} {fault[0]}', fault[1],
-        robot=report.robot, delay_s=_DELAY_S)
+        robot=report.robot, delay_s=_DELAY_S, reason_code=code)
 
 
 def of_explanation(why: Document) -> Iterator[Condition]:
     """Yield the stalls and offline coordinators in the explanation of the whole fleet."""
     for cause in why['causes']:
         if cause['kind'] == 'stalled':
+            found = cause['arguments']['why']
             yield Condition(STALL, cause['who'], WARNING, f'{cause["who"]} is stuck',
-                            cause['remedy'], cause['text'].partition(', because ')[2],
-                            cause['who'])
+                            cause['operator_remedy'],
+                            CAUSES[found['code']](**found['arguments']).operator_text,
+                            cause['who'], reason_code=found['code'])
     for name in why.get('offline_coordinators', ()):
         yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} is offline',
                         'Call IT to restart it.',

@@ -7,7 +7,9 @@ from typing import Any, Callable, Dict, Mapping, NamedTuple, Optional, Sequence,
 
 from robot_swarm_orch.domain.audit import AuditRecord, FLEET
 from robot_swarm_orch.domain.command_descriptor import Kind
+from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
+from robot_swarm_orch.domain.order_reasons import for_operator
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
 from robot_swarm_orch.site.node_names import node_name
@@ -17,7 +19,7 @@ _NAMES_MAX = 4
 # What clients write when nobody gave a reason.
 _NO_REASON = ('from the web UI', 'via the gateway')
 _CONFIRMED = re.compile(r'(\d+) of (\d+) robots confirmed[^;]*(?:; not confirmed: (.*))?').match
-_ERROR_CODE = re.compile(r' \[[a-z_-]+\]$')
+
 # Notes of other parts of the gateway: `what` and `result` on two lines, action, words.
 _NOTES = (
     ('sign in\n(.*)', 'sign_in', 'Signed in {}'), ('sign out\n.*', 'sign_out', 'Signed out'),
@@ -149,14 +151,18 @@ def _note(_: str, details: _Details) -> Words:
         if found:
             what = words.format(*found.groups())
             break
-    return Words('rejected', '', f'Tried to {what}, which was rejected'
-                 + _ERROR_CODE.sub('', result.removeprefix('refused')))
+    return Words('rejected', '',
+                 f'Tried to {what}, which was rejected{_why(result.partition(": ")[2])}')
+
+
+def _why(reason: str) -> str:
+    return reason and f': {for_operator(words_of(reason))}'
 
 
 def _failure(robot: str, details: _Details) -> Words:
     text = (f'{robot} cannot tell whether its pick or drop succeeded'
             if details['outcome'] == Outcome.IN_DOUBT else f'{robot} could not finish a step')
-    return Words('failure', robot, text + (f': {details["reason"]}' if details['reason'] else ''))
+    return Words('failure', robot, text + _why(details['reason']))
 
 
 # Records that are no operator commands; those have their text in their descriptors.

@@ -77,4 +77,5 @@ def _tell(alert: Alert) -> ToldAlert:
         cause=about.cause, action=about.action, robot=about.robot or None,
         source=about.source or None, raised=moment(alert.raised_s), ended=moment(alert.ended_s),
         acknowledged=moment(alert.acknowledged_s), acknowledged_by=alert.acknowledged_by or None,
-        reason=alert.reason or None, reason_by=alert.reason_by or None)
+        reason=alert.reason or None, reason_by=alert.reason_by or None,
+        reason_code=about.reason_code or None)

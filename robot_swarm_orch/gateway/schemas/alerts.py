@@ -34,6 +34,9 @@ class ToldAlert(BaseModel):
     alert_id: str
     kind: str = Field(description='stop, alarm, no_quorum, coordinator_offline, robot_offline, '
                       'robot_fault, stall or queue_full')
+    reason_code: Optional[str] = Field(
+        None, description='of a robot fault: `battery`, or what limits the robot; of a stall: its '
+        'cause')
     severity: str = Field(description='critical or warning')
     title: str
     cause: str = Field(description='empty: unknown, or not given')

@@ -141,6 +141,8 @@ class ToldFleet(BaseModel):
     emergency_stop: bool
     alarm: Optional[str] = Field(
         None, description='cause and source of the alarm; null: no alarm')
+    no_escape_routes: bool = Field(
+        False, description='during an alarm: whether the site defines no escape routes')
     in_escape_routes: List[str] = Field(
         [], description='during an alarm: robots still in escape routes')
 
@@ -238,6 +240,10 @@ class ToldCause(BaseModel):
     remedy: str = Field(description='what an operator must do; empty: nothing')
     node: int = Field(description='index of the affected node; -1: none')
     holder: str = Field(description='the robot that causes it, if any')
+    code: str = Field('', description='finer than `kind`; see the reference of reasons')
+    arguments: Dict[str, Any] = Field({}, description='values in `text`, by name')
+    operator_text: str = Field('', description="`text` in an operator's words")
+    operator_remedy: str = Field('', description='`remedy` for somebody without a terminal')
 
 
 class ToldWhy(BaseModel):
@@ -410,4 +416,4 @@ def tell_fleet(view: FleetView, site) -> ToldFleet:
         orders_waiting=view.orders_waiting, orders_open=view.orders_open,
         orders_done=view.orders_done, queue_bound=view.queue_bound,
         emergency_stop=view.emergency_stop, alarm=view.alarm or None,
-        in_escape_routes=view.in_escape_routes)
+        in_escape_routes=view.in_escape_routes, no_escape_routes=view.no_escape_routes)

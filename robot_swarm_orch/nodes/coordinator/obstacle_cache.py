@@ -5,12 +5,12 @@
 from typing import Dict, List
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.robot_reasons import Diagnosis
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.routing.obstacle_reports import ANYWHERE, ObstacleBoard, PERSON, Way
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import BARS
 
 # What lies about for so long a person has to clear away [s].
 STAYS_S = 30.0
@@ -43,8 +43,8 @@ class ObstacleCache:
         """Return what people should clear away."""
         names = site.node_names
         return [
-            f'{what}{BARS}{names[start]} to {names[node]}, seen {now_s - seen_s:.0f} s ago by '
-            f'{robot}: remove it'
+            Diagnosis.OBSTACLE(what=what, start=names[start], end=names[node],
+                               age_s=now_s - seen_s, robot=robot, advice='remove it')
             for (start, node), (what, seen_s, robot) in self._board.blocked(now_s).items()
             if start != ANYWHERE and what != PERSON and site.is_point(start)
             and site.is_point(node)

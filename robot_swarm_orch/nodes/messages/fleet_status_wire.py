@@ -5,6 +5,7 @@
 from array import array
 from typing import Any, Tuple
 
+from robot_swarm_orch.domain.alarm_text import lacks_escape_routes
 from robot_swarm_orch.msg import FleetStatus
 from robot_swarm_orch.nodes.messages.layout import (
     between, Columns, CUT_TEXT, each, ID, layout, NODES, one_of, Part, ROBOT, Rule, TEXT)
@@ -45,6 +46,9 @@ class ViewWire:
         silent=Columns({'silent': _ROBOTS, 'silent_nodes': NODES, 'silent_x': _FAR,
                         'silent_y': _FAR}, LastPlace),
         paused=each(TEXT, LIST_MAX), alarm=CUT_TEXT, in_escape_routes=_ROBOTS, street_loads=_BYTES,
+        alarms=Columns({'alarm_texts': each(CUT_TEXT, LIST_MAX),
+                        'alarm_sources': each(CUT_TEXT, LIST_MAX)}),
+        no_escape_routes=Rule(lambda _, msg, __, lacks: lacks or lacks_escape_routes(msg.alarm)),
         ways=Part(Ways, {
             'nodes': Rule(_read_way_nodes, lambda nodes: array('I', nodes), 'way_nodes'),
             'counts': _BYTES._replace(name='way_counts'),

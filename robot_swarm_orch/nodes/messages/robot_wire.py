@@ -11,6 +11,7 @@ import struct
 
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import Odometry as OdometryMsg
+from robot_swarm_orch.domain.robot_reasons import safety_code
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes.messages.action_parameter_wire import read_parameters, write_parameters
 from robot_swarm_orch.nodes.messages.packed import cdr
@@ -216,7 +217,7 @@ def write_safety(value: Safety, robot: str, header) -> SafetyState:
     """Return the message of what limits a robot's speed."""
     return SafetyState(header=header, robot_id=robot, reason=int(value.reason),
                        speed_limit=value.speed_limit_mps, stopped=value.stopped,
-                       detail=value.detail)
+                       detail=value.detail, code=safety_code(value.reason, value.detail))
 
 
 def read_safety(msg: SafetyState, robot: str) -> Safety:

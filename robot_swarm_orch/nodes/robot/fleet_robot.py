@@ -9,6 +9,7 @@ from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.waiting import NodeWait
@@ -26,7 +27,8 @@ from robot_swarm_orch.types import (
     EmergencyStop, Grant, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
 from robot_swarm_orch.util.metrics import Histogram, Metrics
 
-FROZEN = 'frozen: the odometry does not change although the base is commanded to move'
+FROZEN = SafetyDetail.FROZEN(
+    symptom='the odometry does not change although the base is commanded to move')
 
 
 class FleetRobot:

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from geometry_msgs.msg import PoseWithCovarianceStamped, Twist
 from nav_msgs.msg import Odometry
 import numpy as np
-from robot_swarm_orch.domain.safety_text import CAMERA_BLIND
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, SafetyDetail
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
@@ -140,7 +140,8 @@ class HostedRobot(FleetRobot):
         if self._poses_in is not None:
             for msg in self._poses_in.all():
                 found = hear(self._read_pose, msg)
-                self._pose_fault = self._wire.refused and f'rejected: {self._wire.refused}'
+                self._pose_fault = self._wire.refused and SafetyDetail.REJECTED(
+                    fault=self._wire.refused)
                 if found is not None and not self._source.hear(*found):
                     self._wire.counters.refuse('PoseWithCovarianceStamped.stamp')
         return came
@@ -177,7 +178,7 @@ class HostedRobot(FleetRobot):
         if value is not None:
             self._faults.pop(reason, None)
         elif self._wire.refused:
-            self._faults[reason] = f'rejected: {self._wire.refused}'[:250]
+            self._faults[reason] = SafetyDetail.REJECTED(fault=self._wire.refused)[:250]
         return value
 
     def _read_odometry(self, data):
@@ -209,7 +210,7 @@ class HostedRobot(FleetRobot):
             found.append((2, f'{self.robot} is stopped: {self.rivals.word}'))
         if self.camera is not None and (fault := camera_fault(
                 self.inputs and self.inputs.sight, self.program.control_s, self.agent.config)):
-            found.append((1, f'{self.robot}: its {CAMERA_BLIND}{fault}'))
+            found.append((1, f'{self.robot}: its {SafetyDetail.CAMERA_BLIND(fault=fault)}'))
         if not self._options.robots:
             found += [(1, f'{self.robot}: {text}') for text in self._assumptions(now_s) if text]
         return found
@@ -220,7 +221,8 @@ class HostedRobot(FleetRobot):
         found = ((topics.ODOM, 'odometry', self._faults.get(Reason.STALE_ODOM)),
                  (topics.SCAN, 'laser scan', self._faults.get(Reason.STALE_SCAN)),
                  (topics.POSE, 'pose', self._pose_fault))
-        return {topic.key: f'its {what} is {text}' for topic, what, text in found if text}
+        return {topic.key: Diagnosis.INPUT_REJECTED(sensor=what, detail=text)
+                for topic, what, text in found if text}
 
     def _assumptions(self, now_s):
         """Yield a warning for each thing that a real robot assumes instead of knowing it."""

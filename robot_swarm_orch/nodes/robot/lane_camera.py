@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, Optional, Sequence, Tuple, Union
 
 from builtin_interfaces.msg import Time
 from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import read_image_bytes, write_detections
 from robot_swarm_orch.nodes.robot.inference_thread import thread_of
@@ -124,7 +125,8 @@ class LaneCamera:
         self._came_s = control_s
         began = perf_counter()
         image = self._wire.hear(read_image_bytes, data)
-        trouble = f'rejected: {self._wire.refused}' if image is None else why_blind(image)
+        trouble = (SafetyDetail.REJECTED(fault=self._wire.refused) if image is None
+                   else why_blind(image))
         if trouble:
             self._be_blind(trouble)
             return

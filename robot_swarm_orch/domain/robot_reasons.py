@@ -1,0 +1,93 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The tables of the reasons that robots, devices and the leader send about a robot's progress.
+
+Messages carry the sentences, so keep the old one in `earlier` when you reword a row.
+"""
+
+from robot_swarm_orch.domain.reasons import Code, ERROR, INFO, ReasonTable, WARNING
+from robot_swarm_orch.domain.robot_states import Reason
+
+
+class SafetyDetail(ReasonTable):
+    """What a robot adds to the reason of its safety limiter."""
+
+    REJECTED = Code(ERROR, 'rejected: {fault}', earlier=['refused: {fault}'])
+    FROZEN = Code(ERROR, 'frozen: {symptom}')
+    NONE_YET = Code(WARNING, 'none yet')
+    TOO_OLD = Code(WARNING, '{age_s:.1f} s old, {allowed_s:g} s allowed')
+    CAMERA_BLIND = Code(WARNING, 'camera is blind: {fault}')
+    SCAN_SHORT_RANGE = Code(WARNING, 'blind from range_max, {range_m:.2f} m')
+    SCAN_BLIND = Code(WARNING, 'blind from {distance_m:.2f} m')
+    SCAN_OBSTACLE = Code(INFO, '{distance_m:.2f} m')
+    OBJECT_AHEAD = Code(INFO, '{what} ahead ({confidence:.2f})')
+    POSE_ERROR = Code(ERROR, 'pose error {error_m:.3f} m > {allowed_m:.3f} m')
+    POSE_OUTSIDE = Code(ERROR, 'at ({x_m:.2f}, {y_m:.2f})')
+    LAST_LEADER = Code(WARNING, 'last leader {leader:s}, term {term:d}')
+    CANNOT_UNDOCK = Code(ERROR, 'cannot undock at {place}: {fault}')
+    ACTION = Code(INFO, '{action:s} at {place}')
+
+
+BLIND = SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.SCAN_BLIND
+"""The codes with which a sensor limits the speed because it sees nothing, not an obstacle."""
+
+# With these the detail is a name or free text, which could look like any row.
+_FREE_TEXT = Reason.EMERGENCY, Reason.INACTIVE, Reason.PEER, Reason.RIVAL
+
+
+def safety_code(reason: Reason, detail: str) -> str:
+    """Return the code of the limiter's detail, or else of its reason; '' if nothing limits."""
+    code = SafetyDetail.read('' if reason in _FREE_TEXT else detail).code
+    return code.name if code in SafetyDetail.codes() else reason.name.lower() if reason else ''
+
+
+_WHERE = 'from {start} to {end}, seen {age_s:.0f} s ago by {robot:s}: {advice}'
+
+
+class Diagnosis(ReasonTable):
+    """The messages on /diagnostics that `swarm why` and `swarm doctor` act on."""
+
+    INPUT_REJECTED = Code(ERROR, 'its {sensor} is {detail}', detail=(SafetyDetail.REJECTED,))
+    OBSTACLE = Code(WARNING, '{what} blocks the lane ' + _WHERE,
+                    earlier=['{what} bars the way ' + _WHERE])
+
+
+class JoinRefusal(ReasonTable):
+    """Why the leader does not let an enrolled robot join."""
+
+    OTHER_ROADMAP = Code(ERROR, 'it uses roadmap {theirs:d}, not {ours:d}')
+    TOO_LARGE = Code(ERROR, 'it is larger than the site allows: {sizes}', '', 'correct its '
+                     'parameters if it is smaller, otherwise adapt the site to its size')
+    OTHER_BOOT = Code(ERROR, 'another boot of it {does}', '',
+                      'if this persists, switch off the other one')
+
+
+class DeviceTrouble(ReasonTable):
+    """The states of a door, lift, conveyor or dispenser that need a person."""
+
+    NEVER_CONNECTED = Code(ERROR, 'never connected', earlier=['was never heard'])
+    OFFLINE = Code(ERROR, 'offline for {for_s:.0f} s', earlier=['silent for {for_s} s'])
+    FAULT = Code(ERROR, 'fault: {fault}')
+    TIMED_OUT = Code(ERROR, 'timed out getting ready', earlier=['did not get ready'])
+    NO_STATUS = Code(ERROR, 'no status received here')
+
+
+class StallCause(ReasonTable):
+    """Why robots make no progress. The most specific come first."""
+
+    DEVICE = Code(ERROR, '{culprit} is out of order', '', 'check {culprit} and its controller')
+    FAILED_ROBOT = Code(ERROR, '{culprit} has failed or is offline, and is in the way', '',
+                        'repair {culprit}, or remove and clear it',
+                        'repair {culprit}, or remove it from the fleet')
+    STOPPED_ROBOT = Code(ERROR, '{culprit} was paused or stopped by an operator, and is in the '
+                         'way', '', 'let {culprit} continue, or move it aside')
+    FAULT = Code(ERROR, '{culprit} cannot drive', '', 'check {culprit}')
+    CLOSED = Code(ERROR, 'the route to {culprit} is closed or paused',
+                  'the route ahead is closed or paused', 'reopen the route when it is safe')
+    OBSTACLE = Code(ERROR, 'an obstacle is in front of {culprit}', '', 'remove the obstacle')
+    NO_ROOM = Code(ERROR, 'there is no room to pass', '',
+                   'the fleet resolves this itself if `swarm map check FILE --robots N` accepts '
+                   'the site; otherwise drive one robot aside manually, and add a passing bay',
+                   'if it lasts, drive one robot aside manually')
+    UNKNOWN = Code(ERROR, 'the cause is unknown', '', 'check the robots on site')
