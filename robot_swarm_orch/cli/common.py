@@ -5,7 +5,8 @@
 import argparse
 from dataclasses import dataclass
 from importlib import import_module
-from typing import Any, Callable, Optional
+import json
+from typing import Any, Callable, Iterable, Optional
 
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
@@ -55,10 +56,21 @@ def add_command(verbs: Subcommands, name: str, verb: Optional[Callable[..., int]
 
 def add_common(command) -> None:
     """Add what every verb that talks to a running fleet needs."""
-    command.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                         help='site ID of the fleet (default: %(default)s)')
+    add_site_id(command)
     command.add_argument('--timeout', type=a_positive, default=5.0, metavar='SECONDS',
                          help='time to wait for a response, in seconds (default: %(default)g)')
+
+
+def add_site_id(command, text: str = 'site ID of the fleet') -> None:
+    """Add the option that names a site."""
+    command.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
+                         help=f'{text} (default: %(default)s)')
+
+
+def show(options: argparse.Namespace, facts: object, lines: Iterable[str]) -> int:
+    """Print facts as JSON if `--json` asks for that, else lines; return the exit status 0."""
+    print(json.dumps(facts, indent=2) if options.json else '\n'.join(lines))
+    return 0
 
 
 def add_json(command) -> None:
@@ -80,8 +92,8 @@ def add_domain(command) -> None:
                          f'SWARM_DOMAIN_ID, else {DEMO_DOMAIN})')
 
 
-def on_fleet(show, options) -> int:
-    """Return the exit status of `show(client, options)`, with a client of the fleet."""
+def on_fleet(verb, options) -> int:
+    """Return the exit status of `verb(client, options)`, with a client of the fleet."""
     from robot_swarm_orch.cli.times import TypedTime
     from robot_swarm_orch.client.simulation import PAUSED
     from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
@@ -92,7 +104,7 @@ def on_fleet(show, options) -> int:
             if isinstance(value, TypedTime):
                 setattr(options, name, value.at(client.fleet_time_s()))
         try:
-            return show(client, options)
+            return verb(client, options)
         except NoAnswer as error:
             if client.is_paused and PAUSED not in str(error):
                 raise NoAnswer(f'{error}. {PAUSED}') from error

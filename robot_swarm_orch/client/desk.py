@@ -9,6 +9,7 @@ questions are calls, which a leader alone answers. All of it runs in one asyncio
 """
 
 import asyncio
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 import random
 import secrets
@@ -167,13 +168,9 @@ class Desk:
 
     async def submit(self, order):
         """Say an order until a status answers it."""
-        waiter = order, asyncio.get_running_loop().create_future()
-        self._waiters.setdefault(order.order_id, []).append(waiter)
-        try:
-            return await self._insist(lambda: self._radio.send_order(order), waiter[1],
+        with self._awaiting([order]) as ((_, future),):
+            return await self._insist(lambda: self._radio.send_order(order), future,
                                       self._config.repeat_first_s)
-        finally:
-            self._leave(waiter)
 
     async def submit_all(self, orders, all_or_none=False):
         """Say orders, some at a time, until a status answers each; see FleetPort."""
@@ -199,8 +196,6 @@ class Desk:
 
         A leader that is behind takes few at a time: so it is waited for while some are answered.
         """
-        loop = asyncio.get_running_loop()
-        waiters = [(order, loop.create_future()) for order in orders]
         before = 0  # how many were open the last time
 
         def say():
@@ -209,13 +204,11 @@ class Desk:
             if before in (0, len(open_ones)):  # else the leader is at it
                 self._radio.send_orders(orders if all_or_none else open_ones, all_or_none)
             before = len(open_ones)
-        for waiter in waiters:
-            self._waiters.setdefault(waiter[0].order_id, []).append(waiter)
         # A message of many takes longer to read, and a copy that it did not need takes as long.
         again_s = min(self._config.repeat_first_s * (1.0 + len(orders) / _LONGER_EVERY),
                       self._config.answer_s / 4.0)
-        everything = asyncio.gather(*(future for _, future in waiters))
-        try:
+        with self._awaiting(orders) as waiters:
+            everything = asyncio.gather(*(future for _, future in waiters))
             while True:
                 answered = sum(future.done() for _, future in waiters)
                 try:
@@ -223,16 +216,20 @@ class Desk:
                 except NoConsensus:
                     if sum(future.done() for _, future in waiters) == answered:
                         raise
-        finally:
-            for waiter in waiters:
-                self._leave(waiter)
 
-    def _leave(self, waiter):
-        """Wait no more for the status of an order."""
-        order_id = waiter[0].order_id
-        self._waiters[order_id].remove(waiter)
-        if not self._waiters[order_id]:
-            del self._waiters[order_id]
+    @contextmanager
+    def _awaiting(self, orders):
+        """Give (order, future of its status) of each order, which `hear_statuses` decides."""
+        waiters = [(order, asyncio.get_running_loop().create_future()) for order in orders]
+        for waiter in waiters:
+            self._waiters.setdefault(waiter[0].order_id, []).append(waiter)
+        try:
+            yield waiters
+        finally:
+            for order, future in waiters:
+                self._waiters[order.order_id].remove((order, future))
+                if not self._waiters[order.order_id]:
+                    del self._waiters[order.order_id]
 
     async def operate(self, act):
         """Call the leader with an act until it answers; see FleetPort."""

@@ -8,8 +8,7 @@ and outlive a leader. The main thread takes requests; an event loop in another t
 """
 
 import os
-import sys
-from typing import List, Optional, Tuple
+from typing import List, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.client.loop_thread import LoopThread
@@ -24,7 +23,7 @@ from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.signed_endpoints import guarded
 
 IDLE_PERIOD_S = 0.25
@@ -94,10 +93,7 @@ class ActionNode(Host):
                  'domain can submit and cancel orders')]
 
 
-def main(args: Optional[List[str]] = None) -> None:
-    """Run the node."""
-    sys.exit(run(ActionNode, args))
-
+main = entry_point(ActionNode)
 
 if __name__ == '__main__':
     main()

@@ -15,7 +15,6 @@ import inspect
 import json
 import random
 import secrets
-import sys
 import time
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
@@ -51,7 +50,7 @@ from robot_swarm_orch.nodes.params import check_ids, declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.connection_checks import Line
@@ -87,7 +86,6 @@ class CoordinatorNode(Host):
         check_fleet(self._robot, self._config)
         check_ids(self.site_id, self._config.cluster_id, *self._config.voters)
         self._replica = self._store = self._scribe = self._node = self._stops = None
-        self._plugins = None
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal, self._stalls = '', ()
@@ -491,7 +489,7 @@ class CoordinatorNode(Host):
 
     def lacks(self) -> str:
         """Return why this one does not count in its group, '' while it does."""
-        if not self.active or self._replica is None:
+        if not self.active:
             return 'inactive'
         raft, own = self._replica.raft, self._config.node_id
         if self.details['disk_refusal']:
@@ -506,7 +504,7 @@ class CoordinatorNode(Host):
 
     def words(self) -> dict:
         """Return what it knows of the group, for `swarm coordinators`; a leader, of robots too."""
-        if not self.active or self._replica is None:
+        if not self.active:
             return {}
         words = {'group': json.dumps(self._replica.group_word())}
         if self._replica.leads:
@@ -526,7 +524,7 @@ class CoordinatorNode(Host):
 
     def health(self):
         """Return who leads; a warning while nobody does, an error while the disk refuses."""
-        if not self.active or self._replica is None:
+        if not self.active:
             return 1, 'inactive'
         leader, sync_worst_s, self._sync_worst_s = self.details['leader'], self._sync_worst_s, 0.0
         refusal = self.details['disk_refusal']
@@ -538,10 +536,7 @@ class CoordinatorNode(Host):
             *judge_coordinator(leaderless_s, sync_worst_s, self.limits)])
 
 
-def main(args=None) -> None:
-    """Run the node."""
-    sys.exit(run(CoordinatorNode, args))
-
+main = entry_point(CoordinatorNode)
 
 if __name__ == '__main__':
     main()

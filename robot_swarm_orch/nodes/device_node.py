@@ -8,9 +8,8 @@ that was heard before it looked: so a word can never be taken for newer than it 
 asks, doors stay as they are.
 """
 
-import sys
 import time
-from typing import Dict, Optional
+from typing import Dict
 
 from robot_swarm_orch.devices.device_table import read_table
 from robot_swarm_orch.devices.driver import link_of
@@ -19,7 +18,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.types import DeviceRequest, DeviceState
 
 # A leader that was silent for this long is gone, and another fleet may count from the start [s].
@@ -89,10 +88,7 @@ class DeviceNode(Host):
             '' if self._requests else ', no requests from a leader')
 
 
-def main(args: Optional[list] = None) -> None:
-    """Run the node."""
-    sys.exit(run(DeviceNode, args))
-
+main = entry_point(DeviceNode)
 
 if __name__ == '__main__':
     main()

@@ -9,7 +9,6 @@ one lifecycle node, one timer and one table of neighbours a process.
 """
 
 import random
-import sys
 import time
 from typing import Tuple
 
@@ -19,7 +18,7 @@ from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionTrigger
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
@@ -124,11 +123,7 @@ class EdgeNode(RosBases, RobotHost):
         return hosted
 
 
-def main(args=None) -> None:
-    """Run the node."""
-    sys.exit(run(lambda: EdgeNode(sys.argv if args is None else args), args))
-
-
+main = entry_point(EdgeNode, takes_arguments=True)
 __getattr__ = old_names(__name__)
 
 if __name__ == '__main__':

@@ -9,7 +9,6 @@ fleet, and any of them any request: what must survive is in the coordinators' lo
 """
 
 from dataclasses import replace
-import sys
 import time
 
 from robot_swarm_orch.client.desk import NEWS_S
@@ -22,7 +21,7 @@ from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.util.missing_packages import importing
 
@@ -131,10 +130,7 @@ class GatewayNode(Host):
             1, f'serving at {self._server.url}, but there is no leader')
 
 
-def main(args=None) -> None:
-    """Run the node."""
-    sys.exit(run(GatewayNode, args))
-
+main = entry_point(GatewayNode)
 
 if __name__ == '__main__':
     main()

@@ -192,10 +192,9 @@ def check_files(arguments) -> None:
         if flag != '--params-file':
             continue
         content = read_yaml(path, 'parameter file')
-        if not _has_section(content):
-            raise ConfigError(
-                f'the parameter file {path} has no section `ros__parameters`: write the '
-                'parameters below `/**:` and `ros__parameters:`, as config/robot.yaml does')
+        check(_has_section(content),
+              f'the parameter file {path} has no section `ros__parameters`: write the '
+              'parameters below `/**:` and `ros__parameters:`, as config/robot.yaml does')
 
 
 def _has_section(content) -> bool:

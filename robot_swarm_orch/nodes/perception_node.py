@@ -6,9 +6,8 @@ The perception node: runs offloaded inference for robots, with a larger model th
 Robots never wait for it. What it cannot answer in time it leaves unanswered.
 """
 
-import sys
 import time
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, Tuple
 
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import Answer, Asked, read_question, write_answer
@@ -17,7 +16,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.rclpy_internals import Wakeup
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.perception.offload.inference import InferenceJob
 from robot_swarm_orch.perception.offload.scheduler import Job, Scheduler
@@ -131,10 +130,7 @@ class PerceptionNode(Host):
         return 0, f'{self._crew.name}, {workers} worker{"s" * (workers > 1)}'
 
 
-def main(args: Optional[List[str]] = None) -> None:
-    """Run the node."""
-    sys.exit(run(PerceptionNode, args))
-
+main = entry_point(PerceptionNode)
 
 if __name__ == '__main__':
     main()

@@ -13,7 +13,6 @@ By default `odom` carries a pose in the map frame with a bounded error. With `wh
 what the wheels alone say, and the localisation speaks on `pose`, a turn late as localisers are.
 """
 
-import sys
 import time
 
 from builtin_interfaces.msg import Time
@@ -25,7 +24,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.simulation.robot_frames import FleetFrames
 from robot_swarm_orch.nodes.simulation.settings import SimParams
@@ -266,10 +265,7 @@ class SimNode(Host):
         return (0 if self.active else 1), word
 
 
-def main(args=None) -> None:
-    """Run the node."""
-    sys.exit(run(SimNode, args))
-
+main = entry_point(SimNode)
 
 if __name__ == '__main__':
     main()

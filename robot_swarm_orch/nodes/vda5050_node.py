@@ -8,13 +8,12 @@ vehicle says something once a second rather than twenty times, so a robot ticks 
 for it, or when its next report is due.
 """
 
-import sys
 import time
 from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.vda5050.hosted_vehicle import HostedVehicle
@@ -121,10 +120,7 @@ class Vda5050Node(RobotHost[HostedVehicle]):
                  )] * bool(word) + super().troubles()
 
 
-def main(args: Optional[List[str]] = None) -> None:
-    """Run the node."""
-    sys.exit(run(lambda: Vda5050Node(sys.argv if args is None else args), args))
-
+main = entry_point(Vda5050Node, takes_arguments=True)
 
 if __name__ == '__main__':
     main()

@@ -8,10 +8,9 @@ coordinators. Its own safety limiter is last.
 """
 
 from datetime import datetime, timezone
-import sys
 import time
 from types import SimpleNamespace
-from typing import Iterable, List, Optional, TYPE_CHECKING
+from typing import Iterable, Optional, TYPE_CHECKING
 
 from rclpy.node import Node
 from robot_swarm_orch.config import check
@@ -19,7 +18,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_pose
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
@@ -115,10 +114,7 @@ class Vda5050RobotNode(RosBases):
                  'broker')] * bool(word) + super().troubles()
 
 
-def main(args: Optional[List[str]] = None) -> None:
-    """Run the node."""
-    sys.exit(run(lambda: Vda5050RobotNode(sys.argv if args is None else args), args))
-
+main = entry_point(Vda5050RobotNode, takes_arguments=True)
 
 if __name__ == '__main__':
     main()

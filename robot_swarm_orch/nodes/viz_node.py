@@ -8,7 +8,6 @@ subscriptions are opened with the first listener and closed when the last one ha
 while, so that reports are not even received. Map and roadmap are latched and said once.
 """
 
-import sys
 import time
 
 from robot_swarm_orch.client.simulation import is_paused
@@ -19,7 +18,7 @@ from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, w
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
-from robot_swarm_orch.nodes.process.running import run
+from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.viz_focus import FocusMarkers
 from robot_swarm_orch.nodes.viz_goal import GoalTool
@@ -176,10 +175,7 @@ def _tf_type():
         return topics.TF.message
 
 
-def main(args=None) -> None:
-    """Run the node."""
-    sys.exit(run(VizNode, args))
-
+main = entry_point(VizNode)
 
 if __name__ == '__main__':
     main()

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line of `swarm coordinators`: the group, its members, its backup."""
 
-from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
-from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.cli.common import add_command, add_json, add_site_id, FleetVerb
 
 
 def add_coordinators(verbs) -> None:
@@ -33,8 +32,8 @@ def add_coordinators(verbs) -> None:
 
 def _add_repair(acts) -> None:
     """Add `swarm coordinators repair`."""
-    command = acts.add_parser(
-        'repair', help='bring back coordinators whose fleet state has diverged',
+    command = add_command(
+        acts, 'repair', _repair, summary='bring back coordinators whose fleet state has diverged',
         description='Give a stopped coordinator whose fleet state differs from that of the leader '
         'the state of a healthy one. It keeps its log and its vote, and no order is lost. It '
         'needs neither a quorum nor ROS. See docs/how_to/operate.md.')
@@ -43,17 +42,17 @@ def _add_repair(acts) -> None:
     command.add_argument('--from', dest='source', metavar='COPY', help='data_dir of a healthy '
                          'coordinator, or a copy of it; it is only read (default: the other '
                          'coordinators in DATA_DIR)')
-    command.set_defaults(verb=_repair)
 
 
 def _add_restore(acts) -> None:
     """Add `swarm coordinators restore`."""
-    command = acts.add_parser(
-        'restore', help='create the initial state of a new cluster from a backup',
-        description="Write the data directory of a new cluster's coordinator from a backup. Every "
-        'robot is fenced until it is enrolled again, and open orders are not executed. Run it '
-        'once for each initial voter, from the same backup. It does not need ROS. See '
-        'docs/how_to/upgrade_and_backup.md.')
+    command = add_command(acts, 'restore', _restore, summary='create the initial state of a new '
+                          'cluster from a backup',
+                          description="Write the data directory of a new cluster's coordinator "
+                          'from a backup. Every robot is fenced until it is enrolled again, and '
+                          'open orders are not executed. Run it once for each initial voter, from '
+                          'the same backup. It does not need ROS. See '
+                          'docs/how_to/upgrade_and_backup.md.')
     add = command.add_argument
     add('backup', metavar='BACKUP', help="copy of a coordinator's data_dir; it is only read")
     add('data_dir', metavar='DATA_DIR', help='data_dir to write; must be empty or missing')
@@ -63,9 +62,7 @@ def _add_restore(acts) -> None:
         'the new cluster')
     add('--cluster', required=True, metavar='ID', help='cluster_id of the new cluster; must '
         'differ from the old one')
-    add('--site', default=DEFAULT_SITE, metavar='ID',
-        help='site ID of the fleet (default: %(default)s)')
-    command.set_defaults(verb=_restore)
+    add_site_id(command)
 
 
 def _repair(options) -> int:

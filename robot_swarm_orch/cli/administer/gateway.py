@@ -9,9 +9,11 @@ import time
 
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.cli.arguments import a_positive
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.cli.common import add_command, add_site_id
+from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key, write_private
+from robot_swarm_orch.gateway.middleware.tokens import issue
 from robot_swarm_orch.gateway.settings import GatewayConfig, ROLES
 
 _ALGORITHMS = ('EdDSA', 'ES256', 'HS256', 'RS256')
@@ -20,11 +22,10 @@ _ALGORITHMS = ('EdDSA', 'ES256', 'HS256', 'RS256')
 def add_gateway(verbs) -> None:
     """Add `swarm gateway`."""
     chosen = GatewayConfig()
-    command = verbs.add_parser(
-        'gateway', help=help_of('gateway'),
-        description='Serve the HTTP API and web UI for a running fleet until Ctrl-C, like '
-        'gateway.launch.py. Without --login or --keys, only this machine can connect. See '
-        'docs/how_to/integrate.md.')
+    command = add_command(verbs, 'gateway', _gateway,
+                          description='Serve the HTTP API and web UI for a running fleet until '
+                          'Ctrl-C, like gateway.launch.py. Without --login or --keys, only this '
+                          'machine can connect. See docs/how_to/integrate.md.')
     add = command.add_argument
     add('--site-file', default='', metavar='YAML', help='site file of the fleet (default: the '
         'demo warehouse)')
@@ -39,7 +40,6 @@ def add_gateway(verbs) -> None:
         'stored data (default: robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
     add('--params-file', default='', metavar='YAML', help='additional parameters in the format of '
         'config/gateway.yaml (default: none)')
-    command.set_defaults(verb=_gateway)
 
 
 def _gateway(options) -> int:
@@ -64,15 +64,14 @@ def _gateway(options) -> int:
 
 def add_token(verbs) -> None:
     """Add `swarm token` and its acts."""
-    command = verbs.add_parser(
-        'token', help=help_of('token'),
-        description='Create gateway keys and issue short-lived access tokens. See '
-        'docs/how_to/authentication.md.')
+    command = add_command(verbs, 'token',
+                          description='Create gateway keys and issue short-lived access tokens. '
+                          'See docs/how_to/authentication.md.')
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
-    key = acts.add_parser(
-        'key', help='create a signing key',
-        description='Create a signing key: write the private key to KID.private.json and add the '
-        "verification key to the gateway's key set (keys_file).")
+    key = add_command(acts, 'key', _make_key, summary='create a signing key',
+                      description='Create a signing key: write the private key to '
+                      "KID.private.json and add the verification key to the gateway's key set "
+                      '(keys_file).')
     key.add_argument('kid', metavar='KID', help='key ID, such as wms-2026')
     key.add_argument('--alg', choices=_ALGORITHMS, default='EdDSA',
                      help='signature algorithm; HS256 uses a shared secret (default: %(default)s)')
@@ -80,29 +79,23 @@ def add_token(verbs) -> None:
                      help='key set to add the key to (default: %(default)s)')
     key.add_argument('--dir', default='.', metavar='DIR', help='folder for the private key; only '
                      'the token issuer should be able to read it (default: the current folder)')
-    key.set_defaults(verb=_make_key)
-    give = acts.add_parser('issue', help='issue an access '
-                           'token', description='Print a signed access '
-                           'token.')
+    give = add_command(acts, 'issue', _issue, summary='issue an access token',
+                       description='Print a signed access token.')
     give.add_argument('key', metavar='KEYFILE', help='private key file, KID.private.json')
     give.add_argument('--for', dest='subject', required=True, metavar='NAME',
                       help='subject of the token; recorded with its orders and operator commands')
     give.add_argument('--role', choices=ROLES, default='viewer',
                       help='role that the token grants (default: %(default)s)')
-    give.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                      help="site ID, the token's audience (default: %(default)s)")
+    add_site_id(give, "site ID, the token's audience")
     give.add_argument('--issuer', default='swarm', metavar='NAME',
                       help="issuer; must match the gateway's parameter (default: %(default)s)")
     give.add_argument('--life', type=a_positive, default=900.0, metavar='SECONDS',
                       help='lifetime of the token in seconds (default: %(default)g)')
-    give.set_defaults(verb=_issue)
 
 
 def _make_key(options) -> int:
-    from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key, write_private
     private = Path(options.dir) / f'{options.kid}.private.json'
-    if private.exists():
-        raise ConfigError(f'{private} already exists: choose another KID or remove the file')
+    check(not private.exists(), f'{private} already exists: choose another KID or remove the file')
     key = make_key(options.kid, options.alg)
     add_to_set(Path(options.keys), key)
     write_private(private, key)
@@ -112,15 +105,13 @@ def _make_key(options) -> int:
 
 
 def _issue(options) -> int:
-    from robot_swarm_orch.gateway.middleware.tokens import issue
     try:
         key = json.loads(Path(options.key).read_bytes())
         known = key['alg'] in _ALGORITHMS and ('d' in key or key['alg'] == 'HS256') and key['kid']
     except (ValueError, KeyError, TypeError) as error:
         raise ConfigError(f'{options.key} is not a key created by `swarm token key KID`: '
                           f'{error!r}') from error
-    if not known:
-        raise ConfigError(f'{options.key} is not a private key: pass the file KID.private.json')
+    check(known, f'{options.key} is not a private key: pass the file KID.private.json')
     print(issue(key, options.subject, options.role, options.issuer, options.site, options.life,
                 time.time()))
     return 0

@@ -8,8 +8,9 @@ import time
 from typing import Callable, List
 
 from robot_swarm_orch.cli.arguments import a_positive
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_site_id
+from robot_swarm_orch.security.key_authority import AUTHORITY, found, KeyAuthority, listing, ROSTER
 
 _ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 _HELP = """\
@@ -20,13 +21,11 @@ changed files automatically. See docs/how_to/authentication.md."""
 
 def add_keys(verbs: Subcommands) -> None:
     """Add `swarm keys`."""
-    command = verbs.add_parser('keys', help=help_of('keys'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'keys', description=_HELP, raw=True)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
 
     first = _act(acts, 'init', 'create the key authority for one site', _init)
-    first.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                       help='site ID of the fleet (default: %(default)s)')
+    add_site_id(first)
 
     issue = _act(acts, 'issue', 'create keys for new members', _issue)
     issue.add_argument('role', choices=_ROLES, metavar='ROLE',
@@ -50,10 +49,9 @@ def add_keys(verbs: Subcommands) -> None:
 def _act(acts: Subcommands, name: str, does: str,
          verb: Callable[[argparse.Namespace], int]) -> argparse.ArgumentParser:
     """Add one act, with the option that all have."""
-    act = acts.add_parser(name, help=does, description=does[0].upper() + does[1:] + '.')
+    act = add_command(acts, name, verb, summary=does)
     act.add_argument('--keys', type=Path, default=Path('keys'), metavar='DIR',
                      help='folder of the key authority (default: %(default)s)')
-    act.set_defaults(verb=verb)
     return act
 
 
@@ -62,7 +60,6 @@ def _add_names(act: argparse.ArgumentParser, what: str) -> None:
 
 
 def _init(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.security.key_authority import AUTHORITY, found
     found(options.keys, options.site)
     print(f'{options.keys / AUTHORITY}: signing key of site {options.site}. Back it up, and keep '
           'it off robots and coordinators')
@@ -70,14 +67,12 @@ def _init(options: argparse.Namespace) -> int:
 
 
 def _issue(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.security.key_authority import KeyAuthority
     made = KeyAuthority(options.keys).issue(options.role, options.names)
     return _tell(made, options.keys, 'Copy the new roster to every machine, and each key only to '
                  'the member that it names')
 
 
 def _rotate(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.security.key_authority import KeyAuthority
     now_s = time.time()
     made = KeyAuthority(options.keys).rotate(options.names, now_s + 3600.0 * options.keep, now_s)
     return _tell(made, options.keys, 'Copy the new roster to every machine first, then these keys '
@@ -85,14 +80,12 @@ def _rotate(options: argparse.Namespace) -> int:
 
 
 def _tell(made: List[Path], folder: Path, what: str) -> int:
-    from robot_swarm_orch.security.key_authority import ROSTER
     print('\n'.join(map(str, (folder / ROSTER, *made))))
     print(f'{what}.')
     return 0
 
 
 def _revoke(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.security.key_authority import KeyAuthority, ROSTER
     KeyAuthority(options.keys).revoke(options.names, time.time())
     print(f'{options.keys / ROSTER}\nCopy this roster to every machine. Machines that have it '
           f'reject messages from {", ".join(options.names)}.')
@@ -100,7 +93,6 @@ def _revoke(options: argparse.Namespace) -> int:
 
 
 def _list(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.security.key_authority import KeyAuthority, listing
     roster = KeyAuthority(options.keys).roster
     print('\n'.join([f'site {roster.site}, roster {roster.number}',
                      *listing(roster, time.time())]))
@@ -109,6 +101,5 @@ def _list(options: argparse.Namespace) -> int:
 
 def _policy(options: argparse.Namespace) -> int:
     from robot_swarm_orch.nodes.policies import policy
-    from robot_swarm_orch.security.key_authority import KeyAuthority
     print(policy(KeyAuthority(options.keys).roster), end='')
     return 0

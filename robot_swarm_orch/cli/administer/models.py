@@ -7,7 +7,8 @@ from pathlib import Path
 
 from robot_swarm_orch.cli.arguments import a_count, a_share
 from robot_swarm_orch.cli.commands import Subcommands
-from robot_swarm_orch.cli.common import add_command, add_common, add_json, FleetVerb
+from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
+from robot_swarm_orch.security.file_signatures import read_keys, sign, verify
 
 _HELP = """\
 Sign camera models, verify signatures and roll models out. A robot with
@@ -19,24 +20,22 @@ def add_model(verbs: Subcommands) -> None:
     """Add `swarm model`."""
     command = add_command(verbs, 'model', description=_HELP, raw=True)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
-    signing = acts.add_parser('sign', help='sign a model and write MODEL.sig next to it')
+    signing = add_command(acts, 'sign', _sign, summary='sign a model and write MODEL.sig next to '
+                          'it')
     signing.add_argument('model', metavar='MODEL', help='ONNX model file')
     _add_key(signing)
-    signing.set_defaults(verb=_sign)
-    checking = acts.add_parser('verify', help='verify that a trusted key signed a model')
+    checking = add_command(acts, 'verify', _verify, summary='verify that a trusted key signed a '
+                           'model')
     checking.add_argument('model', metavar='MODEL', help='ONNX model file')
     checking.add_argument('--signers', default='~/.ssh/id_ed25519.pub', metavar='FILE',
                           help='trusted public keys, one per line (default: %(default)s)')
-    checking.set_defaults(verb=_verify)
     _add_push(acts)
-    back = acts.add_parser('rollback', help='return all robots to the last good model')
-    looking = acts.add_parser('status', help='show the rollout and the model that each robot uses')
-    for act in (back, looking):
-        add_common(act)
+    back = add_command(acts, 'rollback', FleetVerb('model_verbs.rollback'),
+                       summary='return all robots to the last good model')
+    looking = add_command(acts, 'status', FleetVerb('model_verbs.status'),
+                          summary='show the rollout and the model that each robot uses')
     _add_key(back)
-    back.set_defaults(verb=FleetVerb('model_verbs.rollback'))
     add_json(looking)
-    looking.set_defaults(verb=FleetVerb('model_verbs.status'))
 
 
 def _add_key(command: argparse.ArgumentParser) -> None:
@@ -47,12 +46,11 @@ def _add_key(command: argparse.ArgumentParser) -> None:
 
 def _add_push(acts: Subcommands) -> None:
     """Add `swarm model push`."""
-    command = acts.add_parser(
-        'push', help='try a new model on a few robots, then roll it out or back',
-        description='Try a new model on a few robots. If its results are late more often than the '
-        "old model's, or differ from them too often, all robots keep the old model. Otherwise all "
-        'robots get the new one.')
-    add_common(command)
+    command = add_command(acts, 'push', FleetVerb('model_verbs.push'),
+                          summary='try a new model on a few robots, then roll it out or back',
+                          description='Try a new model on a few robots. If its results are late '
+                          "more often than the old model's, or differ from them too often, all "
+                          'robots keep the old model. Otherwise all robots get the new one.')
     command.add_argument('model', metavar='MODEL', help='ONNX model file')
     command.add_argument('--at', dest='place', default='', metavar='URL',
                          help='location from which robots fetch the file (default: the path '
@@ -72,13 +70,11 @@ def _add_push(acts: Subcommands) -> None:
                          help='fraction of trial images that may be late, in addition to those of '
                          'the old model (default: %(default)g)')
     _add_key(command)
-    command.set_defaults(verb=FleetVerb('model_verbs.push'))
 
 
 def _sign(options: argparse.Namespace) -> int:
     """Sign a model."""
     from robot_swarm_orch.perception.onnx_runtime import check_whole
-    from robot_swarm_orch.security.file_signatures import sign
     if Path(options.model).is_file():
         check_whole(Path(options.model).read_bytes(), options.model)
     print(f'{sign(options.model, Path(options.key).expanduser())}: copy it to the robots together '
@@ -88,7 +84,6 @@ def _sign(options: argparse.Namespace) -> int:
 
 def _verify(options: argparse.Namespace) -> int:
     """Check a model."""
-    from robot_swarm_orch.security.file_signatures import read_keys, verify
     verify(options.model, read_keys(Path(options.signers).expanduser()))
     print(f'{options.model} has a valid signature')
     return 0

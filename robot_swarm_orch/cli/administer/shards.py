@@ -8,7 +8,12 @@ import signal
 import sys
 import threading
 
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.bringup import one_host_environment, processes
+from robot_swarm_orch.bringup.log_watch import LogWatch
+from robot_swarm_orch.bringup.shards import read_shards, shard_processes
+from robot_swarm_orch.bringup.supervisor import ProcessDied, Supervisor
+from robot_swarm_orch.cli.common import add_command
+from robot_swarm_orch.config import CoordinatorConfig
 
 _CHECK_S = 0.5
 _PLUGIN_ROLES = ('allocator', 'charger_chooser', 'parking_chooser')
@@ -16,17 +21,15 @@ _PLUGIN_ROLES = ('allocator', 'charger_chooser', 'parking_chooser')
 
 def add_shards(verbs) -> None:
     """Add `swarm shards`."""
-    command = verbs.add_parser(
-        'shards', help=help_of('shards'),
-        description='Run several sites from one file (see config/shards.yaml). Each site is a '
-        'shard with its own coordinators, topics, log and ROS domain. See docs/how_to/launch.md.')
+    command = add_command(verbs, 'shards',
+                          description='Run several sites from one file (see config/shards.yaml). '
+                          'Each site is a shard with its own coordinators, topics, log and ROS '
+                          'domain. See docs/how_to/launch.md.')
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
-    check = acts.add_parser('check', help='validate a file, its parameters and plugins, and show '
-                            'what it starts; exit status 2 if it is invalid')
-    check.set_defaults(verb=_check)
-    run = acts.add_parser('run', help='run all sites on this machine until Ctrl-C, like `ros2 '
-                          'launch robot_swarm_orch shards.launch.py`')
-    run.set_defaults(verb=_run)
+    check = add_command(acts, 'check', _check, summary='validate a file, its parameters and '
+                        'plugins, and show what it starts; exit status 2 if it is invalid')
+    run = add_command(acts, 'run', _run, summary='run all sites on this machine until Ctrl-C, '
+                      'like `ros2 launch robot_swarm_orch shards.launch.py`')
     for act in (check, run):
         act.add_argument('file', metavar='FILE', help='YAML file that lists the sites')
         act.add_argument('--data-dir', default='swarm-shards', metavar='DIR',
@@ -36,8 +39,6 @@ def add_shards(verbs) -> None:
 
 def _checked_plans(file: str, data_dir: str) -> tuple:
     """Return the plans of a file; raise ConfigError for a parameter or plugin that is wrong."""
-    from robot_swarm_orch.bringup.shards import read_shards, shard_processes
-    from robot_swarm_orch.config import CoordinatorConfig
     from robot_swarm_orch.nodes.launch_checks import judge
     from robot_swarm_orch.plugins.host import PluginHost
     plans, loaded = read_shards(file, data_dir), set()
@@ -53,7 +54,6 @@ def _checked_plans(file: str, data_dir: str) -> tuple:
 
 
 def _check(options) -> int:
-    from robot_swarm_orch.bringup import processes
     for plan in _checked_plans(options.file, options.data_dir):
         kind = 'simulated robots' if plan.simulate else 'robots'
         print(f'{plan.site_id}: ROS domain {plan.domain}, coordinators '
@@ -64,10 +64,6 @@ def _check(options) -> int:
 
 def _run(options) -> int:
     """Run until a signal; status 1 when a process died."""
-    from robot_swarm_orch.bringup import one_host_environment
-    from robot_swarm_orch.bringup.log_watch import LogWatch
-    from robot_swarm_orch.bringup.shards import shard_processes
-    from robot_swarm_orch.bringup.supervisor import ProcessDied, Supervisor
     data_dir = Path(options.data_dir).resolve()
     plans = _checked_plans(options.file, str(data_dir))
     specs = [spec for plan in plans for spec in shard_processes(plan)]

@@ -10,8 +10,8 @@ from pathlib import Path
 import sys
 from typing import Callable, Dict
 
-from robot_swarm_orch.cli.commands import help_of
-from robot_swarm_orch.config import check, DEFAULT_SITE
+from robot_swarm_orch.cli.common import add_command, add_site_id
+from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.login.sessions import FOLDER_NAME, Sessions
 from robot_swarm_orch.gateway.login.users import (
     editing, FILE_NAME, hash_password, PASSWORD_MIN, read_users, User)
@@ -25,27 +25,24 @@ _PASSWORD = (f'The password has at least {PASSWORD_MIN} characters. It is asked 
 
 def add_user(verbs: _SubParsersAction) -> None:
     """Add `swarm user` and its subcommands."""
-    command = verbs.add_parser(
-        'user', help=help_of('user'),
-        description='Manage the users who can sign in to the web UI with a password. A running '
-        'gateway applies changes within about a second. See docs/how_to/authentication.md.')
+    command = add_command(verbs, 'user',
+                          description='Manage the users who can sign in to the web UI with a '
+                          'password. A running gateway applies changes within about a second. See '
+                          'docs/how_to/authentication.md.')
     subcommands = command.add_subparsers(metavar='SUBCOMMAND', required=True)
 
     def subcommand(name: str, verb: Callable[[Namespace], int], summary: str, more: str = ''
                    ) -> ArgumentParser:
-        parser = subcommands.add_parser(
-            name, help=summary, description=f'{summary.capitalize()}. {more}'.strip())
+        parser = add_command(subcommands, name, verb, summary=summary, more=f' {more}'.rstrip())
         if verb is not _list:
             parser.add_argument('name', metavar='NAME', help='user name; recorded with the '
                                 "user's orders and operator commands")
         add = parser.add_argument
-        add('--site', default=DEFAULT_SITE, metavar='ID',
-            help='site ID, which selects the default data directory (default: %(default)s)')
+        add_site_id(parser, 'site ID, which selects the default data directory')
         add('--data-dir', default='', metavar='DIR', help="the gateway's data_dir (default: "
             'robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
         add('--file', default='', metavar='FILE',
             help=f"the gateway's users_file (default: {FILE_NAME} in the data directory)")
-        parser.set_defaults(verb=verb)
         return parser
 
     subcommand('add', _add, 'add a user', _PASSWORD).add_argument(

@@ -13,9 +13,8 @@ import sys
 import time
 
 from robot_swarm_orch.cli.arguments import a_whole
-from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, add_site_id, on_fleet
 from robot_swarm_orch.cli.times import moment_s, when
-from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
@@ -51,8 +50,7 @@ def add_log(verbs) -> None:
     _add_data(export)
     export.add_argument('--mcap', required=True, metavar='FILE', help='file to write; it must not '
                         'exist')
-    export.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                        help='site ID used in topic names (default: %(default)s)')
+    add_site_id(export, 'site ID used in topic names')
     export.add_argument('--from', dest='first', type=a_whole, default=0, metavar='INDEX',
                         help='first log entry (default: the oldest that can be rebuilt)')
     export.add_argument('--to', dest='last', type=a_whole, default=0, metavar='INDEX',

@@ -4,8 +4,9 @@
 
 from dataclasses import asdict
 from functools import partial
-import json
 
+from robot_swarm_orch.cli.common import show
+from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.cli.times import when
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
@@ -37,8 +38,7 @@ def show_replay(chronicle: Chronicle, options) -> int:
     if options.order:
         facts['history'] = [{**asdict(event), 'state': OrderState(event.state).name}
                             for event in history]
-    print(json.dumps(facts, indent=2) if options.json else '\n'.join(lines_of(facts)))
-    return 0
+    return show(options, facts, lines_of(facts))
 
 
 def _namer(site_file, state):
@@ -126,12 +126,8 @@ def _table(rows, title, columns):
     """Return rows as aligned columns under a title; empty columns are left out."""
     if not rows:
         return [f'{title}: none']
-    cells = [[_cell(row[column]) for column in columns] for row in rows]
-    shown = [number for number in range(len(columns)) if any(row[number] for row in cells)]
-    widths = {number: max(len(columns[number]), *(len(row[number]) for row in cells))
-              for number in shown}
-    return ['  '.join(row[number].ljust(widths[number]) for number in shown).rstrip()
-            for row in [list(columns), *cells]]
+    shown = [column for column in columns if any(_cell(row[column]) for row in rows)]
+    return aligned([shown, *([_cell(row[column]) for column in shown] for row in rows)])
 
 
 def _cell(value):

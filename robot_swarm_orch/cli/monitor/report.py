@@ -15,8 +15,8 @@ import sys
 import time
 from typing import Callable, Dict, Iterator, List, Sequence, Tuple, Union
 
-from robot_swarm_orch.cli.commands import help_of, Subcommands
-from robot_swarm_orch.cli.common import add_common, add_json, on_fleet
+from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
 from robot_swarm_orch.cli.monitor.log import data_dir
 from robot_swarm_orch.cli.times import moment_s
 from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportStore
@@ -34,12 +34,11 @@ Line = Dict[str, Union[str, float, None]]
 
 def add_report(verbs: Subcommands) -> None:
     """Add `swarm report`."""
-    command = verbs.add_parser(
-        'report', help=help_of('report'),
-        description='Summarize orders, waiting, driving, handling, lateness and robot '
-        "utilization, in whole hours over the last 400 days. Times use this machine's time zone; "
-        'set TZ (such as TZ=Europe/Berlin) for another. See docs/how_to/reports.md for the '
-        'metrics.')
+    command = add_command(verbs, 'report', _report,
+                          description='Summarize orders, waiting, driving, handling, lateness and '
+                          'robot utilization, in whole hours over the last 400 days. Times use '
+                          "this machine's time zone; set TZ (such as TZ=Europe/Berlin) for "
+                          'another. See docs/how_to/reports.md for the metrics.')
     add_common(command)
     add = command.add_argument
     add('--since', default='today', metavar='TIME', help='start time: 2h, 7d or 4w ago, '
@@ -53,7 +52,6 @@ def add_report(verbs: Subcommands) -> None:
     add('--csv', action='store_true', help='print CSV')
     add('--out', default='', metavar='FILE', help='write the table to a new .xlsx or .csv file')
     add_json(command)
-    command.set_defaults(verb=_report)
 
 
 def _groups(text: str) -> Tuple[str, str]:

@@ -9,7 +9,9 @@ import webbrowser
 
 from robot_swarm_orch.cli.arguments import a_count
 from robot_swarm_orch.cli.commands import Subcommands
+from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.util.missing_packages import importing
 
 _LOOK_S = 0.5
@@ -17,11 +19,11 @@ _LOOK_S = 0.5
 
 def add_edit(acts: Subcommands) -> None:
     """Add it to the acts of `swarm map`."""
-    act = acts.add_parser(
-        'edit', help='edit a site file in a browser',
-        description='Serve the site editor on this machine until Ctrl-C and open it in a browser. '
-        'Saving writes the file and preserves its comments. Floor plans and the results of '
-        'simulations are kept beside it, in SITE.editor/. See docs/how_to/sites.md.')
+    act = add_command(acts, 'edit', _edit, summary='edit a site file in a browser',
+                      description='Serve the site editor on this machine until Ctrl-C and open it '
+                      'in a browser. Saving writes the file and preserves its comments. Floor '
+                      'plans and the results of simulations are kept beside it, in SITE.editor/. '
+                      'See docs/how_to/sites.md.')
     act.add_argument('file', nargs='?', default='site.yaml', metavar='SITE.yaml',
                      help='site file to edit or create (default: %(default)s)')
     act.add_argument('--port', type=int, default=0, help='port to listen on (default: a free '
@@ -32,12 +34,10 @@ def add_edit(acts: Subcommands) -> None:
                      help='number of processes for fleet sizing (default: %(default)s)')
     act.add_argument('--ray', default='', metavar='ADDRESS',
                      help='run fleet sizing on a Ray cluster, as `swarm size` can')
-    act.set_defaults(verb=_edit)
 
 
 def _edit(options: argparse.Namespace) -> int:
     """Serve until it is interrupted."""
-    from robot_swarm_orch.gateway.packages import HOW_TO_GET
     with importing(HOW_TO_GET):
         from robot_swarm_orch.gateway.editor_server import EditorServer
         from robot_swarm_orch.gateway.routes.site_editor import SizingCompute

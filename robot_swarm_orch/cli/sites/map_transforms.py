@@ -7,6 +7,7 @@ from math import degrees
 import sys
 from typing import Iterator, TYPE_CHECKING
 
+from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
 
@@ -16,11 +17,11 @@ if TYPE_CHECKING:
 
 def add_transform(acts: 'argparse._SubParsersAction[argparse.ArgumentParser]') -> None:
     """Add the subcommand."""
-    command = acts.add_parser('transform', help='fit the maps of VDA 5050 vehicles to a site and '
-                              'print the residuals; exit status 1 if one does not fit')
+    command = add_command(acts, 'transform', _transform, summary='fit the maps of VDA 5050 '
+                          'vehicles to a site and print the residuals; exit status 1 if one does '
+                          'not fit')
     command.add_argument('site', metavar='SITE', help='site file')
     command.add_argument('vehicles', metavar='VEHICLES', help='vehicles file with `maps`')
-    command.set_defaults(verb=_transform)
 
 
 def _transform(options: argparse.Namespace) -> int:

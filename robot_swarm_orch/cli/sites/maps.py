@@ -12,7 +12,7 @@ import sys
 from textwrap import shorten
 
 from robot_swarm_orch.cli.arguments import a_count, a_positive
-from robot_swarm_orch.cli.commands import help_of
+from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.map_editor import add_edit
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.cli.tables import add_reading, lines_of, notes_of, sum_of
@@ -69,28 +69,24 @@ _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks,
 
 def add_map(verbs) -> None:
     """Add `swarm map`."""
-    command = verbs.add_parser('map', help=help_of('map'), description=_HELP,
-                               formatter_class=argparse.RawDescriptionHelpFormatter)
+    command = add_command(verbs, 'map', description=_HELP, raw=True)
     acts = command.add_subparsers(metavar='SUBCOMMAND', required=True)
-    check = acts.add_parser('check', help='validate and summarize a map; exit status 1 if it is '
-                            'invalid, or if robots can deadlock for good (see --robots)')
+    check = add_command(acts, 'check', _check, summary='validate and summarize a map; exit status '
+                        '1 if it is invalid, or if robots can deadlock for good (see --robots)')
     check.add_argument('--picture', default='', metavar='IMAGE',
                        help='draw the map to this file, with errors in red (default: only an '
                        'invalid map is drawn, to FILE.wrong.png in the current folder)')
-    check.set_defaults(verb=_check)
-    show = acts.add_parser('show', help='draw a map to an image file')
+    show = add_command(acts, 'show', _show, summary='draw a map to an image file')
     show.add_argument('--out', default='map.png', metavar='IMAGE', help='image file to write '
                       '(default: %(default)s)')
-    show.set_defaults(verb=_show)
-    take = acts.add_parser('import', help='convert a map to a site file', epilog=_IMPORT_FORMATS,
-                           formatter_class=argparse.RawDescriptionHelpFormatter)
+    take = add_command(acts, 'import', _import, summary='convert a map to a site file',
+                       epilog=_IMPORT_FORMATS, raw=True)
     take.add_argument('--out', default='', metavar='YAML',
                       help='site file to write (default: standard output)')
     take.add_argument('--picture', default='', metavar='IMAGE',
                       help='also draw the site to this file (default: YAML.png when importing a '
                       'floor plan)')
-    take.set_defaults(verb=_import)
-    places = acts.add_parser('places', help='list the places that orders can use')
+    places = add_command(acts, 'places', _places, summary='list the places that orders can use')
     places.add_argument('--out', default='', metavar='FILE',
                         help='write the places to a new .xlsx or .csv file; with --add, write the '
                         'extended site file')
@@ -101,11 +97,9 @@ def add_map(verbs) -> None:
                         help='with --add: maximum distance from x and y to a node, in meters '
                         '(default: the minimum distance between two robots)')
     add_reading(places.add_argument)
-    places.set_defaults(verb=_places)
-    export = acts.add_parser('export', help='convert a map to a LIF layout')
+    export = add_command(acts, 'export', _export, summary='convert a map to a LIF layout')
     export.add_argument('--out', default='', metavar='JSON',
                         help='LIF file to write (default: standard output)')
-    export.set_defaults(verb=_export)
     for act in (check, show, places, take, export):
         _add_reading(act, act is check)
     add_edit(acts)
@@ -270,8 +264,7 @@ def _add_places(options, found, site) -> int:
             f'Made from {Path(options.file).name} and {Path(options.add).name} by `swarm map '
             'places SITE --add TABLE`; docs/reference/site_format.md explains the keys.',
             *found.remarks])
-        with open(options.out, 'w', encoding='utf-8') as file:
-            file.write(text)
+        _write(options, text)
         print(f'{options.out}: {len(longer["places"])} places')
     return 0
 
@@ -280,11 +273,7 @@ def _import(options) -> int:
     found = _found(options)
     site = _checked(options, found)
     text = written(found.mapping, options.file, found.remarks)
-    if not options.out:
-        sys.stdout.write(text)
-    else:
-        with open(options.out, 'w', encoding='utf-8') as file:
-            file.write(text)
+    _write(options, text)
     for remark in found.remarks:
         short = shorten(remark, _NOTE_MAX, placeholder=' ... (the site file has the full list)')
         print(f'note: {short}', file=_beside(options))
@@ -300,15 +289,19 @@ def _export(options: argparse.Namespace) -> int:
     found = _found(options)
     site = _checked(options, found)
     now = datetime.now(timezone.utc).strftime('%Y-%m-%dT%H:%M:%S.00Z')
-    text = json.dumps(lif_document(site, now), indent=1) + '\n'
-    if options.out:
-        Path(options.out).write_text(text, encoding='utf-8')
-    else:
-        sys.stdout.write(text)
+    _write(options, json.dumps(lif_document(site, now), indent=1) + '\n')
     missing = ', '.join(not_exported(site, found.mapping)) or 'nothing'
     for remark in (*found.remarks, f'not exported: {missing}', *reimport_note(site)):
         print(f'note: {remark}', file=_beside(options))
     return 0
+
+
+def _write(options, text):
+    """Write a text to the file of `--out`, else to standard output."""
+    if options.out:
+        Path(options.out).write_text(text, encoding='utf-8')
+    else:
+        sys.stdout.write(text)
 
 
 def _beside(options):

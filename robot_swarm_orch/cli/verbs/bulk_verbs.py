@@ -4,9 +4,9 @@
 
 import argparse
 from dataclasses import asdict
-import json
 from typing import Tuple
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.coordinator_verbs import answer_to, site_of_fleet
 from robot_swarm_orch.client.bulk_commands import Asked, carry_out, parts_now
 from robot_swarm_orch.errors import ConfigError
@@ -32,12 +32,8 @@ def show_parts(client: FleetClient, options: argparse.Namespace) -> int:
                           '--site-file')
     view = client.view(options.timeout)
     parts = parts_now(site, view)
-    if options.json:
-        print(json.dumps([asdict(part) for part in parts], indent=2))
-        return 0
     wide = max((len(part.area) for part in parts), default=4)
-    print('\n'.join([f'{"area":{wide}}  places  state', *(
+    return show(options, [asdict(part) for part in parts], [f'{"area":{wide}}  places  state', *(
         f'{part.area:{wide}}  {part.places:6}  '
         + (', '.join(['closed'] * part.is_closed + ['paused'] * part.is_paused) or 'open')
-        for part in parts)]))
-    return 0
+        for part in parts)])

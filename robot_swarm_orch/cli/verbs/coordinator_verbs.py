@@ -3,11 +3,11 @@
 """The ROS side of `swarm coordinators` and `swarm enrol`: look at the group, and act."""
 
 from contextlib import suppress
-import json
 from math import hypot
 import sys
 from typing import Optional, Sequence, Tuple, Union
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.client.port import GetOrder, ListOrders, NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
@@ -36,14 +36,11 @@ _WITH_ROBOT = (OrderState.ASSIGNED, OrderState.PICKING, OrderState.CARRYING, Ord
 def show_coordinators(client: FleetClient, options) -> int:
     """Print the group in a table; 1 when nobody leads."""
     words = hear_group(client, options.timeout)
-    if options.json:
-        leader = leader_of(words)
-        print(json.dumps({'leader': leader and leader['node_id'],
-                          'term': max(word['term'] for word in words.values()),
-                          'coordinators': group_rows(words)}, indent=2))
-    else:
-        print('\n'.join(group_lines(words)))
-    return 0 if leader_of(words) else 1
+    leader = leader_of(words)
+    show(options, {'leader': leader and leader['node_id'],
+                   'term': max(word['term'] for word in words.values()),
+                   'coordinators': group_rows(words)}, group_lines(words))
+    return 0 if leader else 1
 
 
 def hear_group(client: FleetClient, timeout_s: float) -> dict:

@@ -3,8 +3,8 @@
 """The ROS side of `swarm leader` and `swarm robots`."""
 
 from contextlib import suppress
-import json
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401: released name
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.client.simulation import PAUSED
@@ -28,23 +28,21 @@ def show_leader(client: FleetClient, options) -> int:
     facts = {'leader': view.leader_id, 'term': view.term, 'commit_index': view.commit_index,
              'coordinators': list(view.coordinators), 'emergency_stop': view.emergency_stop,
              'alarm': view.alarm}
-    _print(options, facts, [
+    return show(options, facts, [
         f'{view.leader_id} is the leader in term {view.term}, commit index {view.commit_index}; '
         f'coordinators: {", ".join(view.coordinators)}'
         + ('; EMERGENCY STOP' if view.emergency_stop else '')
         + (f'; ALARM: {view.alarm}' if view.alarm else '')])
-    return 0
 
 
 def show_alarm(client: FleetClient, options) -> int:
     """Print whether there is an alarm, and who is still in an escape route."""
     view = client.view(options.timeout)
     inside = view.in_escape_routes
-    _print(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
+    return show(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
         'no alarm is active' if not view.alarm else f'ALARM: {view.alarm}' + (
             f'; still in escape routes: {", ".join(inside)}' if inside
             else '' if view.no_escape_routes else '; escape routes are clear')])
-    return 0
 
 
 def show_robots(client: FleetClient, options) -> int:
@@ -57,17 +55,15 @@ def show_robots(client: FleetClient, options) -> int:
     rows += [{**_robot_row(robot, reports[robot].mode, reports[robot]), 'enrolled': False}
              for robot in sorted(reports.keys() - set(view.robots))]
     if client.is_paused and not reports:
-        _print(options, rows, [f'{row["robot"]:10}{row["mode"]}' for row in rows] + [
+        return show(options, rows, [f'{row["robot"]:10}{row["mode"]}' for row in rows] + [
             f'Robots are not reporting. {PAUSED}'])
-        return 0
     waiting = _awaiting_confirmation(client)
     for row in rows:
         if status := waiting.get(row['robot']):
             row.update(order=status.order_id, wait=wait_in(status.reason), reason=status.reason)
-    _print(options, rows, [
+    return show(options, rows, [
         f'{"robot":10}{"mode":12}{"x [m]":>8}{"y [m]":>8}{"m/s":>6}  {"battery":8}'
         f'{"limited by":12}order', *map(_robot_line, rows)])
-    return 0
 
 
 def _awaiting_confirmation(client: FleetClient) -> dict:
@@ -116,8 +112,3 @@ def _robot_line(row: dict) -> str:
             f'{row["safety"].lower():12}{row["order"]}'
             + (f' ({row["reason"]})' if 'wait' in row else '')
             + ''.join(f'  {e}' for e in row['errors']))
-
-
-def _print(options, facts, lines) -> None:
-    """Print JSON or lines."""
-    print(json.dumps(facts, indent=2) if options.json else '\n'.join(lines))

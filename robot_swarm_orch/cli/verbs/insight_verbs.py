@@ -4,7 +4,6 @@
 
 import contextlib
 from dataclasses import replace
-import json
 import os
 from pathlib import Path
 import select
@@ -14,6 +13,7 @@ import time
 from typing import Tuple
 
 from rclpy.parameter_client import AsyncParameterClient
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
@@ -48,7 +48,7 @@ def explain_subject(client: FleetClient, options) -> int:
             break
         lookout.listen(_LIMITERS_S, lambda: lookout.has_heard(answer.unheard))
         answer = _explained(lookout, answer)
-    print(json.dumps(answer.to_plain(), indent=2) if options.json else answer.text)
+    show(options, answer.to_plain(), [answer.text])
     return 1 if answer.causes and answer.causes[0].kind == 'unknown' else 0
 
 
@@ -128,8 +128,7 @@ def examine(client: FleetClient, options) -> int:
         machine, picture, settings, tuple(sites_on(client.node)),
         {} if picture.is_heard else elsewhere(picture.domain, machine.participants))
     results = doctor.examine(facts)
-    print(json.dumps(doctor.to_plain(results), indent=2) if options.json
-          else '\n'.join(doctor.lines(results)))
+    show(options, doctor.to_plain(results), doctor.lines(results))
     return 0 if doctor.is_healthy(results) else 1
 
 
@@ -196,13 +195,10 @@ def show_top(client: FleetClient, options) -> int:
         lookout.follow(top.worth_a_word(lookout.picture()))
         lookout.listen(_LIMITERS_S / 2)
         _check_heard(client, lookout.picture(), options)
-    if options.json:
-        print(json.dumps(top.to_plain(lookout.picture()), indent=2))
-        return 0
-    if options.once or not sys.stdout.isatty():
+    if options.json or options.once or not sys.stdout.isatty():
         width = shutil.get_terminal_size((120, 0)).columns if sys.stdout.isatty() else 1000
-        print('\n'.join(top.page(lookout.picture(), width)))
-        return 0
+        picture = lookout.picture()
+        return show(options, top.to_plain(picture), top.page(picture, width))
     with _screen():
         ended = False
         while not ended:

@@ -6,10 +6,10 @@ import argparse
 import asyncio
 from dataclasses import asdict
 from datetime import datetime
-import json
 import sys
 from typing import List, Optional, Sequence, Tuple
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
 from robot_swarm_orch.client.port import FleetPort
@@ -37,16 +37,12 @@ def show_load(client: FleetClient, options: argparse.Namespace) -> int:
               file=sys.stderr)
         return 1
     if options.out:
-        _write(options.out, page.history or page.loads)
-        return 0
+        return _write(options.out, page.history or page.loads)
     site = site_of_fleet(client, options)
     kind = None if site is None else site.kind_of_load(page.loads[0].load_id)
-    if options.json:
-        print(json.dumps({**_row(page.loads[0]), **_of_kind(kind),
-                          'history': [*map(_row, page.history)]}, indent=2))
-    else:
-        print('\n'.join([in_words(page.loads[0]), *_kind_in_words(kind), *table(page.history)]))
-    return 0
+    return show(
+        options, {**_row(page.loads[0]), **_of_kind(kind), 'history': [*map(_row, page.history)]},
+        [in_words(page.loads[0]), *_kind_in_words(kind), *table(page.history)])
 
 
 def _of_kind(kind: Optional[LoadKind]) -> Document:
@@ -64,17 +60,14 @@ def _kind_in_words(kind: Optional[LoadKind]) -> List[str]:
 def _show_all(client: FleetClient, options: argparse.Namespace) -> int:
     loads = [load for page in client.pages(LoadSearch(limit=_PAGE)) for load in page.loads]
     if options.out:
-        _write(options.out, loads)
-    elif options.json:
-        print(json.dumps([*map(_row, loads)], indent=2))
-    else:
-        print('\n'.join(table(loads, True) or ['no loads found']))
-    return 0
+        return _write(options.out, loads)
+    return show(options, [*map(_row, loads)], table(loads, True) or ['no loads found'])
 
 
-def _write(path: str, places: Sequence[LoadPlace]) -> None:
+def _write(path: str, places: Sequence[LoadPlace]) -> int:
     write_table(path, COLUMNS, rows_of(places))
     print(f'{path}: {len(places)} rows')
+    return 0
 
 
 def _row(one: LoadPlace) -> Document:

@@ -29,9 +29,9 @@ from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, type_name
 from robot_swarm_orch.types import FleetView, Grant, Mode
-from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.missing_packages import importing, pip_install
 import yaml
 
 LOG_TOPIC = topics.FLEET + 'log'
@@ -89,11 +89,8 @@ class Recording:
 
         offset_ms: what log times lack to ROS times at first [ms].
         """
-        try:
+        with importing(f'an export needs mcap: {pip_install("mcap")}, using {sys.executable}'):
             from mcap.writer import Writer
-        except ImportError as error:
-            raise ConfigError(f'{error}: {pip_install("mcap")}, using {sys.executable}'
-                              ) from error
         self._writer = Writer(file)
         self._writer.start(profile='ros2', library='robot_swarm_orch')
         self._wire, self._site_id = Wire(site_id), site_id
@@ -219,12 +216,6 @@ def offered(qos: topics.Qos) -> str:
         'durability': 1 if qos.latched else 2, 'deadline': _ENDLESS, 'lifespan': _ENDLESS,
         'liveliness': 1, 'liveliness_lease_duration': _ENDLESS,
         'avoid_ros_namespace_conventions': False}], sort_keys=False)
-
-
-def type_name(message) -> str:
-    """Return the name of a message class, such as std_msgs/msg/Header."""
-    package, folder = message.__module__.split('.')[:2]
-    return f'{package}/{folder}/{message.__name__}'
 
 
 def definition(message) -> str:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Callable, Dict, Iterable, List, Optional
 from urllib.request import urlopen
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
@@ -69,15 +70,11 @@ def status(client: FleetClient, options: argparse.Namespace) -> int:
     """Print how far the roll-out is, and what each robot's camera goes by."""
     heard = _Listener(client, options.timeout)
     known = heard.rollout
-    if options.json:
-        print(json.dumps({'stage': known and known.stage.value, 'robots': heard.does,
+    return show(options, {'stage': known and known.stage.value, 'robots': heard.does,
                           'plan': known and json.loads(to_text(known.plan)),
-                          'said': dict(known.said) if known else {}}, indent=2))
-        return 0
-    print('no model has been rolled out yet' if known is None else in_words(known))
-    for robot, does in sorted(heard.does.items()):
-        print(f'{robot:12}{does}')
-    return 0
+                          'said': dict(known.said) if known else {}},
+                ['no model has been rolled out yet' if known is None else in_words(known),
+                 *(f'{robot:12}{does}' for robot, does in sorted(heard.does.items()))])
 
 
 def push(client: FleetClient, options: argparse.Namespace) -> int:

@@ -4,13 +4,14 @@
 
 from dataclasses import replace
 import getpass
-import json
 from typing import List, Optional, Sequence, Tuple
 import uuid
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.client.desk import answers
 from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
+from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import OrderFacts, OrderKind, OrderSearch, OrderState
@@ -97,10 +98,8 @@ def sentence(status) -> str:
 def _order_of(options, now_ns: int) -> Order:
     """Return the order that the options describe; raises ConfigError."""
     order_id = options.id or f'{getpass.getuser()}-{uuid.uuid4().hex[:12]}'
-    if not is_id(order_id):
-        raise ConfigError(f'--id {order_id!r} must be 1 to 64 characters from A-Z a-z 0-9 _ . -')
-    if not 0 <= options.priority <= 255:
-        raise ConfigError(f'--priority {options.priority} must be between 0 and 255')
+    check(is_id(order_id), f'--id {order_id!r} must be 1 to 64 characters from A-Z a-z 0-9 _ . -')
+    check(0 <= options.priority <= 255, f'--priority {options.priority} must be between 0 and 255')
     deadline_s = 1e-9 * now_ns + options.deadline if options.deadline else 0.0
     return Order(order_id, uuid.uuid4().hex, _kind_of(options), options.pick or '', options.drop,
                  options.load, options.priority, deadline_s, tuple(options.alternate),
@@ -155,14 +154,9 @@ def show_orders(client: FleetClient, options) -> int:
     if options.fields:
         rows = _chosen(rows, options.fields)
     counts = {'waiting': view.orders_waiting, 'open': view.orders_open, 'done': view.orders_done}
-    if options.json:
-        print(json.dumps({**counts, 'orders': rows}, indent=2))
-    else:
-        words = {**counts, 'in progress': counts['open']}
-        print('\n'.join([', '.join(f'{words[name]} {name}' for name in (
-            'waiting', 'in progress', 'done')),
-                         *(_columns(rows) if options.fields else table(found, now_s))]))
-    return 0
+    return show(options, {**counts, 'orders': rows}, [
+        '{waiting} waiting, {open} in progress, {done} done'.format(**counts),
+        *(_columns(rows) if options.fields else table(found, now_s))])
 
 
 def _chosen(rows, text) -> list:

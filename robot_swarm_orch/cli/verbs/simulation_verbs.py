@@ -4,9 +4,9 @@
 
 import argparse
 from datetime import datetime
-import json
 from math import inf
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.simtime.state import ClockState, Command, speed_text
 
@@ -29,8 +29,7 @@ def control_simulation(client: FleetClient, options: argparse.Namespace) -> int:
             _finish_step(client, before.limit_s + options.value, options.timeout)
         if command == Command.RESET and not options.json:
             print('reset: robots, coordinators and orders restart')
-    _print(client.clock.simulation or before, 1e-9 * client.now_ns(), options.json)
-    return 0
+    return _show(options, client.clock.simulation or before, 1e-9 * client.now_ns())
 
 
 def _finish_step(client: FleetClient, until_s: float, timeout_s: float) -> None:
@@ -47,13 +46,10 @@ def _finish_step(client: FleetClient, until_s: float, timeout_s: float) -> None:
                            'running?')
 
 
-def _print(state: ClockState, time_s: float, as_json: bool) -> None:
+def _show(options: argparse.Namespace, state: ClockState, time_s: float) -> int:
     when = datetime.fromtimestamp(time_s).astimezone().isoformat(timespec='milliseconds')
-    if as_json:
-        print(json.dumps({
-            'paused': state.paused, 'speed': None if state.speed == inf else state.speed,
-            'real_time_factor': round(state.real_time_factor, 3), 'time': when,
-            'resets': state.run}, indent=2))
-        return
     doing = 'paused' if state.paused else f'running at {state.real_time_factor:.2f}x real time'
-    print(f'{doing}, requested speed {speed_text(state.speed)}, simulation time {when}')
+    return show(options, {
+        'paused': state.paused, 'speed': None if state.speed == inf else state.speed,
+        'real_time_factor': round(state.real_time_factor, 3), 'time': when, 'resets': state.run},
+        [f'{doing}, requested speed {speed_text(state.speed)}, simulation time {when}'])

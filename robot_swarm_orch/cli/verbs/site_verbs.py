@@ -25,14 +25,11 @@ _GONE_S = 30.0  # a leader says it each second while the site changes, and there
 _SHOWN_AT_MOST = 3
 
 
-def _file_text(path: str) -> str:
-    return read_text(path, 'site file')
-
-
 def _changes(word: SiteWord, path: str) -> Changes:
     """Return what a file changes; raises SiteError that names it."""
     try:
-        return changes_between(word.now, next_drawing(word.now, packed(_file_text(path))))
+        text = packed(read_text(path, 'site file'))
+        return changes_between(word.now, next_drawing(word.now, text))
     except SiteError as error:
         raise ConfigError(f'site file {path}: {error}') from error
 
@@ -70,7 +67,7 @@ def apply_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Hand a changed site file in, and follow until all robots have gone over."""
     word = SiteEar(client).hear(options.timeout)
     _changes(word, options.file)
-    return _go_over(client, options, word, _file_text(options.file))
+    return _go_over(client, options, word, read_text(options.file, 'site file'))
 
 
 def undo_site(client: FleetClient, options: argparse.Namespace) -> int:

@@ -5,13 +5,14 @@
 from argparse import Namespace
 import asyncio
 from datetime import datetime
-import json
 from random import SystemRandom
 import sys
 from typing import Dict, List, Optional, Sequence, Set
 
+from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.client.port import FleetPort, Listener
 from robot_swarm_orch.client.simulation import PAUSED
+from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
@@ -92,8 +93,7 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
     """Read the stops once, and name those: a stop that comes meanwhile stays in force."""
     port = client.port
     for name in names:
-        if not is_robot_id(name):
-            raise ConfigError(f'--robot {name!r} is not a valid robot ID')
+        check(is_robot_id(name), f'--robot {name!r} is not a valid robot ID')
     held = _current(client, options, names)
     if client.is_paused:
         print(f'nothing was released, because robots cannot list their stops now. {PAUSED}')
@@ -149,10 +149,9 @@ def _chosen(held: List[HeldStop], only: Sequence[str], names: List[str]) -> List
                 f'--only {one.stop_id} is a {one}, so nothing was released: ' + (
                     'leave out the robot IDs' if one.stop.is_fleet else f'add {one.robots[0]}'))
     for name in only:
-        if name not in known:
-            raise ConfigError(
-                f'--only {name}: not a current stop of {", ".join(names) or "all robots"}, so '
-                'nothing was released. `swarm estop --list` shows the stops and their robots')
+        check(name in known,
+              f'--only {name}: not a current stop of {", ".join(names) or "all robots"}, so '
+              'nothing was released. `swarm estop --list` shows the stops and their robots')
     return [known[name] for name in only] or held
 
 
@@ -163,12 +162,8 @@ def _list(client: FleetClient, options: Namespace, names: List[str]) -> int:
                        f'unknown. {client.what_to_check()}')
     if client.is_paused:
         print(f'swarm: the stops of single robots may be missing. {PAUSED}', file=sys.stderr)
-    if options.json:
-        print(json.dumps([one.to_plain() for one in held], indent=2))
-    else:
-        print('\n'.join(f'{one.stop_id}  {_described(one)}' for one in held)
-              or 'no emergency stop is in force')
-    return 0
+    return show(options, [one.to_plain() for one in held], [
+        f'{one.stop_id}  {_described(one)}' for one in held] or ['no emergency stop is in force'])
 
 
 def _described(held: HeldStop) -> str:

@@ -11,7 +11,7 @@ from robot_swarm_orch.domain.action_parameters import (
 from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.orders import ADDED_FIELDS, Leg, LEGS_MAX, Order
 from robot_swarm_orch.msg import OrderWork
-from robot_swarm_orch.nodes.messages.wire_checks import refuse, short_text
+from robot_swarm_orch.nodes.messages.wire_checks import at_most, refuse, short_text
 
 _FIELDS = {bool: (ParameterType.PARAMETER_BOOL, 'bool_value'),
            int: (ParameterType.PARAMETER_INTEGER, 'integer_value'),
@@ -37,10 +37,8 @@ def write_parameters(parameters: Parameters) -> List[Parameter]:
 
 def read_parameters(msg: Any, field: str, told: Sequence[Parameter]) -> Parameters:
     """Return the parameters in a field of a message."""
-    if len(told) > PARAMETERS_MAX:
-        refuse(msg, field, f'{len(told)} parameters; at most {PARAMETERS_MAX} are allowed')
     found = []
-    for one in told:
+    for one in at_most(msg, field, told, PARAMETERS_MAX, 'parameters'):
         if one.value.type not in _BY_TYPE:
             refuse(msg, field, f'{one.name[:80]!r} must be a string, a number, true or false')
         value = getattr(one.value, _BY_TYPE[one.value.type])

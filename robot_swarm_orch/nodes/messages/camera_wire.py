@@ -9,6 +9,7 @@ of 640 x 480 sends 27 MB a second, and each copy would cost as much as looking a
 
 from array import array
 from math import isfinite, nan
+from typing import Sequence
 
 import numpy as np
 from robot_swarm_orch.msg import Detection, Detections
@@ -65,19 +66,19 @@ def write_detections(sight: Sight, image: Image, robot: str, seq: int, model: st
     where: its one detection is the whole image, and how far away it is stays unknown.
     """
     if things is not None:
-        return Detections(header=header, robot_id=robot, seq=seq, model=model,
-                          inference_time=inference_s, detections=[
-                              _detection(thing) for thing in things[:LIST_MAX]])
-    high, wide = image.pixels.shape[:2]
-    seen = [Detection(label=BLOCKED, confidence=sight.sure, x_max=float(wide - 1),
-                      y_max=float(high - 1), distance=float('nan'))] if sight.blocked else []
+        seen = [write_detection(one.label, one.sure, one.box, one.ahead_m)
+                for one in things[:LIST_MAX]]
+    else:
+        high, wide = image.pixels.shape[:2]
+        seen = [write_detection(BLOCKED, sight.sure, (0, 0, wide - 1, high - 1))
+                ] if sight.blocked else []
     return Detections(header=header, robot_id=robot, seq=seq, model=model,
                       inference_time=inference_s, detections=seen)
 
 
-def _detection(thing) -> Detection:
-    """Return the message of one thing."""
-    x_min, y_min, x_max, y_max = map(float, thing.box)
-    return Detection(label=thing.label, confidence=thing.sure, x_min=x_min, y_min=y_min,
-                     x_max=x_max, y_max=y_max,
-                     distance=thing.ahead_m if isfinite(thing.ahead_m) else nan)
+def write_detection(label: str, sure: float, box: Sequence[float],
+                    ahead_m: float = nan) -> Detection:
+    """Return the message of one thing; a distance that is not finite is unknown."""
+    x_min, y_min, x_max, y_max = map(float, box)
+    return Detection(label=label, confidence=sure, x_min=x_min, y_min=y_min, x_max=x_max,
+                     y_max=y_max, distance=ahead_m if isfinite(ahead_m) else nan)

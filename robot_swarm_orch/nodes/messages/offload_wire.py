@@ -3,11 +3,12 @@
 """Converts offloaded inference requests and results; the rules are those of `wire.py`."""
 
 from array import array
-from typing import Any, List, NamedTuple, Sequence, Tuple
+from typing import List, NamedTuple, Sequence, Tuple
 
-from robot_swarm_orch.msg import Detection, Detections, LookRequest
+from robot_swarm_orch.msg import Detections, LookRequest
+from robot_swarm_orch.nodes.messages.camera_wire import write_detection
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    count, DURATION_S, is_robot_id, refuse, short_text, within)
+    at_most, count, DURATION_S, refuse, robot_name, short_text, within)
 from robot_swarm_orch.perception.onboard.crop import PICTURE_BYTES, PICTURE_PX, size_of
 from robot_swarm_orch.perception.onboard.offload_client import OffloadRequest
 from std_msgs.msg import Header
@@ -48,9 +49,8 @@ def write_question(question: OffloadRequest, robot: str, header: Header) -> Look
 
 def read_question(msg: LookRequest) -> Asked:
     """Return a question; its picture is a JPEG of a size that can be looked at."""
-    robot, picture = _robot(msg), bytes(msg.picture)
-    if len(picture) > PICTURE_BYTES:
-        refuse(msg, 'picture', f'{len(picture)} bytes; at most {PICTURE_BYTES} are allowed')
+    robot = robot_name(msg, msg.robot_id)
+    picture = at_most(msg, 'picture', bytes(msg.picture), PICTURE_BYTES, 'bytes')
     rows, columns = size_of(picture)
     if not (0 < rows <= PICTURE_PX and 0 < columns <= PICTURE_PX):
         refuse(msg, 'picture',
@@ -61,23 +61,17 @@ def read_question(msg: LookRequest) -> Asked:
 
 def write_answer(answer: Answer, header: Header) -> Detections:
     """Return the message of an answer; header: that of the question."""
-    things = []
-    for label, sure, box in answer.seen[:_THINGS_MAX]:
-        x_min, y_min, x_max, y_max = map(float, box)
-        things.append(Detection(label=label, confidence=sure, x_min=x_min, y_min=y_min,
-                                x_max=x_max, y_max=y_max, distance=float('nan')))
+    things = [write_detection(*seen) for seen in answer.seen[:_THINGS_MAX]]
     return Detections(header=header, robot_id=answer.robot, seq=answer.seq, model=answer.model,
                       inference_time=answer.inference_s, detections=things)
 
 
 def read_answer(msg: Detections) -> Answer:
     """Return an answer whose boxes lie in or beside the largest picture that is sent."""
-    if len(msg.detections) > _THINGS_MAX:
-        refuse(msg, 'detections',
-               f'{len(msg.detections)} detections; at most {_THINGS_MAX} are allowed')
-    return Answer(_robot(msg), count(msg, 'seq', msg.seq), short_text(msg, 'model', msg.model),
-                  within(msg, 'inference_time', msg.inference_time, 0.0, DURATION_S),
-                  _seen(msg))
+    at_most(msg, 'detections', msg.detections, _THINGS_MAX, 'detections')
+    return Answer(robot_name(msg, msg.robot_id), count(msg, 'seq', msg.seq),
+                  short_text(msg, 'model', msg.model),
+                  within(msg, 'inference_time', msg.inference_time, 0.0, DURATION_S), _seen(msg))
 
 
 def _seen(msg: Detections) -> List[Seen]:
@@ -92,10 +86,3 @@ def _seen(msg: Detections) -> List[Seen]:
         found.append((short_text(msg, 'detections', thing.label),
                       within(msg, 'detections', thing.confidence, 0.0, 1.0), (x0, y0, x1, y1)))
     return found
-
-
-def _robot(msg: Any) -> str:
-    """Return the robot that a message is about."""
-    if not is_robot_id(msg.robot_id):
-        refuse(msg, 'robot_id', f'{msg.robot_id[:80]!r} is not a valid robot id')
-    return str(msg.robot_id)

@@ -5,6 +5,7 @@
 from struct import error as StructError
 from typing import Any, Callable, Dict, Sequence, Union
 
+from robot_swarm_orch.domain.action_parameters import PLAIN
 from robot_swarm_orch.domain.orders import (
     AFTER_MAX, BATCH_MAX, CHOICES_MAX, Leg, LEGS_MAX, LogLine, Order, OrderEvent, OrderKind,
     OrderStatus, PLACES_MAX, with_terms)
@@ -14,7 +15,7 @@ from robot_swarm_orch.msg import (
     TaskStatus)
 from robot_swarm_orch.nodes.messages.action_parameter_wire import read_work, write_work
 from robot_swarm_orch.nodes.messages.layout import (
-    AS_IS, checked, ID, layout, packed_layout, ROBOT_OR_NONE, Spread, TIME)
+    AS_IS, checked, each, ID, layout, packed_layout, ROBOT_OR_NONE, Spread, TEXT, TIME)
 from robot_swarm_orch.nodes.messages.packed.codec import packer
 from robot_swarm_orch.nodes.messages.wire_checks import (
     an_id, at_most, MASS_KG, member, refuse, robot_name, seconds_of, short_text, short_texts,
@@ -39,7 +40,7 @@ class OrderWire:
             trace_id=value.trace_id, kind=int(value.kind), pick=value.pick, drop=value.drop,
             load_id=value.load_id, priority=value.priority, deadline=time_msg(value.deadline_s),
             alternates=list(value.alternates), places=list(value.places),
-            legs=[_write_leg(leg) for leg in value.legs], robot_id=value.robot,
+            legs=[_write_leg(None, leg) for leg in value.legs], robot_id=value.robot,
             load_mass_kg=value.load_mass_kg, tools=list(value.tools), client=value.client)
 
     def order_to_send(self, value: Order) -> Union[TaskOrder, bytes]:
@@ -121,7 +122,7 @@ class OrderWire:
     def _read_leg(msg, number):
         """Return a leg of an order; a refusal names the order's field and the leg."""
         try:
-            return _read_leg(msg.legs[number])
+            return _read_leg(None, msg.legs[number])
         except WireError as error:
             refuse(msg, 'legs', f'leg {number}: {error}')
 
@@ -136,16 +137,12 @@ class OrderWire:
                                            json=checked(at_most, JSON_MAX, 'characters'))
 
 
-def _write_leg(leg: Leg) -> TaskLeg:
-    return TaskLeg(kind=int(leg.kind), pick=leg.pick, drop=leg.drop,
-                   alternates=list(leg.alternates), places=list(leg.places), load_id=leg.load_id)
+def _leg_kind(msg: TaskLeg, field: str, kind: int) -> OrderKind:
+    if member(msg, field, OrderKind, kind) not in _OF_LEG:
+        refuse(msg, field, 'a sequence cannot contain another sequence')
+    return OrderKind(kind)
 
 
-def _read_leg(msg: TaskLeg) -> Leg:
-    kind = member(msg, 'kind', OrderKind, msg.kind)
-    if kind not in _OF_LEG:
-        refuse(msg, 'kind', 'a sequence cannot contain another sequence')
-    return Leg(kind, short_text(msg, 'pick', msg.pick), short_text(msg, 'drop', msg.drop),
-               short_texts(msg, 'alternates', msg.alternates, CHOICES_MAX),
-               short_texts(msg, 'places', msg.places, PLACES_MAX),
-               short_text(msg, 'load_id', msg.load_id))
+_write_leg, _read_leg = layout(
+    Leg, TaskLeg, kind=checked(_leg_kind, write=int), alternates=each(TEXT, CHOICES_MAX),
+    places=each(TEXT, PLACES_MAX), work=Spread(lambda wire, msg: PLAIN))

@@ -7,14 +7,13 @@ from typing import Any, Callable, Iterable, Tuple
 
 from robot_swarm_orch.msg import ActiveStop, EmergencyStop as StopMsg, StopState as StateMsg
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    count, COUNT_MAX, refuse, short_text, TEXT_MAX, told)
+    at_most, count, COUNT_MAX, LIST_MAX, refuse, short_text, short_texts, TEXT_MAX, told)
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.stops.stop_set import ID_PATTERN, stop_id
 from robot_swarm_orch.types import EmergencyStop
 from std_msgs.msg import Header
 
 _IDS_MAX = 1024
-_NAMES_MAX = 10_000
 _is_id = re.compile(ID_PATTERN).fullmatch
 
 
@@ -60,13 +59,12 @@ class StopWire:
                         sent_ns: int = 0) -> StopState:
         """Return the stops that robots or a coordinator keep; the topic says which."""
         self._site(msg)
-        if len(msg.stops) > _IDS_MAX:
-            refuse(msg, 'stops', f'{len(msg.stops)} stops; at most {_IDS_MAX} are allowed')
+        at_most(msg, 'stops', msg.stops, _IDS_MAX, 'stops')
         stops = tuple(EmergencyStop(one.source[:TEXT_MAX], one.seq, True, one.reason[:TEXT_MAX],
                                     None, one.fleet, one.sent_ns) for one in msg.stops)
-        return StopState(_names(msg, 'holders', msg.holders), stops, is_coordinator,
-                         _ids(msg, 'ended', msg.ended), _names(msg, 'enrolled', msg.enrolled),
-                         sent_ns)
+        return StopState(short_texts(msg, 'holders', msg.holders, LIST_MAX), stops, is_coordinator,
+                         _ids(msg, 'ended', msg.ended),
+                         short_texts(msg, 'enrolled', msg.enrolled, LIST_MAX), sent_ns)
 
 
 def names_stops(msg: StopMsg) -> bool:
@@ -80,10 +78,3 @@ def _ids(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
         refuse(msg, field,
                f'expected up to {_IDS_MAX} stop ids, as listed by `swarm estop --list`')
     return ids
-
-
-def _names(msg: Any, field: str, values: Iterable[str]) -> Tuple[str, ...]:
-    names = tuple(short_text(msg, field, name) for name in values)
-    if len(names) > _NAMES_MAX:
-        refuse(msg, field, f'{len(names)} names; at most {_NAMES_MAX} are allowed')
-    return names

@@ -34,6 +34,11 @@ def is_robot_id(text: str) -> bool:
     return is_ros_name(text)
 
 
+def type_name(message: type) -> str:
+    """Return the name of a message class, such as std_msgs/msg/Header."""
+    return f'{message.__module__.split(".")[0]}/msg/{message.__name__}'
+
+
 def refuse(msg: Any, field: str, why: str) -> NoReturn:
     """Raise WireError."""
     raise WireError(f'{type(msg).__name__}.{field}: {why}')
@@ -60,9 +65,7 @@ def count(msg, field, value):
 
 def short_text(msg, field, value):
     """Return a text of bounded length."""
-    if len(value) > TEXT_MAX:
-        refuse(msg, field, f'{len(value)} characters; at most {TEXT_MAX} are allowed')
-    return value
+    return at_most(msg, field, value, TEXT_MAX, 'characters')
 
 
 def told(text):

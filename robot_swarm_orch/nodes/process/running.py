@@ -102,6 +102,14 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
         rclpy.try_shutdown()
 
 
+def entry_point(kind: Callable[..., Any], takes_arguments: bool = False) -> Callable[..., None]:
+    """Return the `main` of a kind of node; takes_arguments: it is given those of the process."""
+    def main(args: Optional[List[str]] = None) -> None:
+        given = [sys.argv if args is None else args] * takes_arguments
+        sys.exit(run(lambda: kind(*given), args))
+    return main
+
+
 def _init(args: Optional[List[str]]) -> None:
     """Start rclpy; ConfigError for arguments or parameter files that ROS does not understand."""
     check_files(sys.argv if args is None else args)

@@ -19,6 +19,7 @@ from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.edge.task_runner import Phase
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 
 if TYPE_CHECKING:
@@ -35,11 +36,6 @@ ANSWER_S = 5.0
 # One robot of a process after the other looks for publishers that it cannot hear [s].
 TURN_S = 0.5
 _NEAR_MAX = 3
-
-
-def type_name(message: type) -> str:
-    """Return a message class as ROS writes its type."""
-    return f'{message.__module__.split(".")[0]}/msg/{message.__name__}'
 
 
 class Line:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """ROS parameters of the simulation node; the simulator is imported only to validate them."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING
 
 from robot_swarm_orch.config import check_ranges, param
@@ -73,9 +73,6 @@ class SimParams:
     def world_options(self) -> 'WorldOptions':
         """Return what the simulated hardware is like; ConfigError."""
         from robot_swarm_orch.sim.world import WorldOptions
-        return WorldOptions(
-            pick_s=self.load_s, drop_s=self.load_s, physics=self.physics,
-            slippery_patches=self.slippery_patches, slippery_friction=self.slippery_friction,
-            physics_step_s=self.physics_step_s, drive=self.drive, gazebo_world=self.gazebo_world,
-            gazebo_model=self.gazebo_model, model_robots=self.model_robots,
-            model_lidar=self.model_lidar)
+        shared = vars(self).keys() & {one.name for one in fields(WorldOptions)}
+        return WorldOptions(pick_s=self.load_s, drop_s=self.load_s,
+                            **{name: getattr(self, name) for name in shared})

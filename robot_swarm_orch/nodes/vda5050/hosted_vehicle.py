@@ -10,7 +10,7 @@ from rclpy.node import Node
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.msg import MovementAuthority
-from robot_swarm_orch.nodes.messages.earlier_release import read_message
+from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -87,7 +87,7 @@ class HostedVehicle(FleetRobot):
     def _read_grant(self, data: bytes) -> Grant:
         """Return the movement authority in a serialized message, and note when it was sent."""
         grant = super()._read_grant(data)
-        self._granted_s = seconds_of(read_message(data, MovementAuthority).header.stamp)
+        self._granted_s = seconds_of(fields_of(data, MovementAuthority, 'site_id').header.stamp)
         return grant
 
     def _hear_base(self) -> Optional[Odometry]:
