@@ -11,14 +11,16 @@ The supervisor must be used from one thread: Linux ties a tethered process to th
 started it.
 """
 
+from contextlib import suppress
 from dataclasses import dataclass
 import os
 from pathlib import Path
+import re
 import signal
 import subprocess
 import sys
 import time
-from typing import Callable, Dict, Iterable, List, Optional
+from typing import Callable, Dict, Iterable, List, Optional, Set
 
 import psutil
 from robot_swarm_orch.bringup import PACKAGE, ProcessSpec, write_parameters
@@ -29,7 +31,6 @@ SHARED_MEMORY = Path('/dev/shm')
 SEGMENT_PREFIXES = ('fastrtps_', 'fastdds_', 'sem.fastrtps_', 'sem.fastdds_', 'fast_datasharing_')
 # How processes end that a person or the system kills, or asks to end: ours end with 0 then.
 _BY_HAND = (0, -signal.SIGKILL, -signal.SIGTERM, -signal.SIGINT, -signal.SIGHUP)
-_TICKS_PER_S = os.sysconf('SC_CLK_TCK')
 
 
 class ProcessDied(SwarmError):
@@ -70,6 +71,7 @@ class _Child:
         self.cpu_s = self.wall_s = 0.0
         self.peak_bytes = 0
         self.starts = 0
+        self.segments: Set[str] = set()  # of shared memory, that it was seen to use
 
     def start(self, environment: Dict[str, str]) -> None:
         """Start it, its output appended to its log."""
@@ -90,22 +92,20 @@ class _Child:
     def signal(self, number: int) -> None:
         """Send a signal to its process group; nothing happens when it has ended."""
         if self.process is not None and self.process.returncode is None:
-            try:
+            with suppress(ProcessLookupError):
                 os.killpg(self.process.pid, number)
-            except ProcessLookupError:
-                pass
 
     def sample(self) -> None:
         """Keep its peak memory: the kernel forgets it with the process."""
-        if self.process is None or self.process.returncode is not None:
-            return
-        try:
-            status = Path(f'/proc/{self.process.pid}/status').read_text(encoding='ascii')
-        except OSError:
-            return
-        for line in status.splitlines():
-            if line.startswith('VmHWM:'):
-                self.peak_bytes = max(self.peak_bytes, int(line.split()[1]) * 1024)
+        if self.process is not None and self.process.returncode is None:
+            self.peak_bytes = max(self.peak_bytes, _peak_bytes(self.process.pid))
+
+    def dismiss(self) -> None:
+        """Expect it to end from now on, and keep what only a running process shows."""
+        self.expected = False
+        self.sample()
+        if self.process is not None and self.process.returncode is None:
+            self.segments |= segments_in_use(str(self.process.pid))
 
     def reap(self, block: bool = False) -> bool:
         """Collect it if it has ended, or wait for its end; return whether it has ended."""
@@ -191,8 +191,7 @@ class Supervisor:
     def kill(self, *names: str) -> float:
         """Send SIGKILL to processes, all at once; return when [s]."""
         for name in names:
-            self._children[name].sample()
-            self._children[name].expected = False
+            self._children[name].dismiss()
         killed_s = self._now_s()
         for name in names:
             self._children[name].signal(signal.SIGKILL)
@@ -216,8 +215,7 @@ class Supervisor:
     def ask_to_end(self, *names: str) -> float:
         """Send SIGTERM to processes and don't wait; return when [s]."""
         for name in names:
-            self._children[name].sample()
-            self._children[name].expected = False
+            self._children[name].dismiss()
             self._children[name].signal(signal.SIGTERM)
         return self._now_s()
 
@@ -265,10 +263,9 @@ class Supervisor:
 
         Returns the names of the processes that only SIGKILL stopped.
         """
-        self.sample()
         running = [child for child in self._children.values() if not child.reap()]
         for child in running:
-            child.expected = False
+            child.dismiss()
             child.signal(signal.SIGCONT)  # a paused process could not obey
         for number, wait_s in ((signal.SIGINT, patience_s), (signal.SIGTERM, patience_s)):
             for child in running:
@@ -281,11 +278,12 @@ class Supervisor:
 
     def segments_left(self) -> List[str]:
         """
-        Return shared-memory segments that appeared since this supervisor was made.
+        Return the shared-memory segments that processes left when they were killed or stopped.
 
-        Those that somebody uses belong to others, who run ROS on this machine too.
+        Those that were there before, or that somebody still uses, belong to other programs.
         """
-        left = segments() - self._segments_before
+        used = {name for child in self._children.values() for name in child.segments}
+        left = used & segments() - self._segments_before
         return sorted(left - segments_in_use() if left else left)
 
 
@@ -303,10 +301,10 @@ def segments() -> set:
             if path.name.startswith(SEGMENT_PREFIXES)}
 
 
-def segments_in_use() -> set:
-    """Return the names of shared-memory segments, with their locks, that a process has mapped."""
+def segments_in_use(pids: str = '[0-9]*') -> set:
+    """Return the shared-memory segments, with their locks, that some processes have mapped."""
     names = set()
-    for maps in Path('/proc').glob('[0-9]*/maps'):
+    for maps in Path('/proc').glob(f'{pids}/maps'):
         try:
             lines = maps.read_text(encoding='utf-8', errors='replace').splitlines()
         except OSError:
@@ -336,11 +334,16 @@ def idle_cores(before, after) -> float:
 
 def own_usage(since_s: float, cpu_before_s: float) -> Usage:
     """Return what this process used since a time [s, steady clock], given its CPU time then."""
-    peak = 0
-    for line in Path('/proc/self/status').read_text(encoding='ascii').splitlines():
-        if line.startswith('VmHWM:'):
-            peak = int(line.split()[1]) * 1024
-    return Usage(time.process_time() - cpu_before_s, time.monotonic() - since_s, peak, 1)
+    return Usage(time.process_time() - cpu_before_s, time.monotonic() - since_s,
+                 _peak_bytes(os.getpid()), 1)
+
+
+def _peak_bytes(pid: int) -> int:
+    """Return the peak resident memory of a running process; 0 when it has just ended."""
+    with suppress(OSError):
+        if found := re.search(rb'VmHWM:\s+(\d+)', Path(f'/proc/{pid}/status').read_bytes()):
+            return int(found[1]) * 1024
+    return 0
 
 
 def _still_running(children: List[_Child], wait_s: float) -> List[_Child]:
@@ -355,9 +358,6 @@ def _still_running(children: List[_Child], wait_s: float) -> List[_Child]:
 
 def _cpu_s(pid: int) -> float:
     """Return the CPU time of a running process [s]; 0 when it has just ended."""
-    try:
-        with open(f'/proc/{pid}/stat', encoding='ascii', errors='replace') as stat:
-            fields = stat.read().rpartition(')')[2].split()
-    except OSError:
-        return 0.0
-    return (int(fields[11]) + int(fields[12])) / _TICKS_PER_S
+    with suppress(psutil.Error):
+        return sum(psutil.Process(pid).cpu_times()[:2])
+    return 0.0

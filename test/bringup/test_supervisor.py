@@ -173,14 +173,19 @@ def test_processes_end_when_their_supervisor_is_killed(tmp_path):
     until(lambda: not exists(pid), 'end of the orphan')
 
 
-def test_a_segment_that_nobody_uses_was_left_behind_and_one_in_use_is_not_ours(tmp_path):
-    supervisor = make(tmp_path)
-    name = f'fastrtps_test_{os.getpid()}'
-    path = SHARED_MEMORY / name
-    path.write_bytes(bytes(mmap.PAGESIZE))
+def test_a_segment_was_left_behind_if_a_process_of_ours_used_it_and_nobody_does_now(tmp_path):
+    ours, foreign = (SHARED_MEMORY / f'fastrtps_test_{os.getpid()}_{end}' for end in 'ab')
+    supervisor = make(tmp_path, user=f'import mmap; file = open("{ours}", "r+b"); '
+                      f'mapped = mmap.mmap(file.fileno(), 0); {OBEDIENT}')
     try:
-        assert name in supervisor.segments_left()
-        with open(path, 'r+b') as file, mmap.mmap(file.fileno(), 0):
-            assert name not in supervisor.segments_left()
+        for path in (ours, foreign):
+            path.write_bytes(bytes(mmap.PAGESIZE))
+        supervisor.start()
+        until((tmp_path / 'logs' / 'user.log').read_text, 'mapped segment')
+        supervisor.kill('user')
+        assert supervisor.segments_left() == [ours.name]
+        with open(ours, 'r+b') as file, mmap.mmap(file.fileno(), 0):
+            assert supervisor.segments_left() == []
     finally:
-        path.unlink()
+        foreign.unlink()
+        ours.unlink()
