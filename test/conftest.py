@@ -64,6 +64,7 @@ def pytest_configure(config):
     config.addinivalue_line('markers', 'dds: talks over DDS')
     config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
+    config.pluginmanager.import_plugin('fleet_fixtures')
     config.pluginmanager.register(Retries())
     config.pluginmanager.register(Durations())
     if hasattr(config, 'workerinput'):

@@ -68,7 +68,6 @@ def test_whether_a_simulation_works_in_batches_is_left_to_whoever_says_so():
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 @pytest.mark.parametrize('said, counts', [('in_batches: false', False), ('step_s: 0.02', True)])
 def test_what_nobody_asked_for_counts_unless_a_file_says_otherwise(tmp_path, said, counts):
     rclpy = pytest.importorskip('rclpy', reason='ROS is not installed')

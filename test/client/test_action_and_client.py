@@ -3,15 +3,14 @@
 """
 The ROS action and the Python client against one real fleet over DDS.
 
-It has three coordinators, two robots, a gateway and two action servers. The faults come last.
+It has three coordinators, two robots, a gateway and two action servers. The faults come last,
+and the tests that do without it come first, so that it does not run idle.
 """
 
 import asyncio
 from contextlib import contextmanager
 from dataclasses import replace
-from pathlib import Path
 import signal
-import socket
 import subprocess
 import sys
 import time
@@ -20,9 +19,8 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-sys.path.append(str(Path(__file__).resolve().parents[1] / 'nodes'))
 from action_msgs.msg import GoalStatus  # noqa: E402,I100
-from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402
+from fleet_rig import PATIENCE_S, VOTERS, Watcher  # noqa: E402
 import httpx  # noqa: E402
 from rclpy.action import ActionClient  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
@@ -30,7 +28,6 @@ from robot_swarm_orch.action import ExecuteOrder  # noqa: E402
 from robot_swarm_orch.api import (  # noqa: E402
     AsyncClient, Client, Confirm, new_order, OrderIdReused, OrderNotFound, OrderState, Rejected,
     Unavailable, wait_in, WaitTimeout, Work)
-from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 
@@ -38,22 +35,11 @@ pytestmark = pytest.mark.dds
 BOTH = pytest.mark.parametrize('over', ['http', 'ros'])
 
 
-def free_port():
-    with socket.create_server(('127.0.0.1', 0)) as server:
-        return server.getsockname()[1]
-
-
 @pytest.fixture(scope='module')
-def fleet(tmp_path_factory):
-    fleet = Fleet(tmp_path_factory.mktemp('action'))
-    fleet.plan = replace(fleet.plan, coordinators=('c1', 'c2', 'c3'), gateway=True, action=True,
-                         gateway_parameters={'port': free_port()}, simulation_time=True, speed=6.0)
-    fleet.url = f'http://127.0.0.1:{fleet.plan.gateway_parameters["port"]}'
-    with running(fleet):
-        spec = replace(bringup.processes(fleet.plan)[-1], name='action_standby')
-        fleet.run(spec.name, spec.executable,
-                  spec.arguments(bringup.write_parameters(spec, fleet.folder)))
-        yield fleet
+def fleet(new_module_fleet):
+    fleet = new_module_fleet(coordinators=VOTERS, gateway=True, action=True).start()
+    fleet.run_spec(replace(bringup.processes(fleet.plan)[-1], name='action_standby'))
+    return fleet
 
 
 def connect(fleet, over, kind=Client):
@@ -115,9 +101,45 @@ def caller(fleet):
         yield caller
 
 
-def test_a_short_goal_is_executed_and_a_resent_one_attaches(caller):
+def test_a_fleet_with_keys_aborts_goals_unless_told_to_sign_them(new_fleet, tmp_path):
+    keys = tmp_path / 'keys'
+    authority = found(keys, 'ring')
+    authority.issue('coordinator', ('c1',))
+    authority.issue('operator', ('tester', 'action'))
+    fleet = new_fleet(0, action=True, fleet_keys=str(keys))
+    fleet.start('coordinator_c1', 'action')
+    with calling(fleet, 1) as caller, Client(
+            'ros://ring', domain_id=fleet.domain, keys=str(keys / 'tester.key'),
+            retry_s=PATIENCE_S) as client:
+        refused = caller.run(order_id='unsigned', drop='desk')
+        assert 'message authentication' in refused.result.status.reason
+        assert client.submit(held('signed')).state == OrderState.ACCEPTED
+        with pytest.raises(OrderNotFound):
+            client.status('unsigned')
+    assert fleet.end('action')[0] == 0
+    fleet.plan = replace(fleet.plan, action_parameters={'accept_unsigned_goals': True})
+    fleet.start('action')
+    with calling(fleet, 1) as caller:
+        handle = caller.send(order_id='trusted', drop='desk')
+        caller.get(handle.cancel_goal_async())
+        assert caller.get(handle.get_result_async()).result.state == 'cancelled'
+    assert 'anybody on this ROS domain' in fleet.said('action')
+    assert fleet.end('action')[0] == 0
+
+
+def test_the_http_client_needs_no_ros_and_says_what_to_check(new_fleet):
+    url = new_fleet(0, gateway=True).url  # never started
+    with Client(url, retry_s=0.0) as client, pytest.raises(Unavailable, match='same id'):
+        client.submit(new_order(drop='desk'))
+    subprocess.run([sys.executable, '-c', 'import sys; sys.modules["rclpy"] = None; '
+                    'import robot_swarm_orch.api, robot_swarm_orch.client.http_transport'],
+                   check=True)
+
+
+def test_a_short_goal_is_executed_and_a_resent_one_attaches(fleet, caller):
     handle = caller.send(pick='shelf', drop='desk')
-    done = caller.get(handle.get_result_async())
+    with fleet.fast_forward():
+        done = caller.get(handle.get_result_async())
     order_id = f'goal-{bytes(handle.goal_id.uuid).hex()}'
     assert (done.status, done.result.state) == (GoalStatus.STATUS_SUCCEEDED, 'done')
     assert (done.result.status.order_id, done.result.status.priority) == (order_id, 100)
@@ -160,24 +182,24 @@ def test_the_client_submits_waits_cancels_and_names_errors(fleet, over):
 @BOTH
 def test_the_client_confirms_a_wait(fleet, over):
     order = new_order(drop='desk', work=Work(confirm=Confirm()))
-    with connect(fleet, over) as client:
+    with connect(fleet, over) as client, fleet.fast_forward():
         client.submit(order)
         wait = next(filter(None, (wait_in(one.reason) for one in client.watch(order.order_id))))
         client.confirm(order.order_id, wait)
         assert client.wait(order.order_id, PATIENCE_S).state == OrderState.DONE
 
 
-def test_swarm_robots_shows_the_order_that_awaits_a_confirmation(fleet, monkeypatch, capsys):
+def test_swarm_robots_shows_the_order_that_awaits_a_confirmation(fleet):
     order = new_order(drop='desk', order_id='held-up', work=Work(confirm=Confirm(prompt='Take')))
-    monkeypatch.setenv('ROS_DOMAIN_ID', str(fleet.domain))
     with connect(fleet, 'http') as client:
         client.submit(order)
-        next(one for one in client.watch(order.order_id) if wait_in(one.reason))
+        with fleet.fast_forward():
+            next(one for one in client.watch(order.order_id) if wait_in(one.reason))
         try:
-            assert main(['robots', '--site', 'ring', '--timeout', str(PATIENCE_S)]) == 0
+            status, said = fleet.swarm('robots')
         finally:
             client.confirm(order.order_id)
-    assert 'held-up (waits for confirmation 1 at desk: Take)' in capsys.readouterr().out
+    assert status == 0 and 'held-up (waits for confirmation 1 at desk: Take)' in said, said
 
 
 def test_a_lost_response_and_overload_create_one_order(fleet, monkeypatch):
@@ -239,7 +261,7 @@ def test_goals_waits_and_events_survive_the_leader_a_server_and_the_gateway(flee
             fleet.start('gateway')
             canceled = await asyncio.to_thread(caller.get, handle.cancel_goal_async())
             assert len(canceled.goals_canceling) == 1
-            await http.submit(new_order(drop='shelf', order_id='after'))
+            await http.submit(new_order(drop='desk', order_id='after'))
             one, other, *ends = await tasks
             assert one == other and len({event.cursor for event in one}) == len(one)
             assert {'before', 'survivor', 'after'} <= {event.order_id for event in one}
@@ -248,41 +270,3 @@ def test_goals_waits_and_events_survive_the_leader_a_server_and_the_gateway(flee
     asyncio.run(asyncio.wait_for(scenario(), PATIENCE_S))
     assert caller.get(result).status == GoalStatus.STATUS_CANCELED
     assert caller.feedback.count('accepted') == 1
-
-
-def test_a_fleet_with_keys_aborts_goals_unless_told_to_sign_them(tmp_path):
-    fleet, keys = Fleet(tmp_path), tmp_path / 'keys'
-    authority = found(keys, 'ring')
-    authority.issue('coordinator', ('c1',))
-    authority.issue('operator', ('tester', 'action'))
-    fleet.plan = replace(fleet.plan, action=True, fleet_keys=str(keys))
-    try:
-        fleet.start('coordinator_c1', 'action')
-        with calling(fleet, 1) as caller, Client(
-                'ros://ring', domain_id=fleet.domain, keys=str(keys / 'tester.key'),
-                retry_s=PATIENCE_S) as client:
-            refused = caller.run(order_id='unsigned', drop='desk')
-            assert 'message authentication' in refused.result.status.reason
-            assert client.submit(held('signed')).state == OrderState.ACCEPTED
-            with pytest.raises(OrderNotFound):
-                client.status('unsigned')
-        assert fleet.end('action')[0] == 0
-        fleet.plan = replace(fleet.plan, action_parameters={'accept_unsigned_goals': True})
-        fleet.start('action')
-        with calling(fleet, 1) as caller:
-            handle = caller.send(order_id='trusted', drop='desk')
-            caller.get(handle.cancel_goal_async())
-            assert caller.get(handle.get_result_async()).result.state == 'cancelled'
-        assert 'anybody on this ROS domain' in fleet.said('action')
-        assert fleet.end('action')[0] == 0
-    finally:
-        fleet.close()
-
-
-def test_the_http_client_needs_no_ros_and_says_what_to_check():
-    url = f'http://127.0.0.1:{free_port()}'
-    with Client(url, retry_s=0.0) as client, pytest.raises(Unavailable, match='same id'):
-        client.submit(new_order(drop='desk'))
-    subprocess.run([sys.executable, '-c', 'import sys; sys.modules["rclpy"] = None; '
-                    'import robot_swarm_orch.api, robot_swarm_orch.client.http_transport'],
-                   check=True)

@@ -16,7 +16,7 @@ from robot_swarm_orch.evaluation.demo import namespaces
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 PATIENCE_S = 240.0
 # Figures of time depend on what else the machine does; their judges have tests of their own.
@@ -61,6 +61,7 @@ def test_a_leader_frozen_for_ten_seconds_does_no_harm_and_its_words_are_refused(
     assert report['leaders_per_term_max'] == 1
 
 
+@pytest.mark.extended
 def test_words_that_arrive_late_are_refused_in_calm_and_after_a_change_of_leader(tmp_path):
     _, kinds = chaos(tmp_path, 'delayed', 23)
     late = kinds['late']

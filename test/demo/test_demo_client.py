@@ -19,7 +19,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E40
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import FleetView, Lease  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 
 @pytest.mark.parametrize('resets, leaders', [(0, {'c2', 'c3'}), (1, {'c3'})])

@@ -17,7 +17,7 @@ from robot_swarm_orch.bringup import one_host_environment
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 PATIENCE_S = 150.0
 # Figures of time depend on what else the machine does; their judge has tests of its own.
@@ -66,6 +66,7 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
     assert fleet_processes(tmp_path) == []
 
 
+@pytest.mark.extended
 def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_path):
     domain = free_domain()
     process = demo(tmp_path, '--robots', '3', '--duration', '20', '--speed', 'max', '--no-gateway',

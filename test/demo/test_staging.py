@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """`--staging` of `swarm chaos`: two questions, and then a running fleet is harmed, not started."""
 
-import os
 import subprocess
 import sys
 from threading import Event, Thread
@@ -50,12 +49,8 @@ def test_a_scenario_that_empties_disks_is_for_fleets_of_its_own():
 
 
 @pytest.mark.dds
-def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(tmp_path):
-    pytest.importorskip('rclpy', reason='ROS is not installed')
-    pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-    from fleet_rig import Fleet
-    from robot_swarm_orch import bringup
-    fleet = Fleet(tmp_path, robots=0)
+def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(new_fleet):
+    fleet = new_fleet(0, forked=False)  # coordinators are found by their command lines
     done = Event()
 
     def keep():
@@ -70,7 +65,7 @@ def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(tmp_path):
         return subprocess.run(
             [sys.executable, '-m', 'robot_swarm_orch.cli', 'chaos', '--staging', 'ring',
              '--scenario', scenario], input=answers, capture_output=True, text=True, timeout=300.0,
-            env=bringup.one_host_environment(os.environ, fleet.domain), check=False)
+            env=fleet.environment, check=False)
     try:
         fleet.start('coordinator_c1')
         fleet.until_led_by('c1')
@@ -87,4 +82,3 @@ def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(tmp_path):
         done.set()
         if keeper.ident:
             keeper.join()
-        fleet.close()

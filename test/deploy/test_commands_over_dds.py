@@ -22,7 +22,7 @@ from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noq
 from robot_swarm_orch.telemetry.probes import LIVE, READY  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'

@@ -9,8 +9,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import Fleet, PATIENCE_S, running, until  # noqa: E402,I100
-from robot_swarm_orch.domain.audit import (  # noqa: E402
-    AuditPage, AuditQuery, END_OF_TIME_MS)
+from robot_swarm_orch.domain.audit import AuditPage, AuditQuery, END_OF_TIME_MS  # noqa: E402
 from robot_swarm_orch.domain.operator_commands import Pause  # noqa: E402
 from robot_swarm_orch.gateway.audit.trail import read_trail  # noqa: E402
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient  # noqa: E402
@@ -22,8 +21,7 @@ QUERY = AuditQuery(0, (END_OF_TIME_MS, 0, 0), who='ann')
 
 def test_a_client_reads_the_same_trail_if_nobody_offers_the_service(tmp_path, monkeypatch):
     with running(Fleet(tmp_path, robots=())) as fleet:
-        for name, value in fleet.environment.items():
-            monkeypatch.setenv(name, value)
+        monkeypatch.setenv('ROS_DOMAIN_ID', str(fleet.domain))
         with FleetClient('ring', PATIENCE_S) as client:
             assert client.call(client.port.operate(Pause('', '', True, 'ann')))[0]
 

@@ -2,88 +2,79 @@
 # SPDX-License-Identifier: Apache-2.0
 """A gateway process in front of a running fleet, over real DDS and real sockets."""
 
-from dataclasses import replace
+from contextlib import contextmanager
 import json
-import os
 import signal
-import subprocess
-import sys
 import time
 
-import httpx
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from bad_input_rig import run_again, said_within  # noqa: E402,I100
-from fleet_rig import Fleet, running  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noqa: E402
 from robot_swarm_orch.gateway.middleware.tokens import issue  # noqa: E402
-from webhook_rig import free_port, is_signed, Receiver, webhooks_file  # noqa: E402
+from webhook_rig import is_signed, Receiver, webhooks_file  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 
 class Client:
     """Calls gateways with tokens of a key."""
 
-    def __init__(self, key):
+    def __init__(self, fleet, key):
         """Know the key."""
-        self._key = key
+        self._fleet, self._key = fleet, key
 
-    def call(self, port, method, path, role='operator', **more):
-        """Make a request and return the answer."""
+    def _headers(self, role):
         token = issue(self._key, 'wms', role, 'swarm', 'ring', 300.0, time.time())
-        return httpx.request(method, f'http://127.0.0.1:{port}{path}', timeout=20.0, headers={
-            'Authorization': f'Bearer {token}', **more.pop('headers', {})}, **more)
+        return {'Authorization': f'Bearer {token}'}
+
+    def call(self, port, method, path, role='operator', headers=(), **more):
+        """Make a request and return the answer."""
+        return self._fleet.http.request(method, f'http://127.0.0.1:{port}{path}',
+                                        headers={**self._headers(role), **dict(headers)}, **more)
+
+    @contextmanager
+    def events(self, port):
+        """Open the event stream; give out an iterator of its events."""
+        with self._fleet.http.stream('GET', f'http://127.0.0.1:{port}/events',
+                                     headers=self._headers('viewer')) as stream:
+            lines = stream.iter_lines()
+            next(lines)
+            yield (json.loads(line[5:]) for line in lines if line.startswith('data:'))
 
     def move_pallet(self, port):
         """Hand in an order for the one pallet."""
         return self.call(port, 'POST', '/orders', headers={'Idempotency-Key': 'wms-1'}, json={
             'kind': 'move', 'pick': 'shelf', 'drop': 'desk', 'load_id': 'PAL 07'})
 
-    def until(self, port, path, holds, patience_s=60.0):
-        """Ask again and again until what is answered holds; return it."""
-        end_s = time.monotonic() + patience_s
-        while True:
-            try:
-                answer = self.call(port, 'GET', path, 'viewer')
-                if holds(answer):
-                    return answer
-                seen = f'{answer.status_code} {answer.text}'
-            except httpx.TransportError as error:
-                seen = repr(error)
-            assert time.monotonic() < end_s, f'{path} not within {patience_s} s: {seen}'
-            time.sleep(0.05)
+    def until(self, port, path, holds=lambda body: True):
+        """Ask until the answer is good and its body holds; return that."""
+        return self._fleet.until_served(f'http://127.0.0.1:{port}{path}', holds,
+                                        headers=self._headers('viewer'))
 
 
 @pytest.fixture(scope='module')
-def served(tmp_path_factory):
+def served(new_module_fleet, tmp_path_factory):
     """Return (fleet, ports of two gateways, client): coordinator, two robots, two gateways."""
-    folder = tmp_path_factory.mktemp('served')
-    key = make_key('k1', 'EdDSA')
-    add_to_set(folder / 'keys.json', key)
-    ports = free_port(), free_port()
-    fleet = Fleet(folder)
-    fleet.plan = replace(fleet.plan, gateway=True, gateway_parameters={
-        'port': ports[0], 'keys_file': str(folder / 'keys.json')})
-    client = Client(key)
-    with running(fleet):
-        run_again(fleet, 'gateway', 'gateway_2', port=ports[1])
-        for port in ports:
-            client.until(port, '/robots', lambda answer: answer.status_code == 200 and [
-                one['mode'] for one in answer.json()['robots']] == ['automatic'] * 2)
-        yield fleet, ports, client
+    key, keys_file = make_key('k1', 'EdDSA'), tmp_path_factory.mktemp('keys') / 'keys.json'
+    add_to_set(keys_file, key)
+    fleet = new_module_fleet(gateway=True, gateway_parameters={'keys_file': str(keys_file)})
+    ports, client = (fleet.plan.gateway_parameters['port'], fleet.free_port()), Client(fleet, key)
+    fleet.start().start_copy('gateway', 'gateway_2', port=ports[1])
+    for port in ports:
+        client.until(port, '/robots', lambda body: [
+            one['mode'] for one in body['robots']] == ['automatic'] * 2)
+    return fleet, ports, client
 
 
 def test_an_order_goes_in_at_one_gateway_and_is_seen_done_at_the_other(served):
-    _, (one, other), client = served
+    fleet, (one, other), client = served
     placed = client.move_pallet(one)
     assert placed.status_code == 201, placed.text
     assert client.move_pallet(other).status_code == 200
-    client.until(other, '/orders/wms-1', lambda answer: answer.status_code == 200
-                 and answer.json()['status']['state'] == 'done')
+    with fleet.fast_forward():
+        client.until(other, '/orders/wms-1', lambda body: body['status']['state'] == 'done')
     robots = client.call(other, 'GET', '/robots', 'viewer').json()['robots']
     assert all(robot['pose'] and robot['heard_ago_s'] < 2.0 for robot in robots)
 
@@ -92,15 +83,10 @@ def test_parts_of_the_floor_and_robots_are_named_in_one_act_by_command_and_over_
     fleet, (one, other), client = served
 
     def swarm(*words):
-        done = subprocess.run(
-            [sys.executable, '-m', 'robot_swarm_orch.cli', *words, '--site', 'ring', '--site-file',
-             str(fleet.folder / 'ring.yaml')], capture_output=True, text=True, timeout=60.0,
-            check=False, env=bringup.one_host_environment(os.environ, fleet.domain))
-        return done.returncode, done.stdout + done.stderr
+        return fleet.swarm(*words, '--site-file', fleet.plan.site_file)
 
     def now(port, holds):
-        return client.until(port, '/fleet', lambda answer: answer.status_code == 200
-                            and holds(answer.json())).json()
+        return client.until(port, '/fleet', holds)
     robots = [robot['robot'] for robot in client.call(one, 'GET', '/robots').json()['robots']]
     status, said = swarm('close', '--between', 'shelf', 'desk')
     assert status == 0 and 'shelf - desk, both ends included, is closed: 2 places' in said, said
@@ -120,32 +106,14 @@ def test_parts_of_the_floor_and_robots_are_named_in_one_act_by_command_and_over_
 def test_where_a_load_is_and_was_is_told_over_http_and_by_the_command_line(served):
     fleet, (one, other), client = served
     client.move_pallet(one)
-    load = client.until(one, '/loads/pal-7', lambda answer: answer.status_code == 200
-                        and answer.json()['place'] == 'desk'
-                        and answer.json()['state'] == 'stands').json()
+    load = client.until(one, '/loads/pal-7',
+                        lambda body: (body['place'], body['state']) == ('desk', 'stands'))
     assert (load['load_id'], load['place'], load['order_id']) == ('PAL 07', 'desk', None)
     assert [past['place'] for past in load['history']] == ['desk', 'desk', 'shelf']
     assert {past['order_id'] for past in load['history']} == {'wms-1'}
     moved = client.call(other, 'GET', '/orders?load=PAL 07&order=newest').json()['orders'][0]
     assert moved['pick'] == 'shelf' and moved['accepted_at'] < moved['ended_at']
-    said = subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'where', 'pal7', '--site',
-                           'ring'], capture_output=True, text=True, timeout=60.0, check=False,
-                          env=bringup.one_host_environment(os.environ, fleet.domain))
-    assert said.stdout.splitlines()[0] == 'PAL 07 is at desk', said
-
-
-def test_events_say_what_their_orders_ask_for(served):
-    _, (one, other), client = served
-    with httpx.stream('GET', f'http://127.0.0.1:{other}/events', timeout=20.0, headers={
-            'Authorization': f'Bearer {client_token(client)}'}) as stream:
-        lines = stream.iter_lines()
-        next(lines)
-        client.call(one, 'POST', '/orders', json={'kind': 'go', 'drop': 'desk'},
-                    headers={'Idempotency-Key': 'wms-go'})
-        event = next(told for told in (json.loads(line[5:]) for line in lines
-                                       if line.startswith('data:')) if told.get('order_id'))
-    assert (event['order_id'], event['kind'], event['drop']) == ('wms-go', 'go', 'desk')
-    assert event['accepted_at'] and event['client'] == 'wms'
+    assert fleet.swarm('where', 'pal7')[1].splitlines()[0] == 'PAL 07 is at desk'
 
 
 def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arrive(served):
@@ -153,13 +121,9 @@ def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arr
     names = [f'large-{number}' for number in range(45)]
     orders = [{'order_id': name, 'kind': 'sequence', 'not_before': '2037-01-01T00:00:00Z',
                'legs': [{'kind': 'go', 'drop': 'desk'}] * 2} for name in names]
-    with httpx.stream('GET', f'http://127.0.0.1:{other}/events', timeout=20.0, headers={
-            'Authorization': f'Bearer {client_token(client)}'}) as stream:
-        lines = stream.iter_lines()
-        next(lines)
+    with client.events(other) as events:
         answer = client.call(one, 'POST', '/orders', json={'orders': orders, 'all_or_none': True})
         assert answer.json()['accepted'] == len(names), answer.text
-        events = (json.loads(line[5:]) for line in lines if line.startswith('data:'))
         kinds = {}
         while len(kinds) < len(names):
             event = next(events)
@@ -170,22 +134,17 @@ def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arr
 
 def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(served, tmp_path):
     fleet, (one, _), client = served
-    wms, port = Receiver(), free_port()
+    wms, port = Receiver(), fleet.free_port()
     hooks = {'port': port, 'webhooks_dir': str(tmp_path / 'places'),
              'webhooks_file': webhooks_file(tmp_path, wms={'port': wms.port})}
-    process = run_again(fleet, 'gateway', 'gateway_w1', **hooks)
-    client.until(port, '/webhooks', lambda answer: answer.status_code == 200
-                 and answer.json()['webhooks'][0]['taken_upto'])
+    process = fleet.start_copy('gateway', 'gateway_w1', **hooks)
+    client.until(port, '/webhooks', lambda body: body['webhooks'][0]['taken_upto'])
     told = []
-    with httpx.stream('GET', f'http://127.0.0.1:{one}/events', timeout=20.0, headers={
-            'Authorization': f'Bearer {client_token(client)}'}) as stream:
-        lines = stream.iter_lines()
-        next(lines)
+    with client.events(one) as events, fleet.fast_forward():
         for order in ('hook-1', 'hook-2'):
             client.call(one, 'POST', '/orders', headers={'Idempotency-Key': order},
                         json={'kind': 'go', 'drop': 'desk', 'group': 'hooks'})
-            for line in lines:
-                event = json.loads(line[5:]) if line.startswith('data:') else {}
+            for event in events:
                 if event.get('order_id') == order:
                     told.append(event)
                     if event['state'] == 'done':
@@ -193,15 +152,16 @@ def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(serve
             if order == 'hook-1':
                 process.kill()
                 process.wait(20.0)
-    run_again(fleet, 'gateway', 'gateway_w2', **hooks)
-    client.until(port, '/webhooks', lambda answer: ('hook-2', 'done') in wms.told())
+    fleet.start_copy('gateway', 'gateway_w2', **hooks)
+    client.until(port, '/webhooks', lambda _: ('hook-2', 'done') in wms.told())
     heard = {(event['order_id'], event['index']): event for event in (
         letter['data'] for letter in wms.letters()) if event['order_id'].startswith('hook-')}
     assert list(heard) == [(event['order_id'], event['index']) for event in told]
     assert list(heard.values()) == told
     for event in told:
         assert event['accepted_at'] and bool(event['ended_at']) == (event['state'] == 'done')
-        assert event['group'] == 'hooks'
+        assert (event['kind'], event['drop'], event['group'], event['client']) == (
+            'go', 'desk', 'hooks', 'wms')
     assert all(is_signed(headers, body) for headers, body in wms.taken)
     fleet.end('gateway_w2', signal.SIGTERM)
     wms.close()
@@ -210,7 +170,7 @@ def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(serve
 def test_acts_and_refusals_come_from_the_leader(served):
     _, (one, _), client = served
     assert client.call(one, 'POST', '/ways/block', json={'nodes': ['i']}).status_code == 200
-    client.until(one, '/fleet', lambda answer: answer.json()['blocked_nodes'] == ['i'])
+    client.until(one, '/fleet', lambda body: body['blocked_nodes'] == ['i'])
     assert client.call(one, 'POST', '/ways/unblock', json={'nodes': ['i']}).status_code == 200
     wrong = client.call(one, 'POST', '/orders', json={'kind': 'go', 'drop': 'deks'},
                         headers={'Idempotency-Key': 'wms-2'})
@@ -220,7 +180,7 @@ def test_acts_and_refusals_come_from_the_leader(served):
 def test_an_emergency_stop_reaches_every_robot_and_is_released(served):
     _, (one, other), client = served
     assert client.call(one, 'POST', '/emergency-stop').json()['missing'] == []
-    client.until(other, '/fleet', lambda answer: answer.json()['emergency_stop'])
+    client.until(other, '/fleet', lambda body: body['emergency_stop'])
     assert client.call(other, 'POST', '/emergency-stop/release').status_code == 403
     assert client.call(other, 'POST', '/emergency-stop/release', 'admin').json()['missing'] == []
 
@@ -231,8 +191,8 @@ def test_an_emergency_stop_of_one_robot_reaches_it_and_no_other(served):
     assert (stopped.status_code, stopped.json()['obey']) == (200, ['r001']), stopped.text
     assert [told['robots'] for told in stopped.json()['stops'] if told['scope'] == 'robot'] == [
         ['r001']]
-    client.until(other, '/robots', lambda answer: {
-        told['robot']: told['emergency_stop'] for told in answer.json()['robots']} == {
+    client.until(other, '/robots', lambda body: {
+        told['robot']: told['emergency_stop'] for told in body['robots']} == {
         'r001': True, 'r002': False})
     released = client.call(other, 'POST', '/emergency-stop/release', 'admin',
                            json={'robot': 'r001'})
@@ -249,38 +209,7 @@ def test_without_coordinators_a_gateway_says_so_and_recovers(served):
         assert answer.status_code == 503 and answer.json()['leader']['coordinators'] == ['c1']
     finally:
         coordinator.send_signal(signal.SIGCONT)
-    client.until(one, '/health/ready', lambda answer: answer.status_code == 200)
+    client.until(one, '/health/ready')
     again = client.call(one, 'POST', '/orders', json={'kind': 'go', 'drop': 'desk'},
                         headers={'Idempotency-Key': 'wms-3'})
     assert again.status_code in (200, 201)
-
-
-@pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
-def test_a_gateway_with_open_streams_ends_within_two_seconds(served, number):
-    fleet, (one, _), client = served
-    port = free_port()
-    run_again(fleet, 'gateway', 'gateway_3', port=port)
-    client.until(port, '/health/live', lambda answer: answer.status_code == 200)
-    with httpx.stream('GET', f'http://127.0.0.1:{port}/events', timeout=20.0, headers={
-            'Authorization': f'Bearer {client_token(client)}'}) as stream:
-        assert stream.status_code == 200
-        next(stream.iter_lines())
-        code, took_s = fleet.end('gateway_3', number)
-    assert code == 0 and took_s < 2.0, (code, took_s, fleet.said('gateway_3'))
-    assert len(fleet.said('gateway_3').splitlines()) == 1, 'but where it serves, nothing to say'
-
-
-def client_token(client):
-    """Return a viewer's token."""
-    return issue(client._key, 'screen', 'viewer', 'swarm', 'ring', 300.0, time.time())
-
-
-def test_without_keys_a_gateway_does_not_serve_others_and_says_what_to_do(served):
-    fleet, _, _ = served
-    process = run_again(fleet, 'gateway', 'gateway_4', port=free_port(), keys_file='',
-                        address='0.0.0.0')
-    said = said_within(fleet, 'gateway_4', ['keys_file', '127.0.0.1', 'swarm token key'])
-    assert process.wait(20.0) == 2 and said.count('\n') == 1
-    process = run_again(fleet, 'gateway', 'gateway_5', port=served[1][0])
-    said_within(fleet, 'gateway_5', ['port', str(served[1][0]), 'cannot open'])
-    assert process.wait(20.0) == 2

@@ -1,19 +1,16 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A gateway process whose web thread fails reports that and serves again."""
+"""How a gateway process starts and ends, and what it does when its web thread fails."""
 
-import os
+import signal
+import socket
 import subprocess
-import sys
-import time
 
-import httpx
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch import bringup  # noqa: E402,I100
-from webhook_rig import free_port  # noqa: E402
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
@@ -32,33 +29,40 @@ gateway_node.main()
 """
 
 
-def test_a_web_thread_that_fails_is_logged_counted_and_restarted(tmp_path):
-    port, metrics_port, log = free_port(), free_port(), tmp_path / 'log'
+def test_a_web_thread_that_fails_is_logged_counted_and_restarted(new_fleet):
+    fleet = new_fleet(0)
+    port, metrics_port = fleet.free_port(), fleet.free_port()
+    process = fleet.run_python('gateway', '-c', FAILING_ONCE, '--ros-args', '-p', f'port:={port}',
+                               '-p', f'metrics_port:={metrics_port}', stdin=subprocess.PIPE)
+    live = f'http://127.0.0.1:{port}/health/live'
+    fleet.until_served(live)
+    process.stdin.close()
+    fleet.until_served(f'http://127.0.0.1:{metrics_port}/metrics', lambda text: any(
+        line.startswith('robot_swarm_gateway_task_restarts_total') and float(line.split()[-1])
+        for line in text.splitlines()))
+    fleet.until_served(live)
+    assert 'the web server failed' in fleet.said('gateway') and 'planted' in fleet.said('gateway')
 
-    def until(url, holds):
-        end_s = time.monotonic() + 60.0
-        while True:
-            assert process.poll() is None and time.monotonic() < end_s, log.read_text()
-            try:
-                if holds(httpx.get(url, timeout=5.0)):
-                    return
-            except httpx.TransportError:
-                pass
-            time.sleep(0.05)
-    with open(log, 'w', encoding='utf-8') as output:
-        process = subprocess.Popen(
-            [sys.executable, '-c', FAILING_ONCE, '--ros-args', '-p', f'port:={port}', '-p',
-             f'metrics_port:={metrics_port}'], stdin=subprocess.PIPE, stdout=output, stderr=output,
-            env=bringup.one_host_environment(os.environ, int(os.environ.get('ROS_DOMAIN_ID', 0))))
-    try:
-        live = f'http://127.0.0.1:{port}/health/live'
-        until(live, lambda answer: answer.status_code == 200)
-        process.stdin.close()
-        until(f'http://127.0.0.1:{metrics_port}/metrics', lambda answer: any(
-            line.startswith('robot_swarm_gateway_task_restarts_total') and float(line.split()[-1])
-            for line in answer.text.splitlines()))
-        until(live, lambda answer: answer.status_code == 200)
-        assert 'the web server failed' in log.read_text() and 'planted' in log.read_text()
-    finally:
-        process.kill()
-        process.wait()
+
+@pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
+def test_a_gateway_with_open_streams_ends_within_two_seconds(new_fleet, number):
+    fleet = new_fleet(0, forked=False, gateway=True).start()
+    fleet.until_served('/health/ready')
+    with fleet.http.stream('GET', '/events') as stream:
+        assert stream.status_code == 200
+        lines = stream.iter_lines()
+        next(lines)
+        code, took_s = fleet.end('gateway', number)
+    assert code == 0 and took_s < 2.0, (code, took_s, fleet.said('gateway'))
+    assert len(fleet.said('gateway').splitlines()) == 1, 'but where it serves, nothing to say'
+
+
+def test_a_gateway_refuses_to_serve_others_without_keys_or_on_a_port_in_use(new_fleet):
+    fleet = new_fleet(0, gateway=True)
+    process = fleet.start_copy('gateway', 'open', address='0.0.0.0')
+    said = fleet.until_said('open', 'keys_file', '127.0.0.1', 'swarm token key')
+    assert process.wait(PATIENCE_S) == 2 and said.count('\n') == 1
+    port = fleet.free_port()
+    with socket.create_server(('127.0.0.1', port)):
+        assert fleet.start_copy('gateway', 'late', port=port).wait(PATIENCE_S) == 2
+    fleet.until_said('late', 'port', str(port), 'cannot open')

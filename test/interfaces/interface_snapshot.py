@@ -6,7 +6,6 @@ What others build on: names, types, QoS and parameters of a small running fleet,
 `./swarm docs --generate` writes them to interfaces.yaml beside this file.
 """
 
-from dataclasses import replace
 import os
 from pathlib import Path
 import re
@@ -44,8 +43,7 @@ class SmallFleet(Fleet):
 
     def __init__(self, folder: Path):
         """Prepare both; nothing runs yet."""
-        super().__init__(folder, robots=1)
-        self.plan = replace(self.plan, viz=True)
+        super().__init__(folder, robots=1, viz=True, simulation_time=False)
         self.robot_plan = bringup.FleetPlan(
             site_file=self.plan.site_file, data_dir=str(folder), robots=('r101',),
             coordinators=(), edge_parameters={'pose_source': 'pose'})
@@ -57,8 +55,7 @@ class SmallFleet(Fleet):
     def start(self):
         """Start every process."""
         for spec in self.specs():
-            self.run(spec.name, spec.executable, spec.arguments(
-                bringup.write_parameters(spec, self.folder)))
+            self.run_spec(spec)
 
     def given(self):
         """Return the parameters that are set, by node: their values are no defaults."""

@@ -86,7 +86,6 @@ def test_the_hint_for_a_robot_names_its_remapped_inputs():
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 @pytest.mark.parametrize('library', ('numpy', 'libfastrtps'), ids=('importing', 'joining'))
 def test_one_ctrl_c_ends_the_client_quietly(library):
     with subprocess.Popen(

@@ -4,7 +4,6 @@
 
 import os
 from pathlib import Path
-import random
 import signal
 import subprocess
 import sys
@@ -18,6 +17,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('launch_ros', reason='launch comes with a ROS installation, not with the '
                     'wheels')
+from free_domains import free_domain  # noqa: E402,I100
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
@@ -28,7 +28,7 @@ ROS2 = [sys.executable, '-c', 'import sys; from ros2cli.cli import main; sys.exi
 @pytest.fixture
 def environment(tmp_path):
     """Return an environment of a domain of its own, launch's own logs in a folder of ours."""
-    domain = random.SystemRandom().randint(1, 100)
+    domain = free_domain()
     return dict(one_host_environment(os.environ, domain), ROS_LOG_DIR=str(tmp_path / 'log'),
                 PYTHONUNBUFFERED='1')
 

@@ -2,27 +2,20 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real processes that are given bad input, and a base that a test plays, with faults on demand."""
 
-from dataclasses import replace
 from math import cos, sin
-from pathlib import Path
-import sys
 import time
 
+from fleet_rig import PATIENCE_S, Watcher
 from geometry_msgs.msg import TwistStamped
 from nav_msgs.msg import Odometry
-from robot_swarm_orch import bringup
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.types import Order, OrderKind, OrderState, Reason
+from robot_swarm_orch.types import Order, OrderKind, Reason
 from rosgraph_msgs.msg import Clock
 from sensor_msgs.msg import Image, LaserScan
 
-sys.path.insert(0, str(Path(__file__).parent.parent / 'nodes'))
-from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
-
-ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED)
 STEP_S = 0.05
 WATCHDOG_S = 0.25
 ACCELERATION_MPS2 = 1.0
@@ -32,34 +25,6 @@ BEAMS = 72
 def metres_apart(one, two):
     """Return the distance of two (x, y) [m]."""
     return ((one[0] - two[0]) ** 2 + (one[1] - two[1]) ** 2) ** 0.5
-
-
-def planned_fleet(folder, **changes):
-    """Return a Fleet whose plan has some fields changed."""
-    fleet = Fleet(folder)
-    fleet.plan = replace(fleet.plan, **{'simulate': False, 'robots': (), 'truth_path': '',
-                                        'sim_parameters': {}, **changes})
-    return fleet
-
-
-def run_again(fleet, name, as_name, **parameters):
-    """Start another process of a planned one, with some parameters changed, under a new name."""
-    spec, = (spec for spec in bringup.processes(fleet.plan) if spec.name == name)
-    spec = replace(spec, name=as_name, node=spec.node_name,
-                   parameters={**spec.parameters, **parameters})
-    return fleet.run(as_name, spec.executable, spec.arguments(
-        bringup.write_parameters(spec, fleet.folder)))
-
-
-def said_within(fleet, name, words, patience_s=PATIENCE_S):
-    """Wait until a process has said all of some words; return what it said."""
-    end_s = time.monotonic() + patience_s
-    while True:
-        said = fleet.said(name)
-        if all(word in said for word in words):
-            return said
-        assert time.monotonic() < end_s, f'{name} did not say {words} but:\n{said}'
-        time.sleep(0.02)
 
 
 class Base:
@@ -187,18 +152,12 @@ class Stage(Watcher):
         if self.base is not None:
             self.base.step()
 
-    def ended(self, order_id):
-        """Return whether an order has ended, whichever way."""
-        return any(status.state in ENDED for status in self.statuses.get(order_id, ()))
-
     def place(self):
         """Hand in the next order until it is accepted, unless the last one is still open."""
         if not self.placed or self.ended(self.placed[-1]):
             order_id = f'bad-{len(self.placed) + 1}'
             self.placed.append(order_id)
-            order = Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk')
-            self.until(lambda: order_id in self.statuses, f'{order_id} was answered',
-                       lambda: self.orders.send(self.wire.write_order(order)))
+            self.submit(Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk'))
 
     def until_it_drives(self):
         """Wait until the robot drives at a good pace on an order."""

@@ -51,6 +51,10 @@ SITE = {
     'places': {'shelf': ['storage', 'd'], 'desk': ['station', 'f'],
                'park_1': ['parking', 'p'], 'park_2': ['parking', 'q']},
 }
+# The shortest trips, for one robot.
+LANE = {'name': 'lane', 'nodes': {'p': [0, 0], 'a': [2, 0], 'b': [4, 0]},
+        'edges': [['p', 'a'], ['a', 'b']],
+        'places': {'park': ['parking', 'p'], 'shelf': ['storage', 'a'], 'desk': ['station', 'b']}}
 PATIENCE_S = 120.0  # only a failing test waits so long; a busy machine must not fail one
 VOTERS = ('c1', 'c2', 'c3')
 # For coordinators on real time: on a busy machine a late leader is not taken for dead.
@@ -75,15 +79,16 @@ def until(holds, what, fleet, patience_s=PATIENCE_S):
 class Fleet:
     """Processes of this package's nodes on a ROS domain of their own; a context manager."""
 
-    def __init__(self, folder, robots=2, drawing=SITE, **plan):
+    def __init__(self, folder, robots=2, drawing=SITE, forked=True, **plan):
         """
         Prepare a fleet; nothing runs yet.
 
         robots: how many are simulated, or the ids of real ones. Simulated robots run on simulation
         time, so that a busy machine makes the fleet slower and changes nothing else.
+        forked: False for tests of how nodes exit, which a fork cuts short (fork_server.py).
         plan: fields of `bringup.FleetPlan`.
         """
-        self.folder, self.domain = folder, free_domain()
+        self.folder, self.domain, self._forked = folder, free_domain(), forked
         self.environment = with_few_peers(bringup.one_host_environment(os.environ, self.domain),
                                           _PROCESSES_MAX, folder)
         self.processes, self.truth = {}, folder / 'truth.jsonl'
@@ -99,7 +104,7 @@ class Fleet:
             self.url = f'http://127.0.0.1:{plan["gateway_parameters"]["port"]}'
         if robots and isinstance(robots, int):
             self.plan = bringup.simulated_fleet(robots=robots, **{
-                'truth_path': str(self.truth), **plan,
+                'truth_path': str(self.truth), 'simulation_time': True, **plan,
                 'sim_parameters': {'load_s': 0.5, **plan.get('sim_parameters', {})}})
         else:
             self.plan = bringup.FleetPlan(robots=tuple(robots or ()), site_id=self.site.name,
@@ -143,9 +148,13 @@ class Fleet:
 
     def run(self, name, executable, arguments):
         """Start one of this package's executables; its output goes to a file."""
+        return self._fork(name, f'robot_swarm_orch.nodes.{executable}', arguments)
+
+    def _fork(self, name, module, arguments):
+        if not self._forked:
+            return self.run_python(name, '-m', module, *arguments)
         with open(self.folder / f'{name}.log', 'w') as log:
-            self.processes[name] = ForkedProcess(f'robot_swarm_orch.nodes.{executable}', arguments,
-                                                 self.environment, log)
+            self.processes[name] = ForkedProcess(module, arguments, self.environment, log)
         return self.processes[name]
 
     def run_program(self, name, command, **options):
@@ -158,6 +167,10 @@ class Fleet:
     def run_python(self, name, *arguments, **options):
         """Start a Python interpreter."""
         return self.run_program(name, [sys.executable, *map(str, arguments)], **options)
+
+    def start_cli(self, name, *words):
+        """Start a `swarm` command that keeps running."""
+        return self._fork(name, 'robot_swarm_orch.cli', words)
 
     def cli(self, *words):
         """Run a `swarm` command to its end; return a CompletedProcess."""
@@ -190,6 +203,38 @@ class Fleet:
         self.until(lambda: all(word in self.said(name) for word in words),
                    lambda: f'{name} says {words}, not:\n{self.said(name)}')
         return self.said(name)
+
+    @cached_property
+    def http(self):
+        """Return an HTTP client for the gateway, which is closed with the fleet."""
+        import httpx
+        return httpx.Client(base_url=getattr(self, 'url', ''), timeout=PATIENCE_S, trust_env=False)
+
+    def until_served(self, url, holds=lambda body: True, **request):
+        """Request a URL or a path until it is served and its JSON or text holds; return that."""
+        import httpx
+        seen = None
+
+        def look():
+            nonlocal seen
+            try:
+                answer = self.http.get(url, **request)
+            except httpx.TransportError as error:  # the server is starting
+                seen = repr(error)
+            else:
+                seen = answer.json() if 'json' in answer.headers['content-type'] else answer.text
+                if answer.status_code == 200 and holds(seen):
+                    return True
+            time.sleep(0.1)
+            return False
+        self.until(look, lambda: f'{url} last answered {seen}')
+        return seen
+
+    def until_robots_served(self, url='', **request):
+        """Wait until a gateway shows all robots as automatic."""
+        self.until_served(f'{url}/robots', lambda body: [
+            one['mode'] for one in body['robots']] == ['automatic'] * len(self.plan.robots),
+            **request)
 
     def until_led_by(self, coordinator):
         """Wait until a coordinator leads."""
@@ -228,8 +273,8 @@ class Fleet:
 
     def close(self):
         """Kill everything that still runs; `end` is for tests of how a process ends."""
-        if 'watcher' in vars(self):
-            vars(self).pop('watcher').close()
+        for client in vars(self).keys() & {'watcher', 'http'}:
+            vars(self).pop(client).close()
         for process in self.processes.values():
             process.kill()
         for process in self.processes.values():
@@ -301,6 +346,12 @@ class Watcher:
         for msg in self._health.all():
             for status in msg.status:
                 self.health[status.name] = status
+
+    def now_s(self):
+        """Return the fleet's ROS time [s]."""
+        self.until(lambda: not self.fleet.plan.simulation_time or self.clock.simulation,
+                   "the simulator's clock is received")
+        return 1e-9 * self.clock.ros_ns()
 
     def until_joined(self, robots=None):
         """Wait until so many robots, or all of the plan, are automatic; return the watcher."""

@@ -2,35 +2,28 @@
 # SPDX-License-Identifier: Apache-2.0
 """Three coordinators on real DDS meet others that ought not to be, and then a full disk."""
 
-from pathlib import Path
 import resource
-import sys
 import time
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from bad_input_rig import Stage  # noqa: E402,I100
+from fleet_rig import PATIENCE_S, PATIENT, VOTERS  # noqa: E402
 from robot_swarm_orch.msg import RaftMessage  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.raft import segments  # noqa: E402
 from robot_swarm_orch.srv import SubmitOrder  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from bad_input_rig import planned_fleet, run_again, said_within, Stage  # noqa: E402,I100
-from fleet_rig import PATIENCE_S, running  # noqa: E402,I100
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
-
-IDS = ('c1', 'c2', 'c3')
+pytestmark = pytest.mark.dds
 
 
 @pytest.fixture(scope='module')
-def fleet(tmp_path_factory):
+def fleet(new_module_fleet):
     """Return three running coordinators."""
-    with running(planned_fleet(tmp_path_factory.mktemp('group'), coordinators=IDS)) as made:
-        yield made
+    return new_module_fleet(0, coordinators=VOTERS, coordinator_parameters=PATIENT).start()
 
 
 @pytest.fixture(scope='module')
@@ -85,7 +78,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
      ["two processes run as coordinator 'c2'", 'unique node_id'])])
 def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name, changes, words):
     """It ends with the code for configuration, before it has voted; the first ones go on."""
-    process = run_again(fleet, 'coordinator_c1', 'intruder', data_dir=str(tmp_path), **changes)
+    process = fleet.start_copy('coordinator_c1', 'intruder', data_dir=str(tmp_path), **changes)
     code = process.wait(PATIENCE_S)
     said = fleet.said('intruder')
     assert code == 2, said
@@ -95,7 +88,7 @@ def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name
     assert 'Traceback' not in said
     # All may notice another fleet; discovery decides who does before it ends.
     incumbents = ['coordinator_c2'] if 'node_id' in changes else [
-        f'coordinator_{coordinator}' for coordinator in IDS]
+        f'coordinator_{coordinator}' for coordinator in VOTERS]
     stage.until(lambda: any('the newer one exits' in fleet.said(incumbent)
                             for incumbent in incumbents), 'the first ones say it')
     incumbent = next(incumbent for incumbent in incumbents
@@ -103,7 +96,7 @@ def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name
     assert words[0] in fleet.said(incumbent)
     stage.warned(f'/{incumbent}', [words[0]])
     assert submit(stage, f'after-{changes.get("node_id", "fleet")}') == OrderState.ACCEPTED
-    for coordinator in IDS:
+    for coordinator in VOTERS:
         assert fleet.processes[f'coordinator_{coordinator}'].poll() is None
 
 
@@ -122,7 +115,7 @@ def test_a_leader_whose_disk_is_full_falls_silent_and_comes_back_when_there_is_r
         submit(stage, accepted[-1])
         if 'disk_refused' in fleet.said(name):
             break
-    said = said_within(fleet, name, ['disk_refused', 'File too large', 'Free or repair the disk'])
+    said = fleet.until_said(name, 'disk_refused', 'File too large', 'Free or repair the disk')
     assert 'stops leading and voting' in said and 'Traceback' not in said
     message = stage.warned(f'/{name}', ['follower, storage failed', 'File too large'])
     assert 'Retrying automatically' in message
@@ -130,7 +123,7 @@ def test_a_leader_whose_disk_is_full_falls_silent_and_comes_back_when_there_is_r
         assert submit(stage, order_id) == OrderState.ACCEPTED
     assert process.poll() is None and log.stat().st_size <= full
     resource.prlimit(process.pid, resource.RLIMIT_FSIZE, limits)
-    said_within(fleet, name, ['disk_recovered'])
+    fleet.until_said(name, 'disk_recovered')
     stage.until(lambda: 'storage failed' not in stage.health[f'/{name}'].message,
                 'its health is good')
     assert submit(stage, 'last') == OrderState.ACCEPTED

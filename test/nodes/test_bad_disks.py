@@ -4,7 +4,6 @@
 
 import ctypes
 import os
-from pathlib import Path
 import subprocess
 import sys
 
@@ -12,14 +11,11 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from fleet_rig import Fleet, PATIENCE_S, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
-from robot_swarm_orch.raft import Entry, FileStore, HardState  # noqa: E402
-from robot_swarm_orch.raft import segments  # noqa: E402
+from robot_swarm_orch.raft import Entry, FileStore, HardState, segments  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from bad_input_rig import planned_fleet, run_again, said_within, Stage  # noqa: E402,I100
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 _PR_CAPBSET_DROP, _CAP_DAC_OVERRIDE = 24, 1
 KEPT = 5
@@ -37,9 +33,8 @@ def laid_log(folder):
 @pytest.fixture
 def fleet(tmp_path):
     """Return a fleet of three coordinators, of which tests start the first."""
-    made = planned_fleet(tmp_path, coordinators=('c1', 'c2', 'c3'))
-    yield made
-    made.close()
+    with Fleet(tmp_path, 0, coordinators=VOTERS) as made:
+        yield made
 
 
 def held(folder):
@@ -53,8 +48,8 @@ def held(folder):
 
 def refused(fleet, **parameters):
     """Start c1, which must end by itself; return what it said, one line."""
-    process = run_again(fleet, 'coordinator_c1', 'c1', **parameters)
-    code = process.wait(30.0)
+    process = fleet.start_copy('coordinator_c1', 'c1', **parameters)
+    code = process.wait(PATIENCE_S)
     said = fleet.said('c1')
     assert code == 3, said
     assert said.startswith('coordinator_node: storage: ') and len(said.splitlines()) == 1, said
@@ -67,15 +62,11 @@ def test_a_torn_tail_is_cut_off_and_said_and_the_coordinator_goes_on(fleet, tmp_
     path = laid_log(folder)
     whole = path.read_bytes()
     path.write_bytes(whole + segments.frame([segments.SAVE, [4, 'c1', 0], [], None])[:-3])
-    run_again(fleet, 'coordinator_c1', 'c1')
-    said = said_within(fleet, 'c1', ['torn bytes'])
+    fleet.start_copy('coordinator_c1', 'c1')
+    said = fleet.until_said('c1', 'torn bytes')
     assert f'{path}: cut ' in said and f'at offset {len(whole)}' in said
     assert 'Nothing was lost' in said
-    watcher = Stage(fleet)
-    try:
-        watcher.until(lambda: '/coordinator_c1' in watcher.health, 'c1 goes on')
-    finally:
-        watcher.close()
+    fleet.watcher.until(lambda: '/coordinator_c1' in fleet.watcher.health, 'c1 goes on')
     assert fleet.end('c1')[0] == 0
     assert held(folder) == list(range(1, KEPT + 1))
 
@@ -122,8 +113,8 @@ def test_a_directory_that_cannot_be_written_is_said_at_the_start(fleet, tmp_path
     spec, = (spec for spec in bringup.processes(fleet.plan) if spec.name == 'coordinator_c1')
     done = subprocess.run(
         [sys.executable, '-m', 'robot_swarm_orch.nodes.coordinator_node',
-         *spec.arguments(bringup.write_parameters(spec, tmp_path))], text=True, timeout=40.0,
-        env=bringup.one_host_environment(os.environ, fleet.domain), stdout=subprocess.PIPE,
+         *spec.arguments(bringup.write_parameters(spec, tmp_path))], text=True, timeout=120.0,
+        env=fleet.environment, stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT, preexec_fn=_without_override)
     assert done.returncode == 3, done.stdout
     assert f'cannot store a log in {folder}' in done.stdout and 'denied' in done.stdout

@@ -2,16 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A wrong file ends a node with one line that says what is wrong, where, and what to do."""
 
-from pathlib import Path
-import sys
-
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-
-sys.path.insert(0, str(Path(__file__).parent))
-from bad_input_rig import Fleet, PATIENCE_S  # noqa: E402,I100
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
 
@@ -58,59 +53,30 @@ FILES = {
 }
 
 
-@pytest.fixture(scope='module')
-def ended(tmp_path_factory):
-    """Start a node on each bad file, two at a time; return {case: (exit code, what it said)}."""
-    folder = tmp_path_factory.mktemp('files')
-    fleet = Fleet(folder)
-    results, running = {}, []
-
-    def collect():
-        name, process = running.pop(0)
-        results[name] = process.wait(PATIENCE_S), fleet.said(name)
-    try:
-        for name, (content, flag, _) in FILES.items():
-            path = folder / 'files' / name
-            path.parent.mkdir(exist_ok=True)
-            if isinstance(content, bytes):
-                path.write_bytes(content)
-            elif content is not None:
-                path.write_text(content)
-            site = path if flag == 'site' else folder / 'ring.yaml'
-            more = {'params': ['--params-file', str(path)], 'site': [],
-                    'camera': ['-p', 'camera:=true', '-p', f'camera_model:={path}']}[flag]
-            running.append((name, fleet.run(name, 'edge_node', [
-                '--ros-args', *EDGE, '-p', f'site_file:={site}', *more])))
-            if len(running) > 2:
-                collect()
-        while running:
-            collect()
-        return results
-    finally:
-        fleet.close()
-
-
 @pytest.mark.parametrize('name', sorted(FILES))
-def test_a_wrong_file_is_named_with_the_place_and_the_way_out(ended, name):
+def test_a_wrong_file_is_named_with_the_place_and_the_way_out(new_fleet, tmp_path, name):
     """One line on stderr, exit code 2 for configuration, and no traceback."""
-    code, said = ended[name]
+    fleet, path, (content, flag, words) = new_fleet(0), tmp_path / name, FILES[name]
+    if content is not None:
+        path.write_bytes(content if isinstance(content, bytes) else content.encode())
+    site = path if flag == 'site' else fleet.plan.site_file
+    more = {'params': ['--params-file', path], 'site': [],
+            'camera': ['-p', 'camera:=true', '-p', f'camera_model:={path}']}[flag]
+    code = fleet.run('edge', 'edge_node', [
+        '--ros-args', *EDGE, '-p', f'site_file:={site}', *more]).wait(PATIENCE_S)
+    said = fleet.said('edge')
     assert code == 2, said
     assert len(said.splitlines()) == 1, said
     assert said.startswith('edge_node: configuration: ')
-    for word in FILES[name][2]:
+    for word in words:
         assert word in said
 
 
-def test_a_file_for_a_whole_fleet_may_name_parameters_of_other_nodes(tmp_path):
+def test_a_file_for_a_whole_fleet_may_name_parameters_of_other_nodes(new_fleet, tmp_path):
     """They are unknown to this node, but not to the package."""
-    path = tmp_path / 'fleet.yaml'
+    fleet, path = new_fleet(0), tmp_path / 'fleet.yaml'
     path.write_text('/**:\n  ros__parameters:\n    robot_count: 3\n    enrol_count: 3\n'
                     '    use_sim_time: false\n    speed_mps: 9.0\n')
-    fleet = Fleet(tmp_path)
-    try:
-        process = fleet.run('whole', 'edge_node',
-                            ['--ros-args', *EDGE, '--params-file', str(path)])
-        assert process.wait(PATIENCE_S) == 2
-        assert 'speed_mps' in fleet.said('whole') and 'no parameter' not in fleet.said('whole')
-    finally:
-        fleet.close()
+    process = fleet.run('whole', 'edge_node', ['--ros-args', *EDGE, '--params-file', path])
+    assert process.wait(PATIENCE_S) == 2
+    assert 'speed_mps' in fleet.said('whole') and 'no parameter' not in fleet.said('whole')

@@ -9,25 +9,19 @@ exactly once.
 
 from collections import Counter
 from math import inf, nan
-from pathlib import Path
-import sys
 import time
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from bad_input_rig import metres_apart, Stage  # noqa: E402,I100
 from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.srv import SubmitOrder  # noqa: E402
 from robot_swarm_orch.types import (  # noqa: E402
     LoadAction, Mode, Order, OrderKind, OrderState, Reason)
 from sensor_msgs.msg import Image  # noqa: E402
-
-sys.path.insert(0, str(Path(__file__).parent))
-from bad_input_rig import (  # noqa: E402,I100
-    metres_apart, planned_fleet, run_again, Stage)
-from fleet_rig import running  # noqa: E402,I100
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
@@ -36,16 +30,13 @@ EDGE = '/r001/edge'
 
 
 @pytest.fixture(scope='module')
-def fleet(tmp_path_factory):
+def fleet(new_module_fleet):
     """Return a running coordinator and edge node, which read their time from /clock."""
-    made = planned_fleet(
-        tmp_path_factory.mktemp('robot'), coordinators=('c1',), robots=('r001',),
-        use_sim_time=True,
+    return new_module_fleet(
+        ('r001',), use_sim_time=True,
         edge_parameters={'pose_source': 'odom', 'odom_is_map_pose': True,
                          'camera': True, 'camera_blind_mps': 1.5},  # it has no images
-        coordinator_parameters={'enrol_count': 1, 'park_after_s': 60.0})
-    with running(made):
-        yield made
+        coordinator_parameters={'enrol_count': 1, 'park_after_s': 60.0}).start()
 
 
 @pytest.fixture(scope='module')
@@ -211,7 +202,7 @@ def test_a_second_robot_of_the_same_name_is_refused_and_both_sides_say_it(fleet,
     """The first one drives on: the second one is silent towards the base that they share."""
     stage.until_it_drives()
     boot_id = stage.reports['r001'].boot_id
-    run_again(fleet, 'edge_r001', 'double', data_dir=str(tmp_path))
+    fleet.start_copy('edge_r001', 'double', data_dir=str(tmp_path))
     stage.until(lambda: "two processes report as robot 'r001'" in fleet.said('coordinator_c1'),
                 'the coordinator says it', again=stage.place)
     stage.until(lambda: 'another process tried to join as r001' in fleet.said('edge_r001'),

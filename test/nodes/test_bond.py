@@ -63,7 +63,7 @@ def test_heartbeats_begin_at_once_and_end_with_a_word(monkeypatch):
 @pytest.mark.real_time
 def test_the_manager_hears_an_active_node_and_no_other(tmp_path):
     bond = pytest.importorskip('bond.msg', reason='bond comes with Nav2, not with the wheels')
-    fleet, heard = Fleet(tmp_path, robots=1), []
+    fleet, heard = Fleet(tmp_path, robots=0), []
     watcher = Watcher(fleet)
     try:
         fleet.run('edge', 'edge_node', [

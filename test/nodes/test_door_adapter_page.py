@@ -23,7 +23,7 @@ from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT  # noq
 sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))
 from free_domains import free_domain  # noqa: E402,I100
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'how_to' / 'write_a_plugin.md'
 DEADLINE_S = 120.0

@@ -128,7 +128,6 @@ def test_a_robot_of_an_earlier_release_is_read_at_a_glance_and_follows_nobody():
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 def test_polled_and_called_back_readers_hear_an_earlier_release():
     data, fields = sent('FleetStatus')
     with FleetClient('north') as client:

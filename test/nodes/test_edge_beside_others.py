@@ -2,15 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """An edge node as a ROS team finds it on its robot: other people's nodes, tools and managers."""
 
-from pathlib import Path
-import sys
 import time
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from geometry_msgs.msg import Twist, TwistStamped  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
+from geometry_msgs.msg import Twist, TwistStamped  # noqa: E402
 from lifecycle_msgs.srv import ChangeState, GetState  # noqa: E402
 from nav_msgs.msg import Odometry  # noqa: E402
 from rcl_interfaces.msg import Parameter, ParameterValue  # noqa: E402
@@ -20,10 +19,7 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.robot.competing_publishers import has_two_voices  # noqa: E402
 from robot_swarm_orch.types import Reason  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 DEACTIVATE, CLEANUP = 4, 2
 SHUTDOWN = {'active': 7, 'inactive': 6, 'unconfigured': 5}
 
@@ -31,11 +27,11 @@ SHUTDOWN = {'active': 7, 'inactive': 6, 'unconfigured': 5}
 class Robot:
     """An edge node alone on a domain, as on a robot whose fleet is not there yet."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, *arguments):
         """Start it, and somebody who looks."""
-        self.rig = Fleet(folder, robots=1)
-        self.start('edge', '-p', f'site_file:={folder / "ring.yaml"}')
-        self.watcher = Watcher(self.rig)
+        self.rig = Fleet(folder, robots=0)
+        self.start('edge', '-p', f'site_file:={folder / "ring.yaml"}', *arguments)
+        self.watcher = self.rig.watcher
         self._safety = self.watcher.endpoints.inbox(
             self.watcher.node, topics.SAFETY_STATE.of_a_robot, robot='r001')
         self.safety = None
@@ -67,7 +63,6 @@ class Robot:
 
     def close(self):
         """End all of it."""
-        self.watcher.close()
         self.rig.close()
 
 
@@ -185,22 +180,17 @@ def test_a_robot_that_is_too_large_for_the_site_ends_with_a_sentence(robot):
 
 
 def test_simulated_time_that_nobody_tells_is_no_matter_of_ntp(tmp_path):
-    robot = Robot(tmp_path)
+    robot = Robot(tmp_path, '-p', 'use_sim_time:=true')
     try:
-        robot.rig.end('edge')
-        robot.start('edge', '-p', 'use_sim_time:=true')
         robot.complains('use_sim_time is true, but nothing is published on /clock')
     finally:
         robot.close()
 
 
 def test_qos_may_be_set_by_the_names_that_ros_gives_it(tmp_path):
-    robot = Robot(tmp_path)
-    name = 'qos_overrides./r001/odom.subscription.reliability'
+    robot = Robot(tmp_path, '-p', 'qos_overrides./r001/odom.subscription.reliability:=reliable',
+                  '-p', 'qos_overrides./r002/odom.subscription.depth:=5')
     try:
-        robot.rig.end('edge')
-        robot.start('edge', '-p', f'{name}:=reliable',
-                    '-p', 'qos_overrides./r002/odom.subscription.depth:=5')
         robot.stands_for(Reason.STALE_ODOM)
         info, = robot.watcher.until(
             lambda: robot.watcher.node.get_subscriptions_info_by_topic('/r001/odom'),

@@ -23,7 +23,7 @@ from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings  # 
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 
 @pytest.fixture

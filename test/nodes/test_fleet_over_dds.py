@@ -3,53 +3,34 @@
 """Real processes on real DDS: a coordinator, a simulation, and an edge node with two robots."""
 
 from collections import Counter
-from pathlib import Path
 import signal
-import sys
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from lifecycle_msgs.msg import Transition  # noqa: E402,I100
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
+from lifecycle_msgs.msg import Transition  # noqa: E402
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
 from rclpy.qos import QoSProfile, ReliabilityPolicy  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.srv import Operate, SubmitOrder  # noqa: E402
-from robot_swarm_orch.types import (  # noqa: E402
-    EmergencyStop, Mode, Order, OrderKind, OrderState, Reason)
+from robot_swarm_orch.types import EmergencyStop, Order, OrderKind, Reason  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 
 @pytest.fixture(scope='module')
-def fleet(tmp_path_factory):
+def fleet(new_module_fleet):
     """Return a running fleet of two robots."""
-    with running(Fleet(tmp_path_factory.mktemp('fleet'))) as made:
-        yield made
+    return new_module_fleet().start()
 
 
 @pytest.fixture(scope='module')
 def watcher(fleet):
     """Return a client of the fleet, once both robots have joined."""
-    made = Watcher(fleet)
-    try:
-        made.until(lambda: len(made.reports) == 2 and all(
-            report.mode == Mode.AUTOMATIC for report in made.reports.values()),
-            'both robots have joined')
-        yield made
-    finally:
-        made.close()
-
-
-def ended(watcher, order_id):
-    """Return whether an order has ended, whichever way."""
-    return any(status.state in (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED)
-               for status in watcher.statuses.get(order_id, ()))
+    return fleet.watcher.until_joined()
 
 
 def wait_for_drop(fleet, watcher, order_id):
@@ -58,12 +39,42 @@ def wait_for_drop(fleet, watcher, order_id):
                               for line in fleet.events()), 'the drop is in the ground truth')
 
 
+@pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
+def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
+    """Exit code 0 and not a word, for both signals."""
+    fleet = new_fleet(forked=False, simulation_time=False).start()
+    fleet.watcher.until(lambda: {'/edge', '/sim', '/coordinator_c1'} <= set(fleet.watcher.health),
+                        'all processes are up')
+    for name in list(fleet.processes):
+        code, seconds = fleet.end(name, number)
+        assert code == 0, fleet.said(name)
+        assert seconds < 10.0
+        assert 'Traceback' not in fleet.said(name)
+    assert fleet.events()[-1]['event'] == 'end'
+
+
+@pytest.mark.parametrize('executable, arguments, word', [
+    ('edge_node', ['-p', 'speed_mps:=9.0'], 'speed_mps'),
+    ('edge_node', ['-p', 'pose_source:=odom', '-p', 'robots:=[r001]'], 'odom_is_map_pose'),
+    ('edge_node', ['-p', 'pose_source:=pose'], 'namespace'),
+    ('edge_node', ['-p', 'site_file:=/no/such/file.yaml'], '/no/such/file.yaml'),
+    ('coordinator_node', [], 'data_dir'),
+    ('coordinator_node', ['-p', 'data_dir:=/tmp/x', '-p', 'node_id:=c9'], 'c9'),
+    ('coordinator_node', ['-p', 'data_dir:=/proc/none'], '/proc'),
+    ('coordinator_node', ['-p', 'data_dir:=/tmp/x', '-p', 'lease_s:=0.2'], 'lease_s'),
+    ('sim_node', ['-p', 'robot_count:=100000'], 'places for'),
+    ('sim_node', ['-p', 'physics:=billiards'], 'kinematic or mujoco')])
+def test_a_wrong_parameter_ends_a_node_with_one_clear_line(new_fleet, executable, arguments, word):
+    """What, where, and no traceback; the exit code is not zero."""
+    fleet = new_fleet(0)
+    assert fleet.run('wrong', executable, ['--ros-args', *arguments]).wait(PATIENCE_S) != 0
+    said = fleet.said('wrong')
+    assert word in said and len(said.splitlines()) == 1, said
+
+
 def test_an_order_on_the_topic_is_carried_out_exactly_once(fleet, watcher):
     """Repeated until it is answered, accepted once, picked once, dropped once."""
-    order = Order('dds-1', '', OrderKind.MOVE, 'shelf', 'desk')
-    watcher.until(lambda: ended(watcher, 'dds-1'), 'the order has ended',
-                  lambda: watcher.orders.send(watcher.wire.write_order(order)))
-    assert watcher.statuses['dds-1'][-1].state == OrderState.DONE
+    watcher.carry_out(Order('dds-1', '', OrderKind.MOVE, 'shelf', 'desk'))
     wait_for_drop(fleet, watcher, 'dds-1')
     done = Counter(line['event'] for line in fleet.events() if line.get('order') == 'dds-1')
     assert done == {'pick_started': 1, 'pick': 1, 'drop_started': 1, 'drop': 1}
@@ -73,7 +84,7 @@ def test_an_order_on_the_topic_is_carried_out_exactly_once(fleet, watcher):
 def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
     """The same id again is the same order; an unknown place is refused by name."""
     name = '/fleet/ring/submit_order'
-    good = watcher.wire.write_order(Order('dds-2', '', OrderKind.MOVE, 'shelf', 'desk'))
+    good = watcher.wire.write_order(Order('dds-2', '', OrderKind.GO, '', 'desk'))
     first = watcher.call(SubmitOrder, name, SubmitOrder.Request(order=good))
     again = watcher.call(SubmitOrder, name, SubmitOrder.Request(order=good))
     assert first.accepted and again.accepted
@@ -81,7 +92,8 @@ def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
     bad = watcher.wire.write_order(Order('dds-3', '', OrderKind.MOVE, 'shelf', 'nowhere'))
     refused = watcher.call(SubmitOrder, name, SubmitOrder.Request(order=bad))
     assert not refused.accepted and 'nowhere' in refused.status.reason
-    watcher.until(lambda: ended(watcher, 'dds-2'), 'the order has ended')
+    with watcher.fleet.fast_forward():
+        watcher.until(lambda: watcher.ended('dds-2'), 'the order has ended')
 
 
 def test_an_act_on_a_robot_that_is_heard_is_refused_with_the_reason(watcher):
@@ -161,56 +173,10 @@ def test_killing_the_edge_node_stops_its_robots_by_their_own_watchdog(fleet, wat
         line['robot']: line['event'] for line in fleet.events()
         if line['event'] in ('moves', 'rests')}.values(), f'all robots rest, not {moving}')
     fleet.start('edge')
-    watcher.until(lambda: ended(watcher, 'dds-4'), 'the order has ended')
-    assert watcher.statuses['dds-4'][-1].state == OrderState.DONE
+    watcher.carry_out(order)
     watcher.until(lambda: all(watcher.reports[robot].boot_id != boot
                               for robot, boot in before.items()), 'both robots have restarted')
     wait_for_drop(fleet, watcher, 'dds-4')
     drops = [line for line in fleet.events()
              if line['event'] == 'drop_started' and line['order'] == 'dds-4']
     assert len(drops) == 1
-
-
-@pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
-def test_processes_end_cleanly_when_they_are_asked_to(tmp_path, number):
-    """Exit code 0 and not a word, for both signals."""
-    fleet = Fleet(tmp_path)
-    try:
-        fleet.start()
-        watcher = Watcher(fleet)
-        try:
-            watcher.until(lambda: {'/edge', '/sim', '/coordinator_c1'} <= set(watcher.health),
-                          'all processes are up')
-        finally:
-            watcher.close()
-        for name in list(fleet.processes):
-            code, seconds = fleet.end(name, number)
-            assert code == 0, fleet.said(name)
-            assert seconds < 10.0
-            assert 'Traceback' not in fleet.said(name)
-    finally:
-        fleet.close()
-    assert fleet.events()[-1]['event'] == 'end'
-
-
-@pytest.mark.parametrize('executable, arguments, word', [
-    ('edge_node', ['-p', 'speed_mps:=9.0'], 'speed_mps'),
-    ('edge_node', ['-p', 'pose_source:=odom', '-p', 'robots:=[r001]'], 'odom_is_map_pose'),
-    ('edge_node', ['-p', 'pose_source:=pose'], 'namespace'),
-    ('edge_node', ['-p', 'site_file:=/no/such/file.yaml'], '/no/such/file.yaml'),
-    ('coordinator_node', [], 'data_dir'),
-    ('coordinator_node', ['-p', 'data_dir:=/tmp/x', '-p', 'node_id:=c9'], 'c9'),
-    ('coordinator_node', ['-p', 'data_dir:=/proc/none'], '/proc'),
-    ('coordinator_node', ['-p', 'data_dir:=/tmp/x', '-p', 'lease_s:=0.2'], 'lease_s'),
-    ('sim_node', ['-p', 'robot_count:=100000'], 'places for'),
-    ('sim_node', ['-p', 'physics:=billiards'], 'kinematic or mujoco')])
-def test_a_wrong_parameter_ends_a_node_with_one_clear_line(tmp_path, executable, arguments, word):
-    """What, where, and no traceback; the exit code is not zero."""
-    fleet = Fleet(tmp_path)
-    try:
-        process = fleet.run('wrong', executable, ['--ros-args', *arguments])
-        assert process.wait(PATIENCE_S) != 0
-        said = fleet.said('wrong')
-        assert word in said and len(said.splitlines()) == 1, said
-    finally:
-        fleet.close()

@@ -6,9 +6,8 @@ import contextlib
 from dataclasses import replace
 import io
 import json
-from pathlib import Path
+import os
 import signal
-import sys
 import threading
 import time
 
@@ -16,52 +15,46 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.cli import main  # noqa: E402,I100
+from fleet_rig import PATIENCE_S, VOTERS  # noqa: E402,I100
+from free_domains import free_domain  # noqa: E402
+from robot_swarm_orch.cli import main  # noqa: E402
+from robot_swarm_orch.cli.verbs import insight_verbs  # noqa: E402
+from robot_swarm_orch.insight import machine  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
-from free_domains import free_domain  # noqa: E402
-
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
-VOTERS = ('c1', 'c2', 'c3')
 # How long the verbs listen for what does not come.
 LISTEN = {verb: ('--timeout', '2') for verb in ('why', 'doctor', 'top')}
 
 
 @pytest.fixture(scope='module')
-def fleet(tmp_path_factory):
-    """Return a running fleet of two robots and three coordinators."""
-    made = Fleet(tmp_path_factory.mktemp('insight'))
-    made.plan = replace(made.plan, coordinators=VOTERS)
-    try:
-        made.start()
-        yield made
-    finally:
-        for process in made.processes.values():
-            process.send_signal(signal.SIGCONT)
-        made.close()
+def fleet(new_module_fleet):
+    """Return a running fleet on real time, in which clocks can be compared."""
+    return new_module_fleet(coordinators=VOTERS, simulation_time=False).start()
 
 
 @pytest.fixture(scope='module')
 def watcher(fleet):
     """Return a client of the fleet, once both robots have joined and are free to move."""
-    made = Watcher(fleet)
-    try:
-        made.until(lambda: len(made.reports) == 2 and all(
-            report.mode == Mode.AUTOMATIC and report.safety == Reason.NONE
-            for report in made.reports.values()), 'both robots have joined')
-        yield made
-    finally:
-        made.close()
+    made = fleet.watcher.until_joined()
+    made.until(lambda: all(report.safety == Reason.NONE for report in made.reports.values()),
+               'both robots may move')
+    return made
 
 
 @pytest.fixture()
 def ask(fleet, watcher, monkeypatch):
     """Return a function that runs a verb of the command line on the fleet's domain."""
+    count, join = machine.participants_by_domain, insight_verbs.client_node
+    # The doctor visits the domains that are in use here and the neighbours: keep it off others'.
+    monkeypatch.setattr(machine, 'participants_by_domain', lambda ports: {
+        domain: found for domain, found in count(ports).items() if domain == fleet.domain})
+    monkeypatch.setattr(insight_verbs, 'client_node', lambda name, domain: join(
+        name, domain if domain == fleet.domain else int(os.environ['ROS_DOMAIN_ID'])))
+
     def run(*words, domain=None):
         monkeypatch.setenv('ROS_DOMAIN_ID', str(domain or fleet.domain))
         out = io.StringIO()
@@ -185,10 +178,8 @@ def test_a_wrong_domain_is_told_with_the_right_one(ask, fleet):
         if str(fleet.domain) in str(found['fleet']).partition('but it is on domain')[2]:
             break
     assert code == 1
-    # Another test on this machine may run a fleet of the same name on a domain of its own.
-    text, = found['fleet']
-    start = f'wrong domain: site ring was not found on domain {other}, but it is on domain '
-    assert text.startswith(start) and str(fleet.domain) in text[len(start):].split(', ')
+    assert found['fleet'] == [f'wrong domain: site ring was not found on domain {other}, '
+                              f'but it is on domain {fleet.domain}']
 
 
 def test_a_clock_that_is_ten_seconds_off_is_found(ask, fleet, watcher):

@@ -5,26 +5,20 @@
 from contextlib import closing, ExitStack
 import importlib.util
 from math import hypot
-import os
 from pathlib import Path
 import re
-import subprocess
-import sys
 from types import SimpleNamespace
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from geometry_msgs.msg import PoseWithCovarianceStamped, TwistStamped  # noqa: E402,I100
+from fleet_rig import Fleet, Watcher  # noqa: E402,I100
+from geometry_msgs.msg import PoseWithCovarianceStamped, TwistStamped  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
-
-sys.path.insert(0, str(Path(__file__).parent))
-sys.path.append(str(Path(__file__).resolve().parents[1] / 'tutorials'))
-from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402
 from tutorial_runner import TutorialRunner  # noqa: E402
 
@@ -43,7 +37,7 @@ class MixedFleet(Fleet):
 
     def __init__(self, folder):
         """Prepare all; nothing runs yet."""
-        super().__init__(folder, robots=1)
+        super().__init__(folder, robots=1, simulation_time=False)
         taken = {node for _, node in self.site.place_robots(1)}
         self.node = next(node for node in (self.site.places['park_1'].node,
                                            self.site.places['park_2'].node) if node not in taken)
@@ -51,12 +45,8 @@ class MixedFleet(Fleet):
     def start_robot(self):
         """Switch r101 on: its base, laser and localisation."""
         x, y = map(float, self.site.xy[self.node])
-        environment = bringup.one_host_environment(os.environ, self.domain)
-        with open(self.folder / 'robot.log', 'w') as log:
-            self.processes['robot'] = subprocess.Popen(
-                [sys.executable, str(EXAMPLE), '--ros-args', '-r', '__ns:=/r101', '-p', f'x:={x}',
-                 '-p', f'y:={y}', '-p', 'yaw:=1.5708'], env=environment, stdout=log,
-                stderr=subprocess.STDOUT)
+        self.run_python('robot', EXAMPLE, '--ros-args', '-r', '__ns:=/r101', '-p', f'x:={x}',
+                        '-p', f'y:={y}', '-p', 'yaw:=1.5708')
 
     def plan_edge(self):
         """Start its edge node as launch files do, without launch."""
@@ -64,9 +54,7 @@ class MixedFleet(Fleet):
             site_file=self.plan.site_file, data_dir=str(self.folder), robots=('r101',),
             coordinators=(), remappings=(('pose', 'amcl_pose'),), robot_parameters=ROBOT,
             edge_parameters=self.edge_parameters)
-        spec, = bringup.processes(plan)
-        self.run('edge_r101', spec.executable,
-                 spec.arguments(bringup.write_parameters(spec, self.folder)))
+        self.run_spec(*bringup.processes(plan))
 
 
 def tutorial_steps():
@@ -91,6 +79,7 @@ def gap_m(watcher):
                for robot, other in watcher.reports.items() if robot != 'r101')
 
 
+@pytest.mark.extended
 def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_path):
     """Follow docs/tutorials/nav2_robot.md, then submit two more orders."""
     steps, gaps = tutorial_steps(), []

@@ -11,9 +11,8 @@ import pytest
 pytest.importorskip('rclpy', reason='rclpy is not installed')
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-
+from robot_swarm_orch.benchmarks.fleet.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
 from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
-from robot_swarm_orch.evaluation.trials.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 PATIENCE_S = 120.0

@@ -18,7 +18,7 @@ from robot_swarm_orch.errors import ConfigError  # noqa: E402
 from robot_swarm_orch.gateway.settings import GatewayConfig  # noqa: E402
 from robot_swarm_orch.nodes import params  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 ROOT = Path(__file__).resolve().parents[2]
 

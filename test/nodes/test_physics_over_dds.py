@@ -27,7 +27,7 @@ from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E
 @pytest.mark.slow
 def test_a_robot_ends_its_order_though_its_wheels_slip(tmp_path):
     """Its odometry is in a frame of its own; the bound on its pose grows only between poses."""
-    fleet = Fleet(tmp_path, robots=1)
+    fleet = Fleet(tmp_path, robots=1, simulation_time=False)
     fleet.plan = replace(fleet.plan, sim_parameters={
         'load_s': 0.5, 'physics': 'mujoco', 'wheel_odometry': True, 'slippery_patches': 40})
     watcher = Watcher(fleet)

@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Frames and joints of simulated robots; test_rviz_over_dds.py reads those of a running fleet."""
 
-from pathlib import Path
-import sys
 import time
 from types import SimpleNamespace
 
@@ -12,6 +10,7 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('tf2_msgs', reason='tf2_msgs is missing: run ./swarm setup')
 from builtin_interfaces.msg import Time  # noqa: E402,I100
+from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402
 import numpy as np  # noqa: E402
 from rclpy.serialization import deserialize_message  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
@@ -27,9 +26,6 @@ from robot_swarm_orch.sim.world import World  # noqa: E402
 from robot_swarm_orch.types import Motion, Pose  # noqa: E402
 from scipy.spatial.transform import Rotation  # noqa: E402
 from tf2_msgs.msg import TFMessage  # noqa: E402
-
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 
 # Its root is above its base, its wheel's frame is turned, and it has no camera.
 OWN = """<robot name="own"><link name="base_link"/><link name="base_footprint"/>
@@ -93,10 +89,9 @@ def test_packed_transforms_are_read_back_whatever_the_length_of_the_names(length
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 def test_nothing_is_sent_unasked_and_a_further_robot_advertises_when_asked(tmp_path, monkeypatch):
     monkeypatch.setattr(robot_frames, 'ADVERTISED_ROBOTS', 1)
-    fleet = Fleet(tmp_path)
+    fleet = Fleet(tmp_path, simulation_time=False)
     watcher, world = Watcher(fleet), World(fleet.site, fleet.site.place_robots(2), RobotConfig())
     host, endpoints = watcher.node, watcher.endpoints
     host.wire, host.endpoints = watcher.wire, endpoints

@@ -10,7 +10,6 @@ from dataclasses import replace
 from math import atan2, dist, pi
 from pathlib import Path
 import re
-import sys
 import time
 from xml.etree import ElementTree
 
@@ -19,7 +18,8 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('tf2_msgs', reason='tf2_msgs is missing: run ./swarm setup')
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
-from geometry_msgs.msg import PoseStamped  # noqa: E402,I100
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
+from geometry_msgs.msg import PoseStamped  # noqa: E402
 from nav_msgs.msg import OccupancyGrid  # noqa: E402
 import numpy as np  # noqa: E402
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy  # noqa: E402
@@ -34,9 +34,6 @@ from std_msgs.msg import String  # noqa: E402
 from tf2_msgs.msg import TFMessage  # noqa: E402
 from visualization_msgs.msg import Marker, MarkerArray  # noqa: E402
 import yaml  # noqa: E402
-
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds
 
@@ -79,7 +76,7 @@ class Viewer:
     """Opens the topics of a configuration, and keeps the newest message of each display."""
 
     def __init__(self, fleet, chosen):
-        self.fleet, self.watcher = fleet, Watcher(fleet)
+        self.fleet, self.watcher = fleet, fleet.watcher
         self.node = node = self.watcher.node
         self.watcher.executor.add_node(node)
         self.manager = yaml.safe_load(Path(bringup.rviz_config(
@@ -146,36 +143,40 @@ class Viewer:
 
 
 @pytest.fixture(scope='module')
-def viewer(tmp_path_factory):
+def viewer(new_module_fleet):
     """Return a viewer of r002, which the goal tool has sent east and a person has stopped."""
-    fleet, site_file = Fleet(tmp_path_factory.mktemp('rviz')), str(CONFIG / 'camera_site.yaml')
-    fleet.site = load_site(site_file)
+    site_file, files = str(CONFIG / 'camera_site.yaml'), (str(CONFIG / 'camera_scene.yaml'),)
     try:
-        Camera(fleet.site).close()
+        Camera(load_site(site_file)).close()
     except NoPicture as error:
         pytest.skip(str(error)[:200])
-    files = (str(CONFIG / 'camera_scene.yaml'),)
-    fleet.plan = replace(fleet.plan, site_file=site_file, site_id=fleet.site.name, viz=True,
-                         simulation_time=True, speed=2.0, viz_parameters={'shown_robot': 'r002'},
-                         robot_files=files, sim_files=files)
+    fleet = new_module_fleet(site_file=site_file, viz=True, viz_parameters={'shown_robot': 'r002'},
+                             robot_files=files, sim_files=files, speed=2.0)
     made = Viewer(fleet, 'r002')
-    try:
-        fleet.start()
-        made.subscribe('joints', JointState, '/r002/joint_states', 1)
-        made.subscribe('info', CameraInfo, '/r002/camera/camera_info', 10)
-        expected = {*made.displays, 'joints', 'info'} - {'TF', 'Goal'}
-        made.until(lambda: expected <= made.received.keys()
-                   and made.markers(DETAILS, 'reserved_area'), 'all displays have a message')
-        made.click(15.5, -2.0, 'r002 to dock_1: (?!rejected|failed)')
-        made.until(lambda: made.watcher.reports['r002'].safety == Reason.DETECTION
-                   and made.watcher.reports['r002'].speed_mps < 0.02
-                   and made.markers(DETAILS, 'route') and any(
-                       dist((box.pose.position.x, box.pose.position.y), PERSON_AT) < 0.7
-                       for box in made.markers(DETAILS, 'detection')), 'a person stops r002')
-        yield made
-    finally:
-        made.watcher.close()
-        fleet.close()
+    fleet.start()
+    made.subscribe('joints', JointState, '/r002/joint_states', 1)
+    made.subscribe('info', CameraInfo, '/r002/camera/camera_info', 10)
+    expected = {*made.displays, 'joints', 'info'} - {'TF', 'Goal'}
+    made.until(lambda: expected <= made.received.keys()
+               and made.markers(DETAILS, 'reserved_area'), 'all displays have a message')
+    made.click(15.5, -2.0, 'r002 to dock_1: (?!rejected|failed)')
+    made.until(lambda: made.watcher.reports['r002'].safety == Reason.DETECTION
+               and made.watcher.reports['r002'].speed_mps < 0.02
+               and made.markers(DETAILS, 'route') and any(
+                   dist((box.pose.position.x, box.pose.position.y), PERSON_AT) < 0.7
+                   for box in made.markers(DETAILS, 'detection')), 'a person stops r002')
+    return made
+
+
+def test_a_fleet_with_keys_rejects_goals_and_sends_no_order(new_fleet, tmp_path):
+    fleet = new_fleet(viz=True, simulation_time=False)
+    viewer = Viewer(fleet, 'r001')
+    fleet.plan = replace(fleet.plan, fleet_keys=str(tmp_path))
+    fleet.start('viz')
+    viewer.click(6.0, 4.0, 'goal rejected: this fleet needs signed orders')
+    assert [info.node_name for info in viewer.node.get_publishers_info_by_topic(
+        topics.ORDER.name(site='ring'))] == ['watcher']
+    fleet.until_said('viz', 'use the CLI with a key')
 
 
 def test_every_display_and_tool_has_known_properties_and_a_matching_topic(viewer):
@@ -249,18 +250,3 @@ def test_the_robot_has_rolled_up_to_the_person_inside_its_area_and_on_its_route(
 def test_a_goal_that_cannot_be_an_order_is_rejected_with_the_reason(viewer):
     viewer.click(1e4, 0.0, 'goal rejected: click within 5 m')
     viewer.click(15.0, -2.5, "goal rejected: set RViz's fixed frame to map", 'r002/odom')
-
-
-def test_a_fleet_with_keys_rejects_goals_and_sends_no_order(tmp_path):
-    fleet = Fleet(tmp_path)
-    viewer = Viewer(fleet, 'r001')
-    fleet.plan = replace(fleet.plan, viz=True, fleet_keys=str(tmp_path))
-    try:
-        fleet.start('viz')
-        viewer.click(6.0, 4.0, 'goal rejected: this fleet needs signed orders')
-        assert [info.node_name for info in viewer.node.get_publishers_info_by_topic(
-            topics.ORDER.name(site='ring'))] == ['watcher']
-    finally:
-        viewer.watcher.close()
-        fleet.close()
-    assert 'use the CLI with a key' in fleet.said('viz')

@@ -2,34 +2,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a shift leader asks all day: one command and one request answers it, of a running fleet."""
 
-from dataclasses import replace
-from datetime import datetime, timedelta, timezone
-import os
-from pathlib import Path
-import subprocess
-import sys
-import time
+from datetime import datetime, timezone
 
-import httpx
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('fastapi', reason='fastapi is not installed; see requirements/python.txt')
-TESTS = Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / folder) for folder in ('nodes', 'event_log', 'gateway', 'nodes')]
-from fleet_rig import Fleet, PATIENCE_S, running  # noqa: E402,I100
-from robot_swarm_orch import bringup  # noqa: E402
-from webhook_rig import free_port  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
 SOON_S = 2.0
 
 
-def wave():
+def wave(fleet):
     """Return two orders: one that comes too late, and one that comes much later."""
-    soon = datetime.now(timezone.utc) + timedelta(seconds=SOON_S)
+    soon = datetime.fromtimestamp(fleet.watcher.now_s() + SOON_S, timezone.utc)
     return {'orders': [
         {'order_id': 'w1-1', 'kind': 'move', 'pick': 'shelf', 'drop': 'desk', 'load_id': 'PAL 07',
          'group': 'W1', 'deadline': soon.isoformat()},
@@ -37,53 +25,16 @@ def wave():
          'not_before': '2036-01-31T18:00:00Z'}]}
 
 
-class Shift:
-    """A fleet that has carried out one order of a wave, and who asks it."""
-
-    def __init__(self, fleet, port):
-        """Wait until its robots drive, hand the wave in, and wait for the first order."""
-        self._fleet, self._http = fleet, httpx.Client(base_url=f'http://127.0.0.1:{port}')
-        self.until('/robots', lambda told: [
-            one['mode'] for one in told['robots']] == ['automatic'] * 2)
-        answer = self._http.post('/orders', json=wave(), timeout=30.0)
-        assert answer.json().get('accepted') == 2, answer.text
-        self.until('/groups/W1', lambda told: told['orders'].get('done') == 1)
-
-    def ask(self, path):
-        """Return what a request is answered."""
-        answer = self._http.get(path, timeout=30.0)
-        return answer.json() if answer.status_code == 200 else {}
-
-    def until(self, path, holds):
-        """Ask until something holds of the answer; return it."""
-        end_s = time.monotonic() + PATIENCE_S
-        while time.monotonic() < end_s:
-            try:
-                told = self.ask(path)
-                if told and holds(told):
-                    return told
-            except httpx.TransportError:
-                pass  # the gateway still starts
-            time.sleep(0.1)
-        raise AssertionError(f'{path} not within {PATIENCE_S} s: {self.ask(path)}')
-
-    def swarm(self, *words):
-        """Return what a command says."""
-        done = subprocess.run(
-            [sys.executable, '-m', 'robot_swarm_orch.cli', *words, '--site', 'ring'],
-            env=bringup.one_host_environment(os.environ, self._fleet.domain),
-            capture_output=True, text=True, timeout=100.0, check=False)
-        return done.stdout + done.stderr
-
-
 @pytest.fixture(scope='module')
-def shift(tmp_path_factory):
-    """Return a fleet in the middle of a wave."""
-    port = free_port()
-    fleet = Fleet(tmp_path_factory.mktemp('shift'))
-    fleet.plan = replace(fleet.plan, gateway=True, gateway_parameters={'port': port})
-    with running(fleet):
-        yield Shift(fleet, port)
+def fleet(new_module_fleet):
+    """Return a fleet that has carried out one order of a wave."""
+    fleet = new_module_fleet(gateway=True).start()
+    fleet.until_robots_served()
+    answer = fleet.http.post('/orders', json=wave(fleet))
+    assert answer.json().get('accepted') == 2, answer.text
+    with fleet.fast_forward():
+        fleet.until_served('/groups/W1', lambda told: told['orders'].get('done') == 1)
+    return fleet
 
 
 @pytest.mark.parametrize('question, words, says, path, holds', [
@@ -103,6 +54,6 @@ def shift(tmp_path_factory):
     ('what happened to this order?', ('log', '--order', 'w1-1'), 'desk', '/orders/w1-1',
      lambda told: told['history'][-1]['state'] == 'done'),
 ], ids=lambda value: value if isinstance(value, str) and value.endswith('?') else '')
-def test_a_question_has_one_command_and_one_request(shift, question, words, says, path, holds):
-    shift.until(path, holds)  # reports follow the log by a moment
-    assert says in shift.swarm(*words), question
+def test_a_question_has_one_command_and_one_request(fleet, question, words, says, path, holds):
+    fleet.until_served(path, holds)  # reports follow the log by a moment
+    assert says in fleet.swarm(*words, timeout_s=20)[1], question

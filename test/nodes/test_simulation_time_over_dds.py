@@ -2,54 +2,37 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real processes on simulation time: pause, reset, a frozen process, a dead simulator."""
 
-from dataclasses import replace
-from pathlib import Path
+from contextlib import closing
 import signal
-import sys
 
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch import bringup, types as t  # noqa: E402
+from fleet_rig import Watcher  # noqa: E402,I100
+from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig, safe_stop_bound_s  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion  # noqa: E402
-from robot_swarm_orch.nodes.messages.simulation_wire import write_control  # noqa: E402
-from robot_swarm_orch.nodes.process.clock import ObserverClock  # noqa: E402
-from robot_swarm_orch.simtime.state import Command, Control  # noqa: E402
+from robot_swarm_orch.simtime.state import Command  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 LEASE_S = CoordinatorConfig(node_id='c1', voters=('c1',)).lease_s
 
 
 class Operator(Watcher):
-    """Follows the simulator's clock, and commands it."""
+    """Collects the reasons for which robots stop."""
 
     def __init__(self, fleet):
         super().__init__(fleet)
-        self.clock = ObserverClock(self.node, self.endpoints, self.wire)
-        self._control = self.endpoints.outlet(self.node, topics.SIMULATION_CONTROL)
-        self._requests, self.reasons = 0, set()
+        self.reasons = set()
 
     def hear(self):
-        self.clock.poll()
         super().hear()
         self.reasons |= {report.safety for report in self.reports.values()}
 
-    def command(self, command, value=0.0):
-        self._requests += 1
-        msg = write_control(Control(command, value, self._requests))
-        self.until(lambda: self.clock.simulation
-                   and self.clock.simulation.request_id == self._requests,
-                   f'{command!r} is not confirmed', lambda: self._control.send(msg))
-
     def order(self, name, deadline_s=0.0):
         """Submit an order, and wait until a robot drives."""
-        self.until(lambda: self.clock.simulation, 'no clock')
-        due_s = deadline_s and 1e-9 * self.clock.ros_ns() + deadline_s
+        due_s = deadline_s and self.now_s() + deadline_s
         order = t.Order(name, 'trace', t.OrderKind.MOVE, 'shelf', 'desk', deadline_s=due_s)
         self.until(lambda: any(report.speed_mps > 0.3 for report in self.reports.values()),
                    'no robot drives', lambda: self.orders.send(self.wire.write_order(order)))
@@ -59,15 +42,9 @@ class Operator(Watcher):
 
 
 @pytest.fixture
-def operator(tmp_path, monkeypatch):
-    fleet = Fleet(tmp_path)
-    fleet.plan = replace(fleet.plan, simulation_time=True)
-    for name, value in bringup.one_host_environment({}).items():
-        monkeypatch.setenv(name, value)
-    with running(fleet):
-        operator = Operator(fleet)
-        yield operator
-        operator.close()
+def operator(new_fleet):
+    with closing(Operator(new_fleet().start())) as made:
+        yield made
 
 
 def test_a_pause_expires_no_lease_and_makes_no_order_late(operator):
@@ -143,11 +120,10 @@ def test_robots_stop_when_the_simulator_is_killed(operator):
     operator.until(lambda: '/edge' in operator.health
                    and 'no simulator of this site' in operator.health['/edge'].message,
                    'the edge node does not say why')
-    operator.fleet.end('edge', signal.SIGKILL)  # else DDS waits for the simulator to acknowledge
 
 
-def test_a_real_robot_rejects_simulation_time(tmp_path):
-    fleet = Fleet(tmp_path)
+def test_a_real_robot_rejects_simulation_time(new_fleet):
+    fleet = new_fleet(0)
     process = fleet.run('robot', 'edge_node', [
         '--ros-args', '-r', '__ns:=/r001', '-p', 'simulation_time:=true'])
     assert process.wait(60.0) == 2

@@ -3,18 +3,16 @@
 """The quickest proof that the nodes work together over DDS; `./swarm check` always runs it."""
 
 import pytest
-from robot_swarm_orch.types import EmergencyStop, Order, OrderKind
+
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from fleet_rig import LANE  # noqa: E402,I100
+from robot_swarm_orch.types import EmergencyStop, Order, OrderKind  # noqa: E402
 
 pytestmark = pytest.mark.dds
-pytest_plugins = 'fleet_fixtures'
-
-LANE = {'name': 'lane', 'nodes': {'p': [0, 0], 'a': [2, 0], 'b': [4, 0]},
-        'edges': [['p', 'a'], ['a', 'b']],
-        'places': {'park': ['parking', 'p'], 'shelf': ['storage', 'a'], 'desk': ['station', 'b']}}
 
 
 def test_a_robot_carries_out_an_order_and_obeys_a_stop(new_fleet):
-    fleet = new_fleet(1, LANE, simulation_time=True).start()
+    fleet = new_fleet(1, LANE).start()
     watcher = fleet.watcher
     watcher.carry_out(Order('o1', '', OrderKind.MOVE, 'shelf', 'desk'))
     stop = watcher.wire.write_stop(EmergencyStop('tester', 1, True, 'test'))

@@ -4,14 +4,13 @@
 
 from dataclasses import replace
 import json
-from pathlib import Path
-import sys
 import time
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
 from rclpy.clock import Clock  # noqa: E402
 from rclpy.context import Context  # noqa: E402
 from rclpy.node import Node  # noqa: E402
@@ -24,9 +23,6 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E40
 from robot_swarm_orch.types import first_seq, Mode, Pose, Report  # noqa: E402
 from robot_swarm_orch.viz.roadmap import occupancy  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
-from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
-
 pytestmark = pytest.mark.dds
 
 
@@ -35,12 +31,10 @@ class Stand:
 
     def __init__(self, folder):
         """Start the viz node alone."""
-        self.fleet = Fleet(folder)
+        self.fleet = Fleet(folder, simulation_time=False)
         site = self.site = self.fleet.site
         self.plan = replace(self.fleet.plan, viz=True)
-        spec = bringup.viz_process(self.plan)
-        self.fleet.run(spec.name, spec.executable, spec.arguments(
-            bringup.write_parameters(spec, folder)))
+        self.fleet.run_spec(bringup.viz_process(self.plan))
         self.context = Context()
         self.context.init(domain_id=self.fleet.domain)
         self.node = Node('stand', context=self.context, enable_rosout=False,

@@ -24,7 +24,7 @@ from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
 from robot_swarm_orch.nodes.robot.connection_checks import (  # noqa: E402
     ANSWER_S, GRACE_S, wiring_of)
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 BEST_EFFORT = QoSProfile(depth=1, reliability=ReliabilityPolicy.BEST_EFFORT)
 

@@ -97,7 +97,7 @@ class Site:
 def site(tmp_path_factory):
     """Start the fleet; afterwards, every process must end cleanly."""
     folder = tmp_path_factory.mktemp('fleet')
-    fleet = Fleet(folder, robots=len(ROBOTS))
+    fleet = Fleet(folder, robots=len(ROBOTS), forked=False, simulation_time=False)
     subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'token', 'key', 'wms', '--keys',
                     'keys.json'], cwd=folder, timeout=PATIENCE_S, check=True)
     with socket.create_server(('127.0.0.1', 0)) as free:

@@ -99,7 +99,6 @@ def pairs():
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 @pytest.mark.parametrize('topic, speaks, hears', pairs())
 def test_a_topic_hears_who_may_speak_and_nobody_else(node, keys, topic, speaks, hears):
     parts = {'robot': 'r1', 'coordinator': 'c1', 'zone': 'z1'}
@@ -129,7 +128,6 @@ def test_a_topic_hears_who_may_speak_and_nobody_else(node, keys, topic, speaks, 
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 def test_a_stop_from_a_wrong_clock_arrives_with_its_signed_time(node, keys, monkeypatch):
     panel, robot = End(node, keys, 'operator'), End(node, keys, 'robot')
     inbox, outlet = robot.inbox(topics.EMERGENCY_STOP), panel.outlet(topics.EMERGENCY_STOP)
@@ -147,7 +145,6 @@ def test_a_stop_from_a_wrong_clock_arrives_with_its_signed_time(node, keys, monk
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 def test_a_flood_of_false_words_pushes_no_true_one_out(node, keys):
     """Unsigned, eight leases wait at most; here true ones are found among a hundred false."""
     speaker, listener, stranger = (End(node, keys, role) for role in ('coordinator', 'robot', ''))
@@ -170,7 +167,6 @@ def test_a_flood_of_false_words_pushes_no_true_one_out(node, keys):
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 @pytest.mark.parametrize('topic', (topics.OPERATE, topics.SUBMIT_ORDER), ids=lambda one: one.key)
 def test_a_call_counts_from_who_may_call_and_others_are_told_why_not(node, keys, topic):
     desk_end, callers = End(node, keys, 'coordinator'), {
@@ -195,7 +191,6 @@ def test_a_call_counts_from_who_may_call_and_others_are_told_why_not(node, keys,
 
 
 @pytest.mark.dds
-@pytest.mark.real_time
 def test_a_node_with_keys_takes_no_parameters_from_the_network(keys):
     context = rclpy.Context()
     context.init()

@@ -17,7 +17,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import Fleet, running, Watcher  # noqa: E402,I100
+from fleet_rig import Fleet  # noqa: E402,I100
 from lifecycle_msgs.msg import Transition  # noqa: E402
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
 from robot_swarm_orch.cli import main  # noqa: E402
@@ -31,8 +31,7 @@ from robot_swarm_orch.security.key_authority import found, KeyAuthority  # noqa:
 from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import (  # noqa: E402
-    Command, CommandKind, EmergencyStop, Grant, GrantStatus, Lease, Mode, Order, OrderKind,
-    OrderState, Reason)
+    Command, CommandKind, EmergencyStop, Grant, GrantStatus, Lease, Mode, Order, OrderKind, Reason)
 
 pytestmark = pytest.mark.dds
 ROBOTS = ('r001', 'r002')
@@ -44,26 +43,18 @@ MUCH = 10 ** 6
 def fleet(tmp_path_factory):
     """Return a running fleet with keys."""
     folder = tmp_path_factory.mktemp('fleet')
-    made, authority = Fleet(folder), found(folder / 'keys', 'ring')
+    authority = found(folder / 'keys', 'ring')
     for role, names in {'coordinator': ['c1'], 'robot': ROBOTS, 'device': ['sim'],
                         'operator': ['tester']}.items():
         authority.issue(role, names)
-    made.plan = replace(made.plan, fleet_keys=str(authority.folder))
-    with running(made):
-        yield made
+    with Fleet(folder, fleet_keys=str(authority.folder)) as made:
+        yield made.start()
 
 
 @pytest.fixture(scope='module')
 def watcher(fleet):
     """Return an operator, once both robots have joined."""
-    made = Watcher(fleet)
-    try:
-        made.until(lambda: len(made.reports) == 2 and all(
-            report.mode == Mode.AUTOMATIC for report in made.reports.values()),
-            'both robots have joined', patience_s=180.0)
-        yield made
-    finally:
-        made.close()
+    return fleet.watcher.until_joined()
 
 
 def refused(watcher):
@@ -76,11 +67,7 @@ def refused(watcher):
 
 def carry(watcher, order_id):
     """Have a pallet moved."""
-    order = Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk')
-    watcher.until(lambda: any(status.state == OrderState.DONE
-                              for status in watcher.statuses.get(order_id, ())),
-                  f'{order_id} is done', lambda: watcher.orders.send(
-                      watcher.wire.write_order(order)), patience_s=120.0)
+    watcher.carry_out(Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk'))
 
 
 def harm(wire, report):
@@ -193,7 +180,7 @@ def test_keys_are_changed_while_the_fleet_works(fleet, watcher):
         return new <= seen
     watcher.until(speak, 'the new keys speak')
     plain.close()
-    carry(watcher, 'signed-3')
+    watcher.carry_out(Order('signed-3', '', OrderKind.GO, '', 'desk'))
 
 
 def test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher):

@@ -2,38 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orders and loads from files and into them, with a coordinator over real DDS."""
 
-import os
-from pathlib import Path
-import subprocess
-import sys
-
 import pytest
 
-pytest.importorskip('rclpy', reason='ROS is not installed')
-pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-TESTS = Path(__file__).resolve().parents[1]
-sys.path += [str(TESTS / folder) for folder in ('nodes', 'nodes')]
-from bad_input_rig import planned_fleet  # noqa: E402,I100
-from fleet_rig import running  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
-
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 LIST = 'From;To;Priority\nshelf;desk;200\nshelf;desk;\n'
 
 
 @pytest.fixture(scope='module')
-def swarm(tmp_path_factory):
+def swarm(new_module_fleet):
     """Return a function that runs a command against a fleet that somebody leads."""
-    with running(planned_fleet(tmp_path_factory.mktemp('fleet'), coordinators=('c1',))) as fleet:
-        def run(*arguments):
-            done = subprocess.run(
-                [sys.executable, '-m', 'robot_swarm_orch.cli', *arguments, '--site', 'ring',
-                 '--timeout', '60'], env=bringup.one_host_environment(os.environ, fleet.domain),
-                capture_output=True, text=True, timeout=100, check=False)
-            return done.returncode, done.stdout + done.stderr
-        assert any(run('leader')[0] == 0 for _ in range(5))
-        yield run
+    fleet = new_module_fleet(0).start()
+    fleet.until_led_by('c1')
+    return fleet.swarm
 
 
 def test_stock_that_was_taken_comes_back_as_it_was(swarm, tmp_path):

@@ -2,43 +2,28 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real processes on DDS, each robot in its own, and the commands that stop and release them."""
 
-import os
 from pathlib import Path
-import subprocess
-import sys
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / 'nodes'))
-from fleet_rig import Fleet  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
+from fleet_rig import Fleet, PATIENCE_S
+from robot_swarm_orch import bringup
 
 
 class StopFleet(Fleet):
-    """A simulated fleet on real time."""
+    """A simulated fleet with one process for each robot."""
 
-    def __init__(self, folder, robots, coordinators=('c1',), **drawing):
-        super().__init__(folder, robots, **drawing)
-        self.plan = bringup.simulated_fleet(
-            self.plan.site_file, robots, data_dir=str(folder), coordinators=coordinators, seed=1,
-            robots_per_process=1)
+    def __init__(self, folder, robots, **plan):
+        super().__init__(folder, robots, robots_per_process=1, **plan)
         self.robots = list(self.plan.robots)
         self.coordinator_names, self.edge_names = (
             [spec.name for spec in bringup.processes(self.plan) if spec.executable == kind]
             for kind in ('coordinator_node', 'edge_node'))
 
-    def _python(self, *arguments):
-        return subprocess.run(
-            [sys.executable, *arguments], capture_output=True, text=True, timeout=120,
-            env=bringup.one_host_environment(os.environ, self.domain))
-
     def estop(self, *words, timeout_s=30):
         """Return exit status and output of `swarm estop`."""
-        done = self._python('-m', 'robot_swarm_orch.cli', 'estop', '--site', self.site.name,
-                            '--timeout', str(timeout_s), *words)
-        return done.returncode, done.stdout + done.stderr
+        return self.swarm('estop', *words, timeout_s=timeout_s)
 
     def publish_once(self):
-        """Stop the fleet with one message; return when [ns], and how many had been discovered."""
-        done = self._python(str(Path(__file__).with_name('publish_once.py')),
-                            f'/fleet/{self.site.name}/emergency_stop')
-        assert done.returncode == 0, done.stderr
-        return tuple(map(int, done.stdout.split()[-2:]))
+        """Stop the fleet with one message."""
+        self.run_python('once', Path(__file__).with_name('publish_once.py'),
+                        f'/fleet/{self.site.name}/emergency_stop')
+        assert self.processes.pop('once').wait(PATIENCE_S) == 0, self.said('once')

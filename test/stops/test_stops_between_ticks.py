@@ -9,8 +9,7 @@ import pytest
 
 rclpy = pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-import stop_rig  # noqa: E402,F401
-from fleet_rig import free_domain, PATIENCE_S  # noqa: E402,I100
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
 from geometry_msgs.msg import Twist  # noqa: E402
 from rclpy.executors import SingleThreadedExecutor  # noqa: E402
 from rclpy.qos import qos_profile_sensor_data  # noqa: E402
@@ -18,7 +17,7 @@ from robot_swarm_orch.msg import EmergencyStop, StopState  # noqa: E402
 from robot_swarm_orch.nodes.edge_node import EdgeNode  # noqa: E402
 from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 ON_A_ROBOT = ['-r', 'edge:__ns:=/r001']
 SIMULATED = ['-p', 'robots:=[r001]', '-p', 'frame_groups:=[r001]']
@@ -28,7 +27,7 @@ SIMULATED = ['-p', 'robots:=[r001]', '-p', 'frame_groups:=[r001]']
 def edge(request):
     """Return an active edge node that has ticked once, and never does again."""
     rclpy.init(args=['--ros-args', *request.param, '-p', 'pose_source:=pose', '-p',
-                     'cmd_vel_stamped:=false'], domain_id=free_domain())
+                     'cmd_vel_stamped:=false'])
     node = EdgeNode()
     node.trigger_configure()
     node.trigger_activate()

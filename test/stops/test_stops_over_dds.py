@@ -2,34 +2,32 @@
 # SPDX-License-Identifier: Apache-2.0
 """Stops and releases between real processes, by the commands that the manual gives."""
 
+from contextlib import closing
 import json
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from stop_rig import StopFleet  # noqa: E402
-from fleet_rig import running, Watcher  # noqa: E402,I100
+from fleet_rig import PATIENT, running, Watcher  # noqa: E402,I100
 from rclpy.qos import DurabilityPolicy, QoSProfile  # noqa: E402
 from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
-from robot_swarm_orch.types import Mode  # noqa: E402
+from stop_rig import StopFleet  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 
 @pytest.fixture(scope='module')
 def fleet(tmp_path_factory):
-    with running(StopFleet(tmp_path_factory.mktemp('stops'), 2)) as made:
+    with running(StopFleet(tmp_path_factory.mktemp('stops'), 2,
+                           simulation_time=False, coordinator_parameters=PATIENT)) as made:
         yield made
 
 
 @pytest.fixture
 def watcher(fleet):
-    made = Watcher(fleet)
-    made.until(lambda: [report.mode for report in made.reports.values()] == [Mode.AUTOMATIC] * 2,
-               'both robots have joined')
-    yield made
-    made.close()
+    with closing(Watcher(fleet)) as made:
+        yield made.until_joined()
 
 
 def until_stopped(watcher, *robots):

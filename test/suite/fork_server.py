@@ -5,7 +5,8 @@ Runs `python -m MODULE` as a fork of a process that has done the imports.
 
 Importing takes a node or a command more CPU time than most tests let it run. A fork is a process
 like any other, with its own environment, signals and exit code, and it dies with the test process.
-The server never initializes ROS, so it has no threads or sockets that a fork would inherit.
+The server never initializes ROS. A fork skips the interpreter's teardown and C exit handlers: that
+of the tracing library in ROS crashes, since it cancels threads that only the server has.
 """
 
 import atexit
@@ -23,7 +24,8 @@ import socket
 import subprocess
 import sys
 from threading import Thread
-from typing import IO, Mapping, Optional, Sequence
+import traceback
+from typing import IO, Mapping, NoReturn, Optional, Sequence
 
 # What programs import only once they run; a package stands for all of its modules.
 LATE_IMPORTS = {
@@ -124,7 +126,7 @@ def _watch(pid: int, link: socket.socket) -> None:
 
 
 def _serve(requests: socket.socket) -> None:
-    """Fork for each request, until the test process is gone. A fork returns when it is done."""
+    """Fork for each request, until the test process is gone."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     while True:
         request, descriptors, _, _ = socket.recv_fds(requests, _REQUEST_BYTES_MAX, 3)
@@ -155,7 +157,25 @@ def _serve(requests: socket.socket) -> None:
     sys.argv = arguments
     if not hasattr(sys.modules.get(arguments[0]), '__path__'):
         sys.modules.pop(arguments[0], None)  # else runpy warns
-    runpy.run_module(arguments[0], run_name='__main__', alter_sys=True)
+    _run(arguments[0])
+
+
+def _run(module: str) -> NoReturn:
+    """Run a module, and exit with the code that the interpreter would."""
+    code: object = 0
+    try:
+        runpy.run_module(module, run_name='__main__', alter_sys=True)
+    except SystemExit as request:
+        code = request.code or 0
+    except BaseException:
+        code = traceback.format_exc()
+    if not isinstance(code, int):
+        print(code, file=sys.stderr)
+        code = 1
+    atexit._run_exitfuncs()
+    sys.stdout.flush()
+    sys.stderr.flush()
+    os._exit(code)
 
 
 if __name__ == '__main__':

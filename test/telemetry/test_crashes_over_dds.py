@@ -3,17 +3,15 @@
 """Real nodes that end by a fault of the program, and what `swarm doctor` says of them."""
 
 import json
-import os
 import signal
-import subprocess
-import sys
 
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import Fleet  # noqa: E402,I100
-from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
+from fleet_rig import PATIENCE_S  # noqa: E402,I100
+from robot_swarm_orch.cli import main  # noqa: E402
+from robot_swarm_orch.cli.verbs import insight_verbs  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -31,23 +29,16 @@ sys.exit(run(Broken, sys.argv))
 """
 
 
-def test_a_coordinator_that_aborts_and_one_that_raises_are_named_by_the_doctor(tmp_path):
-    fleet = Fleet(tmp_path, robots=0)
-    environment = one_host_environment(os.environ, fleet.domain)
-    try:
-        fleet.start('coordinator_c1')
-        fleet.until_led_by('c1')
-        assert fleet.end('coordinator_c1', signal.SIGABRT)[0] == -signal.SIGABRT
-        parameters = str(tmp_path / 'coordinator_c1.yaml')
-        broken = subprocess.run(
-            [sys.executable, '-c', BROKEN, '--ros-args', '-r', '__node:=coordinator_c1',
-             '--params-file', parameters], env=environment, capture_output=True, text=True,
-            timeout=120.0, check=False)
-        assert broken.returncode == 4, broken.stderr
-    finally:
-        fleet.close()
+def test_a_coordinator_that_aborts_and_one_that_raises_are_named_by_the_doctor(
+        new_fleet, monkeypatch, capsys):
+    fleet = new_fleet(0).start()
+    fleet.until_led_by('c1')
+    assert fleet.end('coordinator_c1', signal.SIGABRT)[0] == -signal.SIGABRT
+    broken = fleet.run_python('broken', '-c', BROKEN, '--ros-args', '-r', '__node:=coordinator_c1',
+                              '--params-file', fleet.folder / 'coordinator_c1.yaml')
+    assert broken.wait(PATIENCE_S) == 4, fleet.said('broken')
     reports = [json.loads(path.read_text()) for path in sorted(
-        (tmp_path / 'coordinator_c1' / 'crashes').iterdir())]
+        (fleet.folder / 'coordinator_c1' / 'crashes').iterdir())]
     assert [report['what'].partition(':')[0] for report in reports] == [
         'Fatal Python error', 'RuntimeError']
     aborted, raised = reports
@@ -55,10 +46,9 @@ def test_a_coordinator_that_aborts_and_one_that_raises_are_named_by_the_doctor(t
     assert 'fleet_state' in aborted['state']
     assert any('about_to_break' in line for line in raised['log'])
     assert 'hunter2' not in json.dumps(raised) and 'in health' in raised['trace']
-    doctor = subprocess.run(
-        [sys.executable, '-m', 'robot_swarm_orch.cli', 'doctor', '--site', 'ring', '--json',
-         '--data', str(tmp_path / 'coordinator_c1')], env=environment, capture_output=True,
-        text=True, timeout=120.0, check=False)
-    finding, = next(check['findings'] for check in json.loads(doctor.stdout)['checks']
-                    if check['name'] == 'crashes')
+    monkeypatch.setattr(insight_verbs, 'elsewhere', lambda *_: {})  # other tests' domains
+    main(['doctor', '--site', 'ring', '--json', '--timeout', '0.1', '--data',
+          str(fleet.folder / 'coordinator_c1')])
+    checks = json.loads(capsys.readouterr().out)['checks']
+    finding, = next(check['findings'] for check in checks if check['name'] == 'crashes')
     assert 'the latest of 2 crashes: RuntimeError' in finding['text'], finding

@@ -5,12 +5,9 @@
 from dataclasses import replace
 import json
 from pathlib import Path
-import random
 import re
 import shutil
 import signal
-import socket
-import subprocess
 import time
 from urllib.parse import urlencode
 from urllib.request import urlopen
@@ -21,17 +18,16 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('prometheus_client', reason='prometheus_client is not installed')
 from diagnostic_msgs.msg import DiagnosticStatus  # noqa: E402,I100
-from fleet_rig import Fleet, Watcher  # noqa: E402
+from fleet_rig import VOTERS  # noqa: E402
 from rcl_interfaces.srv import SetParameters  # noqa: E402
 from rclpy.parameter import Parameter  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes.params import HostParams  # noqa: E402
-from robot_swarm_orch.telemetry.families import (  # noqa: E402
-    BY_NAME, COUNTER, HISTOGRAM, PREFIX)
-from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
+from robot_swarm_orch.telemetry.families import BY_NAME, COUNTER, HISTOGRAM, PREFIX  # noqa: E402
+from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = pytest.mark.dds
 
 ROOT = Path(__file__).resolve().parents[2]
 PROMISED = (
@@ -42,39 +38,21 @@ PROMISED = (
 ORDERS = 3  # one more than robots, so that one waits
 
 
-def free_ports(count):
-    """Return the first of some consecutive ports that nobody uses."""
-    while True:
-        first = random.SystemRandom().randint(20_000, 32_000)  # below those of clients
-        with_all = []
-        try:
-            for port in range(first, first + count):
-                with_all.append(socket.create_server(('127.0.0.1', port)))
-            return first
-        except OSError:
-            continue
-        finally:
-            for server in with_all:
-                server.close()
-
-
 class Prometheus:
     """A Prometheus that scrapes some targets each second."""
 
-    def __init__(self, folder, targets):
+    def __init__(self, fleet, targets):
         """Start it with the configuration of `deploy/`, rules included, but for the places."""
-        self.port = free_ports(1)
+        self.port, folder = fleet.free_port(), fleet.folder
         config = yaml.safe_load((ROOT / 'deploy' / 'prometheus.yml').read_text())
         config['global'] = {'scrape_interval': '1s', 'evaluation_interval': '1s'}
         config['rule_files'] = [str(ROOT / 'deploy' / 'alerts.yml')]
         config['scrape_configs'][0]['file_sd_configs'] = [{'files': [str(targets)]}]
         path = folder / 'prometheus.yml'
         path.write_text(yaml.safe_dump(config))
-        self._log = open(folder / 'prometheus.log', 'w')
-        self._process = subprocess.Popen(
-            ['prometheus', f'--config.file={path}', f'--storage.tsdb.path={folder / "tsdb"}',
-             f'--web.listen-address=127.0.0.1:{self.port}', '--log.level=warn'],
-            stdout=self._log, stderr=subprocess.STDOUT)
+        fleet.run_program('prometheus', [
+            'prometheus', f'--config.file={path}', f'--storage.tsdb.path={folder / "tsdb"}',
+            f'--web.listen-address=127.0.0.1:{self.port}', '--log.level=warn'])
 
     def query(self, expression):
         """Return [(labels, value), ...] of a query; [] while it does not answer."""
@@ -86,29 +64,18 @@ class Prometheus:
             return []
         return [(one['metric'], float(one['value'][1])) for one in found['data']['result']]
 
-    def close(self):
-        """End it."""
-        self._process.terminate()
-        self._process.wait(20.0)
-        self._log.close()
-
 
 class Watched:
     """A fleet that has done its orders and lost a leader on the way."""
 
-    def __init__(self, folder, with_prometheus):
+    def __init__(self, fleet, with_prometheus):
         """Start everything."""
-        self.fleet = Fleet(folder)
-        plan = replace(self.fleet.plan, coordinators=('c1', 'c2', 'c3'), log_format='json',
-                       sim_parameters={'load_s': 1.0})
-        first = free_ports(len(bringup.processes(plan)))
-        self.fleet.plan = replace(plan, metrics_port=first)
-        self.specs = bringup.processes(self.fleet.plan)
-        targets = folder / 'targets.json'
+        fleet.plan = replace(fleet.plan, metrics_port=fleet.free_port())
+        self.specs = bringup.processes(fleet.plan)
+        targets = fleet.folder / 'targets.json'
         targets.write_text(json.dumps(bringup.scrape_targets(self.specs)))
-        self.prometheus = Prometheus(folder, targets) if with_prometheus else None
-        self.fleet.start()
-        self.watcher = Watcher(self.fleet)
+        self.prometheus = Prometheus(fleet, targets) if with_prometheus else None
+        self.fleet, self.watcher = fleet.start(), fleet.watcher
 
     def scrape(self, spec):
         """Return the text that a process's endpoint serves."""
@@ -131,13 +98,11 @@ class Watched:
 
     def work(self):
         """Have orders done, some too late, and the leader killed on the way."""
-        watcher = self.watcher
-        watcher.until(lambda: len(watcher.reports) == 2 and all(
-            report.mode == Mode.AUTOMATIC for report in watcher.reports.values()), 'all joined')
+        watcher = self.watcher.until_joined()
         watcher.until(lambda: {f'/coordinator_c{number}' for number in (1, 2, 3)}
                       <= set(watcher.health), 'all coordinators are up')
         watcher.until(self.follow, 'the others follow')
-        now_s = time.time()
+        now_s = watcher.now_s()
         orders = [Order(f'o{number}', f'trace-{number}', OrderKind.MOVE, 'shelf', 'desk',
                         deadline_s=now_s + (5.0 if number % 2 else 500.0))
                   for number in range(ORDERS)]
@@ -145,35 +110,23 @@ class Watched:
         # One by one, so that the last one waits for a robot until long after the kill, which
         # takes the leader's newest log lines with it.
         for order in orders:
-            watcher.until(lambda: order.order_id in watcher.statuses, 'it is accepted',
-                          lambda: watcher.orders.send(watcher.wire.write_order(order)))
+            watcher.submit(order)
         watcher.until(lambda: sum(self.fleet.said(spec.name).count('order_accepted')
                                   for spec in self.specs) >= ORDERS,
                       'leaders have written down what they accepted')
         self.killed = watcher.until(self.leader, 'one says that it leads')
         self.fleet.end(self.killed, signal.SIGKILL)
         watcher.until(self.leader, 'another leads')
-        watcher.until(lambda: all(any(
-            status.state == OrderState.DONE for status in watcher.statuses[order.order_id])
-            for order in orders), 'all are done', patience_s=150.0)
-
-    def close(self):
-        """End everything."""
-        self.watcher.close()
-        self.fleet.close()
-        if self.prometheus is not None:
-            self.prometheus.close()
+        watcher.carry_out(*orders)
 
 
 @pytest.fixture(scope='module')
-def watched(tmp_path_factory):
+def watched(new_module_fleet):
     """Return a fleet that has worked, watched by Prometheus if there is one."""
-    made = Watched(tmp_path_factory.mktemp('watched'), shutil.which('prometheus') is not None)
-    try:
-        made.work()
-        yield made
-    finally:
-        made.close()
+    made = Watched(new_module_fleet(coordinators=VOTERS, log_format='json'),
+                   shutil.which('prometheus') is not None)
+    made.work()
+    return made
 
 
 def test_prometheus_answers_a_query_for_every_metric(watched):

@@ -14,7 +14,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from tutorial_page import parse_steps, read_page, Step  # noqa: E402,I100
+from tutorial_page import parse_steps, read_page, Step  # noqa: E402
 from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
 
 pytestmark = pytest.mark.dds
@@ -38,6 +38,7 @@ def test_first_fleet(tmp_path):
 
 
 @needs_curl
+@pytest.mark.extended
 def test_failover(tmp_path):
     steps = parse_steps(read_page('failover'))
     index, = (index for index, step in enumerate(steps) if '"majority"' in step.command)
@@ -52,6 +53,7 @@ def test_failover(tmp_path):
     assert report['failover_s'] > 0.0 and report['safe_stop_s_max'] is not None
 
 
+@pytest.mark.extended
 def test_draw_a_site(tmp_path):
     """The demo warehouse stands in for the reader's drawing."""
     shutil.copy(ROOT / 'config' / 'site.yaml', tmp_path / 'my_site.yaml')
@@ -60,6 +62,7 @@ def test_draw_a_site(tmp_path):
 
 
 @needs_curl
+@pytest.mark.extended
 def test_http_orders(tmp_path):
     follow('http_orders', tmp_path)
     assert not (tmp_path / 'swarm-shards').exists()

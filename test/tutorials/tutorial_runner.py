@@ -13,12 +13,11 @@ import sys
 import time
 from typing import Callable, List, Optional
 
+from free_domains import free_domain
 from robot_swarm_orch.bringup import tether
 from tutorial_page import INTERRUPT, KEEP_RUNNING, missing_lines, Step
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'test' / 'suite'))
-from free_domains import free_domain  # noqa: E402,I100
 
 DEADLINE_S = 180.0  # per step; only a failing test waits this long
 _POLL_S = 0.05

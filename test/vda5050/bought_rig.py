@@ -10,28 +10,14 @@ from dataclasses import replace
 import json
 from pathlib import Path
 import shutil
-import socket
-import subprocess
-import sys
 
+from fleet_rig import Fleet, PATIENT
 import yaml
-
-sys.path.append(str(Path(__file__).resolve().parent.parent / 'nodes'))
-from fleet_rig import Fleet  # noqa: E402,I100
 
 HERE = Path(__file__).resolve().parent
 MODULES = HERE.parent.parent / '.swarm' / 'vda5050' / 'node_modules'
-# A busy machine is no failure: words may come late before anybody takes a leader for dead.
-PATIENT = {'election_min_s': 1.0, 'election_max_s': 2.0, 'lease_s': 8.0, 'robot_silent_s': 20.0}
 # Debian has it where only root's path leads.
 MOSQUITTO = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin')
-
-
-def free_port():
-    """Return a port of this machine that nobody listens on."""
-    with socket.socket() as probe:
-        probe.bind(('127.0.0.1', 0))
-        return probe.getsockname()[1]
 
 
 class BoughtFleet(Fleet):
@@ -39,8 +25,8 @@ class BoughtFleet(Fleet):
 
     def __init__(self, folder, robots=1, bought=1, **more):
         """Prepare; nothing runs yet."""
-        super().__init__(folder, robots, **more)
-        self.port = free_port()
+        super().__init__(folder, robots, simulation_time=False, **more)
+        self.port = self.free_port()
         places = self.site.place_robots(robots + bought)[robots:]
         self.bought = tuple(robot for robot, _ in places)
         self.vehicles = [
@@ -76,7 +62,5 @@ class BoughtFleet(Fleet):
 
     def run_program(self, name, command):
         """Start a program that is none of ours; what it says goes to a file."""
-        with open(self.folder / f'{name}.log', 'a') as log:
-            self.processes[name] = subprocess.Popen(
-                command, stdout=log, stderr=subprocess.STDOUT,
-                env={'NODE_PATH': str(MODULES), 'PATH': '/usr/local/bin:/usr/bin:/bin'})
+        return super().run_program(name, command, env={
+            'NODE_PATH': str(MODULES), 'PATH': '/usr/local/bin:/usr/bin:/bin'})

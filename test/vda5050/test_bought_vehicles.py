@@ -10,7 +10,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('paho.mqtt', reason='paho-mqtt is not installed')
 from bought_rig import BoughtFleet, MODULES, MOSQUITTO  # noqa: E402,I100
-from fleet_rig import running, Watcher  # noqa: E402,I100
+from fleet_rig import running, Watcher  # noqa: E402
 from robot_swarm_orch.sim.checkers.checks import HoldJudge  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
@@ -48,10 +48,6 @@ class Judge(Watcher):
                 self.orders.send(self.wire.write_order(order))
         self.until(lambda: all(self.state(name) == OrderState.DONE for name in names),
                    f'{names} are done', say, PATIENCE_S)
-
-    def state(self, name):
-        """Return the last state of an order."""
-        return self.statuses[name][-1].state if name in self.statuses else None
 
 
 def test_bought_vehicles_and_our_own_share_a_floor_and_survive_the_loss_of_the_broker(tmp_path):
