@@ -3,10 +3,11 @@
 """What several commands read from their command line, and the environment that they set."""
 
 import argparse
+from contextlib import suppress
 import os
-from typing import Optional, Tuple
+from typing import Any, Callable, Optional
 
-from robot_swarm_orch.domain.action_parameters import read_pair, Value
+from robot_swarm_orch.domain.action_parameters import read_pair
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.ros_environment import DEMO_DOMAIN
 
@@ -54,25 +55,27 @@ def a_positive(text: str) -> float:
     return _number(float, text, 1e-9, 1e7, 'a number above 0')
 
 
+def argument_type(parse: Callable[[str], Any], problem: str = '{error}') -> Callable[[str], Any]:
+    """Return a `type` for argparse; it reports a ValueError of `parse` by the format `problem`."""
+    def read(text: str) -> Any:
+        try:
+            return parse(text)
+        except ValueError as error:
+            raise argparse.ArgumentTypeError(problem.format(text=text, error=error)) from error
+    return read
+
+
+@argument_type
 def a_priority(text: str) -> int:
     """Read how urgent an order is: a number, or low, normal or high."""
-    try:
+    with suppress(ValueError):
         return int(text)
-    except ValueError:
-        pass
     from robot_swarm_orch.sheets.values import priority
-    try:
-        return priority(text)
-    except ValueError as error:
-        raise argparse.ArgumentTypeError(str(error)) from error
+    return priority(text)
 
 
-def a_parameter(text: str) -> Tuple[str, Value]:
-    """Read a parameter of a robot's action."""
-    try:
-        return read_pair(text)
-    except ValueError as error:
-        raise argparse.ArgumentTypeError(str(error)) from error
+a_parameter = argument_type(read_pair)
+"""Read a parameter of a robot's action."""
 
 
 def a_share(text: str) -> float:

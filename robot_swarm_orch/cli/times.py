@@ -10,6 +10,7 @@ import re
 import time
 from typing import Callable, Optional
 
+from robot_swarm_orch.cli.arguments import argument_type
 from robot_swarm_orch.domain.recurrence import rule_of
 
 _UNITS_S = {'s': 1, 'm': 60, 'h': 3600, 'd': 86_400, 'w': 604_800}
@@ -87,34 +88,23 @@ class TypedTime(float):
         return made
 
 
-def a_moment(text: str) -> float:
-    """Read a time that has passed."""
-    try:
-        return TypedTime.read(moment_s, text)
-    except ValueError:
-        raise argparse.ArgumentTypeError(f'{text!r} is not a time: use 10m, 2h, 1d, a time of day '
-                                         'such as 13:00, or 2026-05-04T13:00') from None
+a_moment = argument_type(partial(TypedTime.read, moment_s), '{text!r} is not a time: use 10m, 2h, '
+                         '1d, a time of day such as 13:00, or 2026-05-04T13:00')
+"""Read a time that has passed."""
+
+a_moment_to_come = argument_type(partial(TypedTime.read, coming_s),
+                                 '{text!r} is not a time such as 14:30, 2h or 2026-05-04T06:00')
+"""Read a moment that lies ahead [s since the epoch]."""
 
 
-def a_moment_to_come(text: str) -> float:
-    """Read a moment that lies ahead [s since the epoch]."""
-    try:
-        return TypedTime.read(coming_s, text)
-    except ValueError as error:
-        raise argparse.ArgumentTypeError(f'{text!r} is not a time such as 14:30, 2h or '
-                                         '2026-05-04T06:00') from error
-
-
+@argument_type
 def a_rule(text: str) -> str:
     """Read when an order is to be repeated, '' for never; without a time zone, that from here."""
     if not text:
         return ''
     if len(text.split()) == 2:
         text = f'{text} {_own_zone()}'
-    try:
-        rule_of(text)
-    except ValueError as error:
-        raise argparse.ArgumentTypeError(str(error)) from error
+    rule_of(text)
     return text
 
 

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 import random
 import secrets
 import time
-from typing import Callable, cast, Dict, List, Optional, Protocol, Tuple
+from typing import Callable, Dict, List, Optional, Protocol, Tuple
 
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.order_sequences import in_turn
@@ -97,12 +97,8 @@ class Radio(Protocol):
     def explain(self, number: int, robot: str, order_id: str) -> None:
         """Find out why something does not get on; `hear_answer` gets the number back."""
 
-
-class SimulationRadio(Radio, Protocol):
-    """The radio that a desk needs if it is given a `simulation`."""
-
     def send_control(self, control: Control) -> None:
-        """Publish a command to the simulator once."""
+        """Publish a command to the simulator once; only a desk with a `simulation` does."""
 
 
 def answers(status: OrderStatus, order: Order) -> bool:
@@ -443,7 +439,7 @@ class Desk:
         before = state = self.simulation()
         until_s = self._timeout_s() + self._config.answer_s
         while before is not None and state is not None and self._timeout_s() < until_s:
-            cast(SimulationRadio, self._radio).send_control(control)
+            self._radio.send_control(control)
             await self._sleep(CONTROL_AGAIN_S)
             state = self.simulation()
             if state is not None and confirms(state, control, before.request_id):

@@ -2,13 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Rigid transforms in space, and a tree of the latest ones as TF publishes them."""
 
-from math import atan2, isfinite
+from math import atan2, cos, isfinite, sin
 from typing import Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 Transform = Tuple[float, ...]
 """x, y, z [m] and the quaternion x, y, z, w."""
 
 IDENTITY: Transform = (0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0)
+
+
+def planar(x_m: float, y_m: float, yaw_rad: float) -> Transform:
+    """Return the transform of a pose on the floor."""
+    return x_m, y_m, 0.0, 0.0, 0.0, sin(0.5 * yaw_rad), cos(0.5 * yaw_rad)
 
 
 def compose(outer: Transform, inner: Transform) -> Transform:

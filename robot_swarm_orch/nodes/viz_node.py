@@ -114,10 +114,10 @@ class VizNode(Host):
         if followers and not (is_paused(self.clock.simulation) and self._stamp_ns == before_ns):
             # The simulator publishes the frames of its robots; a frame may have only one parent.
             nodes = set(self._node.get_node_names_and_namespaces())
-            self._tf_out.send(self._tf_type(transforms=transforms(
+            self._tf_out.send(transforms(
                 self._header, self._options.base_frame,
                 [(robot, pose) for robot, pose in self._scene.poses()
-                 if ('_base', f'/{robot}') not in nodes])))
+                 if ('_base', f'/{robot}') not in nodes]))
 
     def _open(self, now_s) -> None:
         """Begin to listen, with a scene that knows nothing yet."""

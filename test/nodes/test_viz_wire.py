@@ -149,7 +149,8 @@ def test_a_grid_of_another_size_than_it_says_is_refused():
 
 
 def test_poses_become_transforms_of_each_robots_base():
-    made, = transforms(HEADER, 'base_link', [('r001', Pose(1.0, 2.0, math.pi / 2))])
+    data = transforms(HEADER, 'base_link', [('r001', Pose(1.0, 2.0, math.pi / 2))])
+    made, = deserialize_message(data, pytest.importorskip('tf2_msgs.msg').TFMessage).transforms
     assert (made.header.frame_id, made.child_frame_id) == ('map', 'r001/base_link')
     at, turn = made.transform.translation, made.transform.rotation
     assert (at.x, at.y) == (1.0, 2.0)

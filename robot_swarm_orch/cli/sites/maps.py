@@ -5,13 +5,14 @@
 import argparse
 from dataclasses import fields
 from datetime import datetime, timezone
+from functools import partial
 import json
 from pathlib import Path
 import re
 import sys
 from textwrap import shorten
 
-from robot_swarm_orch.cli.arguments import a_count, a_positive
+from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.map_editor import add_edit
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
@@ -63,6 +64,7 @@ nodes they pass through, and self-loops are removed. LIF trajectories and
 GeoJSON polylines become curved lanes; malformed curves become straight. See
 docs/how_to/sites.md for what to check afterwards."""
 _NOTE_MAX = 500
+_reader = partial(argument_type, problem='{text!r}: {error}')
 _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
                'add otherwise; with --scenario, use its first N robots (default: no such check)')
 
@@ -155,16 +157,6 @@ def _add_reading(act, is_check=False):
     add('--max-speed', type=a_positive, default=0.0, metavar='MPS',
         help='for a GeoJSON file: the speed that its percentage limits refer to, in m/s (default: '
         'that of a default robot)')
-
-
-def _reader(parse):
-    """Return a reader of an argument that tells argparse what was wrong."""
-    def read(text):
-        try:
-            return parse(text)
-        except ValueError as error:
-            raise argparse.ArgumentTypeError(f'{text!r}: {error}') from error
-    return read
 
 
 def _found(options):

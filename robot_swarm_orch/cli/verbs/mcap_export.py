@@ -28,6 +28,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.packed.codec import message_fields
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, type_name
 from robot_swarm_orch.types import FleetView, Grant, Mode
@@ -220,32 +221,14 @@ def offered(qos: topics.Qos) -> str:
 
 def definition(message) -> str:
     """Return the .msg text of a message class, and behind it those of all that it is made of."""
-    name = type_name(message)
-    texts, wanted = {}, [name]
+    texts, wanted = {}, [message]
     while wanted:
         one = wanted.pop()
-        if one not in texts:
-            texts[one] = _file_of(one).read_text(encoding='utf-8')
-            wanted += _parts_of(one, texts[one])
-    first = texts.pop(name)
-    return first + ''.join(f'\n{"=" * 80}\nMSG: {_short(one)}\n{texts[one]}'
+        texts[type_name(one)] = _file_of(type_name(one)).read_text(encoding='utf-8')
+        wanted += [item for _, item, *_ in message_fields(one) if isinstance(item, type)]
+    first = texts.pop(type_name(message))
+    return first + ''.join(f'\n{"=" * 80}\nMSG: {one.replace("/msg/", "/")}\n{texts[one]}'
                            for one in sorted(texts))
-
-
-def _short(name):
-    """Return a type's name as definitions have it, without the folder."""
-    return name.replace('/msg/', '/')
-
-
-def _parts_of(name, text):
-    """Return the names of the message types in a .msg text."""
-    package = name.split('/', 1)[0]
-    for line in text.splitlines():
-        kind = line.partition('#')[0].split(' ', 1)[0].partition('[')[0].strip()
-        if '/' in kind:
-            yield '{}/msg/{}'.format(*kind.replace('/msg/', '/').split('/'))
-        elif kind[:1].isupper():
-            yield f'{package}/msg/{kind}'
 
 
 def _file_of(name):

@@ -86,17 +86,13 @@ class Radio:
 
     # -- the desk's thread ----------------------------------------------------------------------
 
-    def attach(self, desk: Desk, loop) -> None:
-        """Hand what is heard to a desk in an event loop, from now on."""
-        self._desk, self._loop = desk, loop
-
     def open_port(self, loop, config, **options) -> Desk:
-        """Return an attached desk that follows the fleet's clock; `options` are a desk's."""
+        """Return the desk in `loop` that gets what is received; `options` are a desk's."""
         clock = self._clock
         desk = Desk(self, config, clock.now_s, **{
             'fleet_clock': lambda: 1e-9 * clock.ros_ns(), 'timeout_clock': clock.timeout_s,
             'simulation': lambda: clock.simulation, **options})
-        self.attach(desk, loop)
+        self._desk, self._loop = desk, loop
         return desk
 
     def send_order(self, order) -> None:

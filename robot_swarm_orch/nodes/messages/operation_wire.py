@@ -12,8 +12,8 @@ from robot_swarm_orch.domain.command_descriptor import Kind
 from robot_swarm_orch.domain.operator_commands import (
     Alarm, descriptor_of, DESCRIPTORS, make_command, Together)
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    a_name, an_id, LIST_MAX, NODES_MAX, refuse, robot_name, seconds_of, short_text, time_msg, told,
-    within)
+    a_name, an_id, at_most, LIST_MAX, NODES_MAX, refuse, robot_name, seconds_of, short_text,
+    time_msg, told, within)
 from robot_swarm_orch.srv import Operate
 
 SEALED = ' seal:'
@@ -35,9 +35,7 @@ class OperationWire:
     def _nodes(self, msg, field, nodes, most=NODES_MAX):
         if not nodes:
             return ()
-        if len(nodes) > most:
-            refuse(msg, field, f'{len(nodes)} nodes; at most {most} are allowed')
-        if max(nodes) >= self._node_limit:
+        if max(at_most(msg, field, nodes, most, 'nodes')) >= self._node_limit:
             refuse(msg, field, f'node index {max(nodes)} is out of range for a roadmap of '
                    f'{self._node_limit} nodes')
         return tuple(nodes)
@@ -98,9 +96,7 @@ def read_alarm(msg) -> Alarm:
 
 
 def _robots(msg, field, text):
-    robots = dict.fromkeys(text.split(' '))
-    if len(robots) > LIST_MAX:
-        refuse(msg, field, f'{len(robots)} robots; at most {LIST_MAX} are allowed')
+    robots = at_most(msg, field, dict.fromkeys(text.split(' ')), LIST_MAX, 'robots')
     return [robot_name(msg, robot) for robot in robots]
 
 

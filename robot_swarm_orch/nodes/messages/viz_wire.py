@@ -12,11 +12,12 @@ from math import atan2, cos, sin
 from typing import Dict, Iterable, List, Tuple
 
 from builtin_interfaces.msg import Duration
-from geometry_msgs.msg import (
-    Point as PointMsg, Quaternion, Transform, TransformStamped, Vector3)
+from geometry_msgs.msg import Point as PointMsg
 from nav_msgs.msg import MapMetaData, OccupancyGrid
 import numpy as np
+from robot_swarm_orch.domain.transforms import planar
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms
 from robot_swarm_orch.types import Pose
 from robot_swarm_orch.viz.shapes import Drawing, Grid, Kind, Name, Point, Shape
 from std_msgs.msg import Header
@@ -147,14 +148,8 @@ def read_grid(msg: OccupancyGrid) -> Grid:
     return Grid(cells, info.resolution, (info.origin.position.x, info.origin.position.y))
 
 
-def transforms(header: Header, base_frame: str,
-               poses: Iterable[Tuple[str, Pose]]) -> list:
-    """Return robots' poses as transforms from the header's frame to `<robot>/<base_frame>`."""
-    return [TransformStamped(header=header, child_frame_id=f'{robot}/{base_frame}',
-                             transform=_transform(pose)) for robot, pose in poses]
-
-
-def _transform(pose: Pose) -> Transform:
-    """Return a pose as the message of a transform."""
-    return Transform(translation=Vector3(x=pose.x_m, y=pose.y_m),
-                     rotation=Quaternion(z=sin(0.5 * pose.yaw_rad), w=cos(0.5 * pose.yaw_rad)))
+def transforms(header: Header, base_frame: str, poses: Iterable[Tuple[str, Pose]]) -> bytes:
+    """Return robots' poses as a TFMessage, from the header's frame to `<robot>/<base_frame>`."""
+    return write_transforms(header.stamp, [
+        (header.frame_id, f'{robot}/{base_frame}', planar(pose.x_m, pose.y_m, pose.yaw_rad))
+        for robot, pose in poses])

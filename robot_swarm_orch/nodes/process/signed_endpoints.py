@@ -13,6 +13,7 @@ from array import array
 import base64
 import binascii
 from contextlib import suppress
+from copy import deepcopy
 from functools import partial
 import getpass
 import os
@@ -195,16 +196,16 @@ class SignedInbox(Inbox):
 
 def _with_proof(request: Any, proof: bytes) -> Any:
     """
-    Put a proof where an earlier release has a field for it; return what stood there.
+    Return a copy of a request, with a proof where an earlier release has a field for it.
 
     Services have no room behind their requests, and fields cannot be added to them.
     """
+    request = deepcopy(request)
     if hasattr(request, 'order'):
-        before, request.order.signature = request.order.signature, array('B', proof)
+        request.order.signature = array('B', proof)
     else:
-        before = request.operator_id
         request.operator_id += SEALED + base64.b64encode(proof).decode()
-    return before
+    return request
 
 
 def _without_proof(request: Any) -> bytes:
@@ -238,14 +239,8 @@ class SignedCaller(Caller):
     def call(self, request: Any) -> int:
         """Send a request to all who serve it; return the number that its answers have."""
         data = _filled(request)
-        before = _with_proof(request, self._sealer.seal(data, time.time_ns())[len(data):])
-        try:
-            return super().call(request)
-        finally:
-            if hasattr(request, 'order'):
-                request.order.signature = before
-            else:
-                request.operator_id = before
+        proof = self._sealer.seal(data, time.time_ns())[len(data):]
+        return super().call(_with_proof(request, proof))
 
 
 class SignedServer(CallInbox):

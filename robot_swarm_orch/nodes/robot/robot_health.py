@@ -15,8 +15,8 @@ from robot_swarm_orch.telemetry.health import HealthParams, judge_robot, RobotCo
 
 _LEVELS = (DiagnosticStatus.OK, DiagnosticStatus.WARN, DiagnosticStatus.ERROR,
            DiagnosticStatus.STALE)
-_KEYS = ('mode', 'limited_by', 'order_id', 'pose_age_s', 'scan_age_s', 'lease_left_s', 'battery',
-         'camera', LACKS)
+_NUMBERS = ('pose_age_s', 'scan_age_s', 'lease_left_s', 'battery')
+_KEYS = ('mode', 'limited_by', 'order_id', *_NUMBERS, 'camera', LACKS)
 
 
 def condition_of(hosted, now_s: float) -> RobotCondition:
@@ -59,19 +59,14 @@ class RobotStatus:
             self.msg.level = _LEVELS[level]
         if words != self.msg.message:
             self.msg.message = words
-        self._tell('mode', robot.mode)
-        self._tell('limited_by', robot.reason)
-        self._tell('order_id', robot.order_id)
         camera = getattr(self.hosted, 'camera', None)
-        self._tell('camera', '' if camera is None else str(camera.ladder))
-        self._tell(LACKS, lacks_to_json(robot.lacks))
-        for key in ('pose_age_s', 'scan_age_s', 'lease_left_s', 'battery'):
-            self._tell(key, f'{getattr(robot, key):.2f}')
-        return self.msg
-
-    def _tell(self, key, text):
-        if self._told.get(key) != text:
+        texts = {'mode': robot.mode, 'limited_by': robot.reason, 'order_id': robot.order_id,
+                 'camera': '' if camera is None else str(camera.ladder),
+                 LACKS: lacks_to_json(robot.lacks),
+                 **{key: f'{getattr(robot, key):.2f}' for key in _NUMBERS}}
+        for key, text in texts.items() - self._told.items():
             self._told[key] = self._values[key].value = text
+        return self.msg
 
 
 class RobotStatuses:
@@ -84,13 +79,9 @@ class RobotStatuses:
 
     def of(self, robots, now_s: float) -> list:
         """Return the messages of some hosted robots as of now [s, steady clock]."""
-        result = []
-        for hosted in robots:
-            made = self._made.get(hosted.robot)
-            if made is None or made.hosted is not hosted:
-                made = self._made[hosted.robot] = RobotStatus(hosted, self._limits)
-            result.append(made.refilled(now_s))
-        return result
+        self._made = {hosted: self._made.get(hosted) or RobotStatus(hosted, self._limits)
+                      for hosted in robots}
+        return [made.refilled(now_s) for made in self._made.values()]
 
 
 def samples_of(robots):

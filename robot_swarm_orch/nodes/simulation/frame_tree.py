@@ -11,7 +11,7 @@ from math import cos, hypot, pi, sin
 from typing import Dict, List, NamedTuple, Sequence, Tuple
 
 from robot_swarm_orch.description import Description, Joint
-from robot_swarm_orch.domain.transforms import compose, IDENTITY, inverse, Transform
+from robot_swarm_orch.domain.transforms import compose, IDENTITY, inverse, planar, Transform
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
 from robot_swarm_orch.types import Motion, Pose
 
@@ -73,19 +73,15 @@ class FrameTree:
         map_frame, odom_frame, root = self._names
         yaw = pose.yaw_rad - odom.yaw_rad
         c, s = cos(yaw), sin(yaw)
-        base = _planar(odom.x_m, odom.y_m, odom.yaw_rad)
+        base = planar(odom.x_m, odom.y_m, odom.yaw_rad)
         return [
-            (map_frame, odom_frame, _planar(pose.x_m - c * odom.x_m + s * odom.y_m,
-                                            pose.y_m - s * odom.x_m - c * odom.y_m, yaw)),
+            (map_frame, odom_frame, planar(pose.x_m - c * odom.x_m + s * odom.y_m,
+                                           pose.y_m - s * odom.x_m - c * odom.y_m, yaw)),
             (odom_frame, root,
              base if self._root_in_base == IDENTITY else compose(base, self._root_in_base)),
             *((joint.parent, joint.child,
                compose(origin, _displacement(joint, self.positions[joint.name])))
               for joint, origin in self._moving)]
-
-
-def _planar(x_m: float, y_m: float, yaw_rad: float) -> Transform:
-    return x_m, y_m, 0.0, 0.0, 0.0, sin(0.5 * yaw_rad), cos(0.5 * yaw_rad)
 
 
 def _rotation(axis: Sequence[float], angle_rad: float) -> Transform:

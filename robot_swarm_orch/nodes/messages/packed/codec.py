@@ -50,7 +50,7 @@ def sensor_fields(data: bytes, message: type) -> Any:
         raise WireError(f'{message.__name__}.header: the message is truncated: {error}') from error
 
 
-def _fields(message: Any) -> Iterator[Tuple[str, Any, bool, int]]:
+def message_fields(message: Any) -> Iterator[Tuple[str, Any, bool, int]]:
     """Yield name, type name or message class, whether it is a sequence, and array size or 0."""
     for name, written in message.get_fields_and_field_types().items():
         (item, single, size), = _TYPE.findall(written)
@@ -96,7 +96,7 @@ class _ReaderSource:
 
     def message(self, message: type, upto: str = '') -> str:
         """Read a message into an object of a class of the same name; return its variable."""
-        fields = list(takewhile(lambda field: field[0] != upto, _fields(message)))
+        fields = list(takewhile(lambda field: field[0] != upto, message_fields(message)))
         kind = self._name(type(message.__name__, (), {'__slots__': [one[0] for one in fields]}))
         self._add(f'a{kind} = {kind}()')
         for name, item, is_sequence, size in fields:
@@ -219,7 +219,7 @@ def packer(message: Any) -> Callable[..., bytes]:
             codes += ['0I', f'{size}s'] if kinds == _STRING else list(kinds) * size
         return _struct(codes, 0)
 
-    keywords = ', '.join(f'{name}=empty.{name}' for name, *_ in _fields(message))
+    keywords = ', '.join(f'{name}=empty.{name}' for name, *_ in message_fields(message))
     scope = {'layout': layout, 'chain': chain, 'empty': message(),
              'strings': lru_cache(maxsize=1024)(cdr.strings)}
     exec('\n'.join([
@@ -230,10 +230,10 @@ def packer(message: Any) -> Callable[..., bytes]:
 
 def _leaves(message: Any, prefix: str, lines: List[str]) -> Iterator[Tuple[str, str]]:
     """Yield an argument of `Struct.pack` and its codes for all that a message consists of."""
-    for name, item, is_sequence, _ in _fields(message):
+    for name, item, is_sequence, _ in message_fields(message):
         path = prefix + name
         if is_sequence:
-            kinds = [kind for _, kind, *_ in _fields(item)] if isinstance(item, type) else [item]
+            kinds = [one[1] for one in message_fields(item)] if isinstance(item, type) else [item]
             yield f'len({path})', 'I'
             yield f'*{path}', ''.join(_CODES.get(kind, _STRING) for kind in kinds)
         elif isinstance(item, type):
